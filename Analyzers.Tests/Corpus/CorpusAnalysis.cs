@@ -29,15 +29,14 @@ internal static class CorpusAnalysis
     /// <summary>Errors of the compiler in a case, without running an analyzer.</summary>
     public static CorpusVerdict Compile(CorpusCase @case, CancellationToken cancellationToken)
     {
-        var (compilation, tree) = CorpusCompiler.Compile(@case);
-        var diagnostics = compilation.GetSemanticModel(tree).GetDiagnostics(cancellationToken: cancellationToken);
+        var diagnostics = CorpusCompiler.Compile(@case).Compilation.GetDiagnostics(cancellationToken);
         return new CorpusVerdict(@case, Errors(diagnostics), [], []);
     }
 
     /// <summary>The verdict on a case; on a case that does not compile its errors are all that counts.</summary>
     public static async Task<CorpusVerdict> JudgeAsync(CorpusCase @case, CancellationToken cancellationToken)
     {
-        var (compilation, tree) = CorpusCompiler.Compile(@case);
+        var (compilation, _) = CorpusCompiler.Compile(@case);
         var diagnostics = Analyzers.IsEmpty
             ? compilation.GetDiagnostics(cancellationToken)
             : await AnalyzeAsync(@case, compilation, cancellationToken).ConfigureAwait(false);
@@ -49,7 +48,7 @@ internal static class CorpusAnalysis
             .. diagnostics.Where(diagnostic => diagnostic.Id == AnalyzerCrash).Select(crash => crash.ToString()),
             .. @case.Directives.Sayings.Except(findings.SelectMany(Said)).Select(saying => $"no finding says: {saying}; but {string.Join(", and ", findings.SelectMany(Said))}"),
         ];
-        var (unexpected, missing) = Match(findings, @case, tree);
+        var (unexpected, missing) = Match(findings, @case);
         return new CorpusVerdict(@case, failures, unexpected, missing);
     }
 
@@ -79,15 +78,13 @@ internal static class CorpusAnalysis
     ];
 
     /// <summary>Pairs findings and marks one to one; of nested marks the innermost takes the finding.</summary>
-    private static (ImmutableArray<Diagnostic> Unexpected, ImmutableArray<ExpectedFinding> Missing) Match(
-        IEnumerable<Diagnostic> findings, CorpusCase @case, SyntaxTree tree)
+    private static (ImmutableArray<Diagnostic> Unexpected, ImmutableArray<ExpectedFinding> Missing) Match(IEnumerable<Diagnostic> findings, CorpusCase @case)
     {
         var unexpected = ImmutableArray.CreateBuilder<Diagnostic>();
-        var missing = @case.Expected.OrderBy(mark => mark.Span.Length).ToList();
+        var missing = @case.Expected.OrderBy(mark => mark.Span.Length).ThenBy(mark => mark.Id.Length).ToList();
         foreach (var finding in findings.OrderBy(finding => finding.Location.SourceSpan).ThenBy(finding => finding.Id, StringComparer.Ordinal))
         {
-            var start = finding.Location.SourceSpan.Start;
-            var mark = finding.Location.SourceTree == tree
+            var mark = @case.SpanOf(finding.Location) is { Start: var start }
                 ? missing.FindIndex(mark => mark.Accepts(finding.Id) && mark.Span.IntersectsWith(start))
                 : -1;
             if (mark >= 0)

@@ -1,3 +1,6 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Text;
+
 namespace MemTrace.Analyzers.Tests.Corpus;
 
 /// <summary>One program of the corpus, with the findings that it must get.</summary>
@@ -15,6 +18,29 @@ internal sealed record CorpusCase(
     IReadOnlyList<ExpectedFinding> Expected,
     CorpusDirectives Directives)
 {
+    /// <summary>The line with which another source file of the program begins.</summary>
+    public const string NextFile = "\n// next file\n";
+
     /// <summary>File and case name, as every listing shows it.</summary>
     public string DisplayName => $"{File}/{Name}";
+
+    /// <summary>Where the program's source files stand in <see cref="Source"/>.</summary>
+    public IEnumerable<TextSpan> Files()
+    {
+        var start = 0;
+        foreach (var text in Source.Split(NextFile))
+        {
+            yield return new TextSpan(start, text.Length);
+            start += text.Length + NextFile.Length;
+        }
+    }
+
+    /// <summary>The path under which one of <see cref="Files"/> is compiled.</summary>
+    public string PathOf(TextSpan file) => file.Start == 0 ? $"/{DisplayName}.cs" : $"/{DisplayName}.{file.Start}.cs";
+
+    /// <summary>Where a place stands in <see cref="Source"/>; null for one outside of the program.</summary>
+    public TextSpan? SpanOf(Location place) => Files()
+        .Where(file => PathOf(file) == place.SourceTree?.FilePath)
+        .Select(file => (TextSpan?)new TextSpan(file.Start + place.SourceSpan.Start, place.SourceSpan.Length))
+        .FirstOrDefault();
 }

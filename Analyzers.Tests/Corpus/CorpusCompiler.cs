@@ -32,15 +32,17 @@ internal static class CorpusCompiler
     /// <summary>The vocabulary's source and what it needs, without a case.</summary>
     public static CSharpCompilation Library => s_library.Value;
 
-    /// <summary>The compilation of a case, and the tree of the case in it.</summary>
+    /// <summary>The compilation of a case, and the tree of its first file.</summary>
     public static (CSharpCompilation Compilation, SyntaxTree Tree) Compile(CorpusCase @case)
     {
-        var tree = CSharpSyntaxTree.ParseText(
-            SourceText.From(@case.Source, Encoding.UTF8), ParseOptions, path: $"/{@case.File}/{@case.Name}.cs");
-        var compilation = s_project.Value.AddSyntaxTrees(tree);
+        SyntaxTree[] trees =
+        [
+            .. @case.Files().Select(file => CSharpSyntaxTree.ParseText(SourceText.From(@case.Source.Substring(file.Start, file.Length), Encoding.UTF8), ParseOptions, @case.PathOf(file))),
+        ];
+        var compilation = s_project.Value.AddSyntaxTrees(trees);
         var kind = @case.Directives.TopLevel ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
         compilation = compilation.WithOptions(compilation.Options.WithOutputKind(kind).WithAllowUnsafe(@case.Directives.Unsafe));
-        return (compilation, tree);
+        return (compilation, trees[0]);
     }
 
     private static CSharpCompilation CreateLibrary()

@@ -33,15 +33,15 @@ internal sealed record CorpusVerdict(
         foreach (var finding in Unexpected)
             text.AppendLine($"  unexpected {finding.Id} {LineOf(finding)}  ({finding.GetMessage()})");
         foreach (var mark in Missing)
-            text.AppendLine($"  missing    {mark.Id} {LineOf(mark.Span)}");
+            text.AppendLine($"  missing    {mark.Id} {(mark.Span.Length == Case.Source.Length ? "anywhere" : LineOf(mark.Span))}");
         return text.ToString().TrimEnd();
     }
 
-    private string LineOf(Diagnostic finding) => finding.Location.SourceTree?.FilePath switch
+    private string LineOf(Diagnostic finding) => finding.Location.SourceTree switch
     {
         null => "outside of the source:",
-        var path when path.EndsWith($"{Case.Name}.cs", StringComparison.Ordinal) => LineOf(finding.Location.SourceSpan),
-        var path => $"in {Path.GetFileName(path)}: {finding.Location.SourceTree!.GetText().Lines.GetLineFromPosition(finding.Location.SourceSpan.Start)}",
+        _ when Case.SpanOf(finding.Location) is { } span => LineOf(span),
+        var tree => $"in {Path.GetFileName(tree.FilePath)}: {tree.GetText().Lines.GetLineFromPosition(finding.Location.SourceSpan.Start)}",
     };
 
     private string LineOf(TextSpan span)

@@ -29,6 +29,6 @@ internal static class Programs
         var model = compilation.GetSemanticModel(tree);
         Assert.DoesNotContain(model.GetDiagnostics(null, TestContext.Current.CancellationToken), diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
-        return FlowAnalysis.Analyze(model, contracts, options ?? FlowOptions.Default, TestContext.Current.CancellationToken);
+        return FlowAnalysis.Analyze(FileGroup.Of(model, TestContext.Current.CancellationToken), contracts, options ?? FlowOptions.Default, TestContext.Current.CancellationToken);
     }
 }

@@ -39,6 +39,6 @@ public sealed class CancellationTests
     {
         var (compilation, tree) = CorpusCompiler.Compile(Programs.Case("Cancelled", Source));
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
-        Assert.ThrowsAny<OperationCanceledException>(() => FlowAnalysis.Analyze(compilation.GetSemanticModel(tree), contracts, FlowOptions.Default, new CancellationToken(canceled: true)));
+        Assert.ThrowsAny<OperationCanceledException>(() => FlowAnalysis.Analyze(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), contracts, FlowOptions.Default, new CancellationToken(canceled: true)));
     }
 }

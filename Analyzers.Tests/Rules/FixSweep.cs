@@ -17,7 +17,7 @@ internal static class FixSweep
     public static IEnumerable<CorpusCase> Sample(int stride = Stride, int offset = Offset) => All().Where(item => NumberOf(item.DisplayName) % stride == offset % stride);
 
     public static Task<FixWorkspace> OpenAsync(CorpusCase item) =>
-        FixWorkspace.CreateAsync([item.Source], item.Directives.TopLevel, item.Directives.Options.Values.Contains("all"));
+        FixWorkspace.CreateAsync(item.Source.Split(CorpusCase.NextFile), item.Directives.TopLevel, item.Directives.Options.Values.Contains("all"));
 
     /// <summary>The same number in every process, unlike the string's own.</summary>
     private static int NumberOf(string name) => name.Aggregate(17, static (number, letter) => ((number * 31) + letter) & int.MaxValue);

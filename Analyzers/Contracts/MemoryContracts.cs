@@ -50,11 +50,15 @@ internal sealed class MemoryContracts
         var marked = markedMembers.Select(member => (member, For(member))).ToImmutableArray();
         _reportable = MarkedMembers.Reportable(compilation, marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
+        HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
         _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names));
     }
 
     /// <summary>Where the compilation's own source applies the attributes.</summary>
     public ImmutableArray<MarkedSite> Sites { get; }
+
+    /// <summary>Some type in source owns copies, and others may derive from it.</summary>
+    public bool HasOwningBases { get; }
 
     /// <summary>Counters and flags that say how much of an owned field is filled.</summary>
     public FillFields FillFields { get; } = new();

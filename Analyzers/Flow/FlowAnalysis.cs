@@ -11,7 +11,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
-/// <summary>Entry point of the analysis: from a source file to what is wrong in it.</summary>
+/// <summary>Entry point of the analysis: from source files to what is wrong in them.</summary>
 internal static class FlowAnalysis
 {
     private static readonly ConditionalWeakTable<MemoryContracts, SharedParts> s_parts = new();
@@ -19,37 +19,37 @@ internal static class FlowAnalysis
     /// <summary>Set where the analysis is tested, so that no fault goes by unseen.</summary>
     private static readonly bool s_throwsFaults = AppContext.TryGetSwitch("MemTrace.Analyzers.ThrowFaults", out var isSet) && isSet;
 
-    /// <summary>All findings whose location is in the file of <paramref name="model"/>.</summary>
-    public static ImmutableArray<Finding> Analyze(
-        SemanticModel model, MemoryContracts contracts, FlowOptions options, CancellationToken cancellationToken)
+    /// <summary>All findings in the files of the group.</summary>
+    public static ImmutableArray<Finding> Analyze(FileGroup group, MemoryContracts contracts, FlowOptions options, CancellationToken cancellationToken)
     {
-        var root = model.SyntaxTree.GetRoot(cancellationToken);
-        if (!contracts.MayMatter(root))
+        if (!contracts.HasOwningBases && !group.Files.Any(file => contracts.MayMatter(file.Root)))
             return ImmutableArray<Finding>.Empty;
-        var parts = s_parts.GetValue(contracts, c => new SharedParts(new Graphs(model.Compilation), new TypeShapes(c), new PlainMethods(c)));
-        var context = new AnalysisContext(model.Compilation, contracts, parts.Shapes, parts.Graphs, options, cancellationToken);
-        var borrowers = new Borrowers(model, contracts, parts.Shapes, parts.Plain, cancellationToken);
-        var findings = ImmutableArray.CreateBuilder<Finding>();
+        var compilation = group.Files[0].Model.Compilation;
+        var parts = s_parts.GetValue(contracts, c => new SharedParts(new Graphs(compilation), new TypeShapes(c), new PlainMethods(c)));
+        var context = new AnalysisContext(compilation, contracts, parts.Shapes, parts.Graphs, options, cancellationToken);
+        var findings = new List<Finding>();
         var members = new MemberAnalysis(context);
-        foreach (var body in BodiesOf(root))
+        foreach (var file in group.Files)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (!contracts.MayMatter(body))
-                continue;
-            var (method, owner) = OwnerOf(model, body, cancellationToken);
-            if (method is not null && !contracts.MayAcquire(body) && (IsSeenByCallersOnly(method, contracts) || !borrowers.MayPassOn(method, body)))
-                continue;
-            if (owner is null || context.Graphs.Of(body, cancellationToken) is not { } graph)
-                continue;
-            var found = Guarded(() => members.Analyze(graph, method, owner));
-            if (found.Length > 0 && !context.Graphs.HasErrors(body, cancellationToken))
-                findings.AddRange(found);
+            var borrowers = new Borrowers(file.Model, contracts, parts.Shapes, parts.Plain, cancellationToken);
+            foreach (var body in BodiesOf(file, contracts))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                var (method, owner) = OwnerOf(file.Model, body, cancellationToken);
+                if (method is not null && !contracts.MayAcquire(body) && (IsSeenByCallersOnly(method, contracts) || !borrowers.MayPassOn(method, body)))
+                    continue;
+                if (owner is null || context.Graphs.Of(body, cancellationToken) is not { } graph)
+                    continue;
+                var found = Guarded(() => members.Analyze(graph, method, owner));
+                if (found.Length > 0 && !context.Graphs.HasErrors(body, cancellationToken))
+                    findings.AddRange(found);
+            }
         }
 
         findings.AddRange(Guarded(members.JudgeLeft));
-        findings.AddRange(Guarded(() => new OwnerAnalysis(context).Analyze(model, root).ToImmutableArray()));
-        findings.AddRange(Guarded(() => new PrimaryConstructorAnalysis(context).Analyze(model, root).ToImmutableArray()));
-        return findings.Where(f => f.Location.SourceTree == model.SyntaxTree && !members.IsShownInCallee(f) && !findings.Any(other => IsShownWithin(f, other)))
+        findings.AddRange(Guarded(() => [.. new OwnerAnalysis(context).Analyze(group)]));
+        findings.AddRange(Guarded(() => [.. group.Files.SelectMany(new PrimaryConstructorAnalysis(context).Analyze)]));
+        return findings.Where(f => !members.IsShownInCallee(f) && !findings.Any(other => IsShownWithin(f, other)))
             .GroupBy(f => (f.Kind, f.Location))
             .Select(g => g.First())
             .ToImmutableArray();
@@ -76,37 +76,31 @@ internal static class FlowAnalysis
     private static bool IsSeenByCallersOnly(IMethodSymbol method, MemoryContracts contracts) =>
         Evaluator.IsPrivate(method) && contracts.For(method) == MemberContract.None && contracts.For(method.AssociatedSymbol) == MemberContract.None;
 
-    /// <summary>The bodies of a file, without going into them.</summary>
-    private static IEnumerable<SyntaxNode> BodiesOf(SyntaxNode root)
+    /// <summary>The bodies of a file that may matter, without going into them.</summary>
+    private static IEnumerable<SyntaxNode> BodiesOf(FileGroup.File file, MemoryContracts contracts)
     {
-        if (root is CompilationUnitSyntax unit && unit.Members.Any(m => m.IsKind(SyntaxKind.GlobalStatement)))
-            yield return unit;
-        foreach (var node in root.DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax or BasePropertyDeclarationSyntax
-                     or AccessorListSyntax or BaseFieldDeclarationSyntax or VariableDeclarationSyntax or VariableDeclaratorSyntax))
+        if (!contracts.MayMatter(file.Root))
+            yield break;
+        if (((CompilationUnitSyntax)file.Root).Members.Any(SyntaxKind.GlobalStatement))
+            yield return file.Root;
+        foreach (var type in file.Types.Where(contracts.MayMatter))
         {
-            switch (node)
+            if (type.BaseList?.Types is [PrimaryConstructorBaseTypeSyntax { ArgumentList.Arguments.Count: > 0 } passedOn, ..] && contracts.MayMatter(passedOn))
+                yield return passedOn;
+            foreach (var member in type.Members)
             {
-                case BaseMethodDeclarationSyntax or AccessorDeclarationSyntax when Graphs.BodyOf(node) is { } body:
+                foreach (var body in contracts.MayMatter(member) ? BodiesOf(member) : [])
                     yield return body;
-                    break;
-                case TypeDeclarationSyntax { BaseList.Types: [PrimaryConstructorBaseTypeSyntax { ArgumentList.Arguments.Count: > 0 } passedOn, ..] }:
-                    yield return passedOn;
-                    break;
-                case PropertyDeclarationSyntax { ExpressionBody: { } arrow }:
-                    yield return arrow;
-                    break;
-                case PropertyDeclarationSyntax { Initializer: { } initializer }:
-                    yield return initializer;
-                    break;
-                case IndexerDeclarationSyntax { ExpressionBody: { } arrow }:
-                    yield return arrow;
-                    break;
-                case VariableDeclaratorSyntax { Initializer: { } initializer, Parent.Parent: BaseFieldDeclarationSyntax }:
-                    yield return initializer;
-                    break;
             }
         }
     }
+
+    private static IEnumerable<SyntaxNode> BodiesOf(MemberDeclarationSyntax member) => (member switch
+    {
+        BaseFieldDeclarationSyntax field => field.Declaration.Variables.Select(variable => variable.Initializer),
+        BasePropertyDeclarationSyntax { AccessorList: { } list } => list.Accessors.Select(Graphs.BodyOf).Prepend((member as PropertyDeclarationSyntax)?.Initializer),
+        _ => new[] { Graphs.BodyOf(member) },
+    }).OfType<SyntaxNode>();
 
     private static (IMethodSymbol? Method, ISymbol? Owner) OwnerOf(SemanticModel model, SyntaxNode body, CancellationToken cancellationToken)
     {

@@ -19,30 +19,23 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
         Always,
     }
 
-    public IEnumerable<Finding> Analyze(SemanticModel model, SyntaxNode root)
+    public IEnumerable<Finding> Analyze(FileGroup group)
     {
-        foreach (var declaration in root.DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax).OfType<TypeDeclarationSyntax>())
+        // A type need not mention what its base owns to forget it.
+        var types = group.Files.SelectMany(file => file.Types
+            .Where(declaration => context.Contracts.MayAcquire(declaration) || (declaration.BaseList is not null && context.Contracts.HasOwningBases))
+            .Select(declaration => file.Model.GetDeclaredSymbol(declaration, context.CancellationToken)));
+        foreach (var type in types.OfType<INamedTypeSymbol>().Where(type => type.TypeKind is TypeKind.Class or TypeKind.Struct).Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default))
         {
-            if (!(context.Contracts.MayMatter(declaration) || OverridesDisposal(declaration)) ||
-                model.GetDeclaredSymbol(declaration, context.CancellationToken) is not { TypeKind: TypeKind.Class or TypeKind.Struct } type ||
-                type.DeclaringSyntaxReferences[0].SyntaxTree != declaration.SyntaxTree || type.DeclaringSyntaxReferences[0].Span != declaration.Span)
-            {
-                continue;
-            }
-
             var owned = OwnedMembers(type);
             var inherited = BaseTypes(type).SelectMany(OwnedMembers).ToArray();
             var findings = (owned.Length == 0 ? Enumerable.Empty<Finding>() : Check(type, owned)).Concat(inherited.Length == 0 ? Enumerable.Empty<Finding>() : CheckInherited(type, inherited)).ToArray();
-            if (findings.Length == 0 || context.Graphs.HasErrors(declaration, context.CancellationToken))
+            if (findings.Length == 0 || type.DeclaringSyntaxReferences.Any(part => context.Graphs.HasErrors(part.GetSyntax(context.CancellationToken), context.CancellationToken)))
                 continue;
             foreach (var finding in findings)
                 yield return finding;
         }
     }
-
-    /// <summary>The type need not mention what its base owns to forget it.</summary>
-    private static bool OverridesDisposal(TypeDeclarationSyntax declaration) => declaration.BaseList is not null && declaration.Members.OfType<MethodDeclarationSyntax>()
-        .Any(m => m.Identifier.ValueText is "Dispose" or "DisposeAsync" or "DisposeAsyncCore" && m.Modifiers.Any(SyntaxKind.OverrideKeyword));
 
     private ISymbol[] OwnedMembers(INamedTypeSymbol type) =>
         type.GetMembers().Where(m => !m.IsStatic && !m.IsImplicitlyDeclared && !m.IsAbstract && IsOwned(m)).ToArray();

@@ -14,9 +14,10 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
 {
-    public IEnumerable<Finding> Analyze(SemanticModel model, SyntaxNode root)
+    public IEnumerable<Finding> Analyze(FileGroup.File file)
     {
-        foreach (var declaration in root.DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax).OfType<TypeDeclarationSyntax>())
+        var model = file.Model;
+        foreach (var declaration in file.Types)
         {
             if (declaration is RecordDeclarationSyntax || declaration.ParameterList is not { Parameters.Count: > 0 } list || !context.Contracts.MayMatter(declaration))
                 continue;

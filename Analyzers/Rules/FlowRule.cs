@@ -24,8 +24,11 @@ public abstract class FlowRule : MemTraceAnalyzer
         context.Start.RegisterSemanticModelAction(file =>
         {
             var options = AnalysisOptions.For(file.Options.AnalyzerConfigOptionsProvider, file.SemanticModel.SyntaxTree);
-            foreach (var finding in analysis.Findings(file.SemanticModel, options, file.CancellationToken)[_kind])
-                file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding));
+            foreach (var finding in analysis.Findings(file.SemanticModel, options, file.CancellationToken))
+            {
+                if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree)
+                    file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding));
+            }
         });
     }
 }

@@ -18,7 +18,7 @@ internal sealed class SharedAnalysis
 
     private readonly ImmutableArray<AdditionalText> _additionalFiles;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
-    private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<ILookup<FindingKind, Finding>>> _findings = new();
+    private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<ImmutableArray<Finding>>> _findings = new();
 
     private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles)
     {
@@ -48,12 +48,16 @@ internal sealed class SharedAnalysis
     /// <summary>The contracts; null where nothing is marked.</summary>
     public MemoryContracts? Contracts(CancellationToken cancellationToken) => _contracts.Get(cancellationToken);
 
-    /// <summary>What the flow analysis finds in a file, by kind.</summary>
-    public ILookup<FindingKind, Finding> Findings(SemanticModel model, FlowOptions options, CancellationToken cancellationToken)
+    /// <summary>What the flow analysis finds in a file and in the others of its group.</summary>
+    public ImmutableArray<Finding> Findings(SemanticModel model, FlowOptions options, CancellationToken cancellationToken) =>
+        (_findings.TryGetValue((model.SyntaxTree, options), out var findings) ? findings : Begin(FileGroup.Of(model, cancellationToken), options)).Get(cancellationToken);
+
+    /// <summary>Whichever files of a group are asked for at once, its first one decides who analyses it.</summary>
+    private CancellableLazy<ImmutableArray<Finding>> Begin(FileGroup group, FlowOptions options)
     {
-        var file = _findings.GetOrAdd((model.SyntaxTree, options), _ => new CancellableLazy<ILookup<FindingKind, Finding>>(
-            token => (Contracts(token) is { } contracts ? FlowAnalysis.Analyze(model, contracts, options, token) : [])
-                .ToLookup(static finding => finding.Kind)));
-        return file.Get(cancellationToken);
+        var findings = new CancellableLazy<ImmutableArray<Finding>>(token => Contracts(token) is { } contracts ? FlowAnalysis.Analyze(group, contracts, options, token) : []);
+        foreach (var file in group.Files)
+            findings = _findings.GetOrAdd((file.Model.SyntaxTree, options), findings);
+        return findings;
     }
 }

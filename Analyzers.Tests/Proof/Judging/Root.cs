@@ -33,11 +33,13 @@ internal sealed class Root
     /// <returns>The exception that left the method, or null.</returns>
     public Exception? Run(Ledger ledger)
     {
+        using var turns = new OneAtATime();
         try
         {
             var instance = Activator.CreateInstance(_type);
             var arguments = _parameters.Select(parameter => Argument(parameter.Type, parameter.IsNullable, ledger.Choices)).ToArray();
             var result = _method.Invoke(_method.IsStatic ? null : instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
+            turns.Finish(result as Task ?? Task.CompletedTask);
             if (result is Task task)
             {
                 task.GetAwaiter().GetResult();

@@ -9,7 +9,7 @@ internal static class CorpusPrograms
     private static readonly string[] NotRun =
     [
         "Environment", "Process", "Thread", "Wait", ".Result", "GetResult", "Channel", "Semaphore", "Monitor", "TaskCompletionSource", "BlockingCollection", "Console", "File.", "Timer",
-        "WhenAll", "WhenAny", "Delay", "Parallel", "namespace ", "using System", "while (true)", "for (;;)",
+        "WhenAll", "WhenAny", "Delay", "Parallel", "namespace ", "using System", "while (true)", "for (;;)", CorpusCase.NextFile,
     ];
 
     /// <summary>All of them.</summary>

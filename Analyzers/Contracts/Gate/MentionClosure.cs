@@ -34,7 +34,7 @@ internal sealed class MentionClosure
     public int FilesRead { get; private set; }
 
     /// <summary>Runs to the fixpoint. <paramref name="names"/> is changed on the way and must not be used by anybody else.</summary>
-    public static (ImmutableDictionary<SyntaxTree, FileMentions> Files, int FilesRead) Compute(
+    public static (IReadOnlyDictionary<SyntaxTree, FileMentions> Files, int FilesRead) Compute(
         Compilation compilation, NameRoles names, Relevance relevance)
     {
         var closure = new MentionClosure(compilation, names, relevance);
@@ -47,7 +47,7 @@ internal sealed class MentionClosure
                 closure.Read(tree);
         }
 
-        return (closure._mentions.ToImmutableDictionary(), closure.FilesRead);
+        return (closure._mentions, closure.FilesRead);
     }
 
     private void Read(SyntaxTree tree)

@@ -5,8 +5,8 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.Analyzers.Contracts.Gate;
 
 /// <summary>
-/// Finds names in a file's text: one pass over its characters, one look-up an identifier, no tokens and no nodes. It does not tell code
-/// from comments and strings; a name that stands there costs an analysis, never a finding.
+/// Finds names in a file's text: one pass over its characters, a look-up for each identifier that begins as a name does, no tokens and no nodes.
+/// It does not tell code from comments and strings; a name that stands there costs an analysis, never a finding.
 /// </summary>
 internal static class MentionScanner
 {
@@ -28,9 +28,15 @@ internal static class MentionScanner
     private static void Scan(char[] buffer, int length, NameTable names, List<Mention> mentions)
     {
         var position = 0;
-        while (position < length)
+        while ((position = names.NextBeginning(buffer, position, length)) < length)
         {
             var character = buffer[position];
+            if ((character == '\\' || IsStart(character)) && position > 0 && IsPart(buffer[position - 1]))
+            {
+                position++;
+                continue;
+            }
+
             if (IsStart(character))
             {
                 var start = position;

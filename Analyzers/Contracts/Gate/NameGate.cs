@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -49,5 +48,5 @@ internal sealed class NameGate
     public IEnumerable<int> MentionsIn(MemberDeclarationSyntax member) =>
         _state.Value.Files.TryGetValue(member.SyntaxTree, out var file) ? file.PositionsWithin(member.Span) : [];
 
-    private sealed record State(ImmutableDictionary<SyntaxTree, FileMentions> Files, int FilesRead, Relevance Relevance);
+    private sealed record State(IReadOnlyDictionary<SyntaxTree, FileMentions> Files, int FilesRead, Relevance Relevance);
 }

@@ -10,6 +10,9 @@ internal sealed class NameTable
     // By character; empty where none is watched. Operators and brackets are ASCII.
     private readonly MentionRole[] _characters = [];
 
+    // Invariant: set, by its lower byte, for each character that is watched or that a name begins with, escaped or not.
+    private readonly bool[] _beginnings = new bool[byte.MaxValue + 1];
+
     // Invariant: bit n is set if some name has n characters (63 stands for 63 and more). Most identifiers stop here.
     private readonly ulong _lengths;
 
@@ -23,8 +26,10 @@ internal sealed class NameTable
         _names = new string?[size];
         _roles = new MentionRole[size];
         _mask = size - 1;
-        foreach (var pair in names)
+        _beginnings['\\'] = true;
+        foreach (var pair in names.Where(static pair => pair.Key.Length > 0))
         {
+            _beginnings[(byte)pair.Key[0]] = true;
             _lengths |= 1UL << Math.Min(pair.Key.Length, 63);
             var slot = Hash(pair.Key) & _mask;
             while (_names[slot] is { } taken && taken != pair.Key)
@@ -37,7 +42,19 @@ internal sealed class NameTable
             return;
         _characters = new MentionRole[128];
         foreach (var pair in characters)
+        {
             _characters[pair.Key] = pair.Value;
+            _beginnings[pair.Key] = true;
+        }
+    }
+
+    /// <summary>The first position from <paramref name="start"/> on at which something of the table may stand; <paramref name="end"/> where there is none.</summary>
+    public int NextBeginning(char[] buffer, int start, int end)
+    {
+        var beginnings = _beginnings;
+        while (start < end && !beginnings[(byte)buffer[start]])
+            start++;
+        return start;
     }
 
     public static int AddToHash(int hash, char character) => unchecked((hash * 31) + character);

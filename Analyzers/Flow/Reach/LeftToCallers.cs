@@ -62,7 +62,7 @@ internal sealed class LeftToCallers(AnalysisContext context)
             _losing.Add(root.Method!.OriginalDefinition);
     }
 
-    /// <summary>The findings of all that was added, once every member of the file has been followed.</summary>
+    /// <summary>The findings of all that was added, once every member of the files has been followed.</summary>
     /// <param name="analyzeAlone">Follows private code as if nobody called it.</param>
     public ImmutableArray<Finding> Judge(Func<Frame, ImmutableArray<Finding>> analyzeAlone)
     {
@@ -77,7 +77,7 @@ internal sealed class LeftToCallers(AnalysisContext context)
         {
             if (_alone.TryGetValue(method, out var isLosing))
                 return isLosing;
-            if (!_left.TryGetValue(method, out var left) || _dischargedByCallers.Contains(method) || new PassedConstants(context).IsCalledElsewhere((IMethodSymbol)method))
+            if (!_left.TryGetValue(method, out var left) || _dischargedByCallers.Contains(method))
                 return false;
             _alone.Add(method, false);
             foreach (var finding in analyzeAlone(left.Root))

@@ -41,14 +41,14 @@ internal sealed class PassedConstants(AnalysisContext context)
     }
 
     /// <summary>
-    /// Whether all who run the method are followed into it from members of its file: what it takes out of an owned field, <c>if (_page is null) Load();</c>, they know better.
+    /// Whether all who run the method are followed into it: what it takes out of an owned field, <c>if (_page is null) Load();</c>, they know better.
     /// </summary>
     public bool AreAllFollowed(IMethodSymbol method)
     {
         if (!HasKnownCallers(method) || method.DeclaringSyntaxReferences is not [var reference])
             return false;
         var mentions = MentionsOf(method).Where(name => name.SyntaxTree != reference.SyntaxTree || !reference.Span.Contains(name.Span)).ToArray();
-        return mentions.Length > 0 && mentions.All(name => name.SyntaxTree == reference.SyntaxTree && CallOf(name) is not null && !name.Ancestors().OfType<AnonymousFunctionExpressionSyntax>().Any());
+        return mentions.Length > 0 && mentions.All(name => CallOf(name) is not null && !name.Ancestors().OfType<AnonymousFunctionExpressionSyntax>().Any());
     }
 
     /// <summary><c>_pump = PumpAsync();</c> goes on when others have filled what its caller knew to be empty.</summary>
@@ -76,10 +76,6 @@ internal sealed class PassedConstants(AnalysisContext context)
 
     /// <summary>Whether the method only runs where it is handed to somebody, <c>Task.Run(Pump)</c>, or not at all.</summary>
     public bool IsNeverCalled(IMethodSymbol method) => HasKnownCallers(method) && MentionsOf(method).All(name => CallOf(name) is null && !IsPassedToPrivate(name));
-
-    /// <summary>Whether another file of its type calls the method.</summary>
-    public bool IsCalledElsewhere(IMethodSymbol method) =>
-        method.MethodKind == MethodKind.Ordinary && method.ContainingType.DeclaringSyntaxReferences.Length > 1 && MentionsOf(method).Any(name => CallOf(name) is not null && method.DeclaringSyntaxReferences.All(declared => declared.SyntaxTree != name.SyntaxTree));
 
     /// <summary>Where the method is not called but meant: <c>_timer = new Timer(Flush, …);</c></summary>
     public IEnumerable<SimpleNameSyntax> HandedOverAt(IMethodSymbol method) => HasKnownCallers(method) ? MentionsOf(method).Where(name => CallOf(name) is null && !UseOf(name).Parent.IsKind(SyntaxKind.SubtractAssignmentExpression)) : Enumerable.Empty<SimpleNameSyntax>();

@@ -14,18 +14,18 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
     {
         if (context.Contracts is not { } contracts)
             return;
+        // One action a type: one a member costs the compiler more than all that is asked here.
         context.Start.RegisterSymbolAction(
             symbol =>
             {
-                if (Check(contracts, symbol.Symbol) is { } diagnostic)
-                    symbol.ReportDiagnostic(diagnostic);
-            },
-            SymbolKind.Method,
-            SymbolKind.Property);
-        context.Start.RegisterSymbolAction(
-            symbol =>
-            {
-                foreach (var diagnostic in CheckInherited(contracts, (INamedTypeSymbol)symbol.Symbol))
+                var type = (INamedTypeSymbol)symbol.Symbol;
+                foreach (var member in type.GetMembers())
+                {
+                    if (Check(contracts, member) is { } changed)
+                        symbol.ReportDiagnostic(changed);
+                }
+
+                foreach (var diagnostic in CheckInherited(contracts, type))
                     symbol.ReportDiagnostic(diagnostic);
             },
             SymbolKind.NamedType);
@@ -54,7 +54,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
 
     private Diagnostic? Check(MemoryContracts contracts, ISymbol member)
     {
-        if (member is IMethodSymbol { AssociatedSymbol: not null } || !contracts.MayBeMarked(member))
+        if (member is not (IMethodSymbol { AssociatedSymbol: null } or IPropertySymbol) || member.IsImplicitlyDeclared || !contracts.MayBeMarked(member))
             return null;
 
         var own = contracts.OwnContract(member);

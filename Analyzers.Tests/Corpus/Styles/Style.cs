@@ -1,0 +1,44 @@
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Corpus.Styles;
+
+/// <summary>Another way to write the same program, as another author, or a clean-up in an IDE, would.</summary>
+/// <param name="Name">How the runner and listings call it.</param>
+/// <param name="Apply">The program of the model's tree in this style; a node that is equivalent to its root where the style has nothing to change.</param>
+internal sealed record Style(string Name, Func<SemanticModel, SyntaxNode> Apply)
+{
+    /// <summary>All styles. Those of a list can be applied one after the other; what one list does, the other one undoes.</summary>
+    public static readonly IReadOnlyList<Style[]> Lists =
+    [
+        [
+            new("ExplicitTypes", NameStyles.ExplicitTypes),
+            new("ThisQualified", NameStyles.ThisQualified),
+            new("Braced", StatementStyles.Braced),
+            new("BlockBodies", StatementStyles.BlockBodies),
+            new("UsingBlocks", StatementStyles.UsingBlocks),
+            new("StepsAdded", ExpressionStyles.StepsAdded),
+            new("NullOperators", ExpressionStyles.NullOperators),
+            new("StatementsAdded", StatementStyles.StatementsAdded),
+            new("TypePerFile", FileStyles.TypePerFile),
+        ],
+        [
+            new("Renamed", NameStyles.Renamed),
+            new("Unbraced", StatementStyles.Unbraced),
+            new("StepsPrefixed", ExpressionStyles.StepsPrefixed),
+            new("AssignmentsSpelled", ExpressionStyles.AssignmentsSpelled),
+            new("NullPatterns", ExpressionStyles.NullPatterns),
+            new("ComparisonsMirrored", ExpressionStyles.ComparisonsMirrored),
+            new("MemberPerFile", FileStyles.MemberPerFile),
+        ],
+        [
+            new("ArgumentsNamed", NameStyles.ArgumentsNamed),
+            new("ArgumentsInLocals", StatementStyles.ArgumentsInLocals),
+            new("ConditionsInLocals", StatementStyles.ConditionsInLocals),
+            new("ResultsInLocals", StatementStyles.ResultsInLocals),
+            new("IfsInverted", StatementStyles.IfsInverted),
+            new("ForEachCounted", StatementStyles.ForEachCounted),
+        ],
+    ];
+
+    public static IEnumerable<Style> All => Lists.SelectMany(list => list);
+}

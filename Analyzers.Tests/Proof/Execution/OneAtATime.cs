@@ -1,0 +1,33 @@
+using System.Collections.Concurrent;
+
+namespace MemTrace.Analyzers.Tests.Proof.Execution;
+
+/// <summary>
+/// Runs what follows the awaits of a program on the thread that runs the program, one after the other. A task that nobody awaits would otherwise ask for
+/// answers while the next run has begun.
+/// </summary>
+internal sealed class OneAtATime : SynchronizationContext, IDisposable
+{
+    private readonly ConcurrentQueue<Action> _posted = new();
+    private readonly SynchronizationContext? _outer = Current;
+
+    /// <summary>Is the context of this thread until it is disposed.</summary>
+    public OneAtATime() => SetSynchronizationContext(this);
+
+    public override void Post(SendOrPostCallback d, object? state) => _posted.Enqueue(() => d(state));
+
+    /// <summary>Goes on until the task has ended and nothing is left to run.</summary>
+    public void Finish(Task task)
+    {
+        var waiting = new SpinWait();
+        while (!task.IsCompleted || !_posted.IsEmpty)
+        {
+            if (_posted.TryDequeue(out var next))
+                next();
+            else
+                waiting.SpinOnce();
+        }
+    }
+
+    public void Dispose() => SetSynchronizationContext(_outer);
+}
