@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Symbols;
@@ -12,7 +13,7 @@ internal static class BackingFields
 {
     public static IEnumerable<IFieldSymbol> Of(IPropertySymbol property)
     {
-        if (property.GetMethod?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is not { } getter || Returned(getter) is not { } returned)
+        if (property.GetMethod?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is not { } getter || getter.Result is not { } returned)
             return Enumerable.Empty<IFieldSymbol>();
         var kept = returned is ConditionalExpressionSyntax either && property.IsIndexer ? new[] { either.WhenTrue, either.WhenFalse } : new[] { returned };
         return kept.Select(value => Kept(property, value)).OfType<IFieldSymbol>();
@@ -31,14 +32,6 @@ internal static class BackingFields
     {
         IArrayTypeSymbol array => array.ElementType,
         INamedTypeSymbol { TypeArguments: [.., var element] } => element,
-        _ => null,
-    };
-
-    private static ExpressionSyntax? Returned(SyntaxNode getter) => getter switch
-    {
-        ArrowExpressionClauseSyntax body => body.Expression,
-        AccessorDeclarationSyntax { ExpressionBody.Expression: var value } => value,
-        AccessorDeclarationSyntax { Body.Statements: [ReturnStatementSyntax { Expression: var value }] } => value,
         _ => null,
     };
 }

@@ -1,5 +1,6 @@
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -47,14 +48,14 @@ internal static class FillCounters
     /// <summary><c>if (_slots[_count] == null)</c> in front of a store there.</summary>
     private static bool IsAskedForNull(ElementAccessExpressionSyntax slot) => slot.Parent switch
     {
-        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression } test => test.Right.IsKind(SyntaxKind.NullLiteralExpression),
+        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression } test => test.Bound.IsKind(SyntaxKind.NullLiteralExpression),
         IsPatternExpressionSyntax { Pattern: ConstantPatternSyntax or UnaryPatternSyntax { Pattern: ConstantPatternSyntax } } => true,
         _ => false,
     };
 
     /// <summary>It is set to another place by code that leaves the slots as they are.</summary>
     private static bool IsCursor(ISymbol counter, ISymbol array) =>
-        Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).Any(write => write.Kind == WriteKind.Assigned && write.Node.IsKind(SyntaxKind.SimpleAssignmentExpression) &&
+        Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).Any(write => write.Node is { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Increment: null } &&
             write.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == array.Name) != true);
 
     private static string? Counter(ExpressionSyntax index) => index switch
@@ -74,13 +75,7 @@ internal static class FillCounters
 
         // Where the counter stands nothing is, before it is raised and after it is lowered.
         var member = slot.FirstAncestorOrSelf<MemberDeclarationSyntax>();
-        return member is not null && member.DescendantNodes().Any(node => node switch
-        {
-            PostfixUnaryExpressionSyntax step => NameOf(step.Operand) == counter && (isWritten || step.IsKind(SyntaxKind.PostDecrementExpression)),
-            PrefixUnaryExpressionSyntax step => NameOf(step.Operand) == counter && (isWritten || step.IsKind(SyntaxKind.PreDecrementExpression)),
-            AssignmentExpressionSyntax step => NameOf(step.Left) == counter && step.RawKind is (int)SyntaxKind.AddAssignmentExpression or (int)SyntaxKind.SubtractAssignmentExpression,
-            _ => false,
-        });
+        return member is not null && Writes.In(member, counter).Any(write => write.Node.Increment is { } step && (isWritten || !step.IsUp || step.Amount is not null));
     }
 
     private static string? NameOf(ExpressionSyntax expression) => expression switch

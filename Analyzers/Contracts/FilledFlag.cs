@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -61,7 +62,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
 
     private static bool IsAskedForNull(SyntaxNode node, string owned) => node switch
     {
-        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression or (int)SyntaxKind.CoalesceExpression } test => MemberNames.WrittenIn(test.Left) == owned,
+        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression or (int)SyntaxKind.CoalesceExpression } test => MemberNames.WrittenIn(test.Subject) == owned,
         IsPatternExpressionSyntax test => MemberNames.WrittenIn(test.Expression) == owned,
         ConditionalAccessExpressionSyntax access => MemberNames.WrittenIn(access.Expression) == owned,
         AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } write => MemberNames.WrittenIn(write.Left) == owned,
@@ -70,7 +71,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
 
     /// <summary>A number that is only compared with others, as a version is, says nothing.</summary>
     private static bool IsComparedWithConstant(SyntaxNode node, string flag) =>
-        (node switch { BinaryExpressionSyntax { Right: LiteralExpressionSyntax } comparison => comparison.Left, SwitchStatementSyntax choice => choice.Expression, _ => null })
+        (node switch { BinaryExpressionSyntax { Bound: LiteralExpressionSyntax } comparison => comparison.Subject, SwitchStatementSyntax choice => choice.Expression, _ => null })
         ?.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == flag) == true;
 
     /// <summary>Who takes the flag back looks at the field; a timer or a name that goes says less of it.</summary>

@@ -1,5 +1,6 @@
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -52,11 +53,11 @@ internal static class RingCounters
             .Any(name => name.Identifier.ValueText == MemberNames.WrittenIn(step.Left)) == true));
 
     private static bool IsLowered(ISymbol counter) =>
-        Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).Any(write => write.Kind == WriteKind.Lowered || write.Node.IsKind(SyntaxKind.SubtractAssignmentExpression));
+        Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).Any(write => write.Node.Increment is { IsUp: false });
 
     /// <summary>It goes down where a slot is emptied; where none ever is, it goes up, or back to zero.</summary>
     private static bool IsCounter(ISymbol counter) =>
-        IsLowered(counter) || Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).All(write => write.Kind is WriteKind.Raised or WriteKind.Declared || write.Node.IsKind(SyntaxKind.AddAssignmentExpression) || (write.Value is { } value && FlagWrites.IsDefault(value, null)));
+        IsLowered(counter) || Writes.Of(counter.ContainingType, counter.Name, CancellationToken.None).All(write => write.Kind == WriteKind.Declared || write.Node.Increment is { IsUp: true } || (write.Value is { } value && FlagWrites.IsDefault(value, null)));
 
     /// <summary>The second summand of an index that begins again at the end of the ring.</summary>
     private static string? EndOf(ExpressionSyntax index) =>

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -119,11 +120,11 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
         writes.Where(IsOfConstructor).OfType<AssignmentExpressionSyntax>().Select(write => write.Right).Append(Evaluator.InitializerOf(field, context.CancellationToken)).Any(first => first is not (null or LiteralExpressionSyntax { Token.Value: 0 or 0L }));
 
     private static bool IsStepDown(SyntaxNode write) =>
-        write.RawKind is (int)SyntaxKind.PostDecrementExpression or (int)SyntaxKind.PreDecrementExpression ||
+        write.Increment?.By == -1 ||
         write is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Decrement" } } };
 
     /// <summary>References are counted, and the last to go disposes: for it the count is what it was in the beginning.</summary>
     private static bool IsCountedUp(SyntaxNode write) =>
-        write.RawKind is (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PreIncrementExpression ||
+        write.Increment?.By == 1 ||
         write is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Increment" } } };
 }

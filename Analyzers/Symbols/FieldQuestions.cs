@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -13,7 +14,7 @@ internal static class FieldQuestions
 
     private static ExpressionSyntax? ConditionOf(SyntaxNode question) => question switch
     {
-        IfStatementSyntax { Condition: var condition } => condition,
+        IfStatementSyntax { Condition: var condition } => condition.Meant,
         WhileStatementSyntax { Condition: var condition } => condition,
         _ => null,
     };

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Runtime.CompilerServices;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -17,10 +18,10 @@ internal enum WriteKind
     /// <summary><c>(x, y) = value</c>.</summary>
     Deconstructed,
 
-    /// <summary><c>x++</c>.</summary>
+    /// <summary>By one: <c>x++</c>, <c>x += 1</c>, <c>x = x + 1</c>.</summary>
     Raised,
 
-    /// <summary><c>x--</c>.</summary>
+    /// <summary>The same downwards.</summary>
     Lowered,
 
     /// <summary><c>Fill(ref x)</c>.</summary>
@@ -49,10 +50,10 @@ internal static class Writes
     public static IEnumerable<Write> In(SyntaxNode source, string name) => s_known.GetValue(source, ReadAll)[name];
 
     /// <summary>The expression is assigned, stepped or passed by reference.</summary>
-    public static bool IsTarget(ExpressionSyntax expression) => expression.Parent switch
+    public static bool IsTarget(ExpressionSyntax expression) => expression.Qualified.Parent switch
     {
-        AssignmentExpressionSyntax assignment => assignment.Left == expression,
-        PostfixUnaryExpressionSyntax or PrefixUnaryExpressionSyntax => expression.Parent.Kind() is SyntaxKind.PostIncrementExpression or SyntaxKind.PostDecrementExpression or SyntaxKind.PreIncrementExpression or SyntaxKind.PreDecrementExpression,
+        AssignmentExpressionSyntax assignment => assignment.Left == expression.Qualified,
+        { Increment: not null } => true,
         ArgumentSyntax argument => !argument.RefKindKeyword.IsKind(SyntaxKind.None),
         _ => false,
     };
@@ -64,16 +65,14 @@ internal static class Writes
     {
         switch (node)
         {
+            case { Increment: { Amount: null } step }:
+                return One(MemberNames.WrittenIn(step.Target), step.IsUp ? WriteKind.Raised : WriteKind.Lowered, null);
             case AssignmentExpressionSyntax { Left: TupleExpressionSyntax tuple }:
                 return tuple.Arguments.Select(part => (MemberNames.WrittenIn(part.Expression), new Write(node, WriteKind.Deconstructed, null)));
             case AssignmentExpressionSyntax assignment:
                 return One(MemberNames.WrittenIn(assignment.Left), WriteKind.Assigned, assignment.Right);
             case ArgumentSyntax { RefKindKeyword.RawKind: not (int)SyntaxKind.None } argument:
                 return One(MemberNames.WrittenIn(argument.Expression), WriteKind.ByReference, null);
-            case PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PostDecrementExpression } step:
-                return One(MemberNames.WrittenIn(step.Operand), step.IsKind(SyntaxKind.PostIncrementExpression) ? WriteKind.Raised : WriteKind.Lowered, null);
-            case PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreIncrementExpression or (int)SyntaxKind.PreDecrementExpression } step:
-                return One(MemberNames.WrittenIn(step.Operand), step.IsKind(SyntaxKind.PreIncrementExpression) ? WriteKind.Raised : WriteKind.Lowered, null);
             case VariableDeclaratorSyntax { Initializer.Value: { } first, Parent.Parent: FieldDeclarationSyntax } field:
                 return One(field.Identifier.ValueText, WriteKind.Declared, first);
             case PropertyDeclarationSyntax { Initializer.Value: { } first } property:

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -40,7 +41,7 @@ internal sealed partial class Evaluator
     /// <summary>The number is what is left of another: <c>bytes - hot</c>, <c>bytes % page</c>, the half that is rounded up; or one of several that a function makes of it.</summary>
     private static bool IsRest(SyntaxNode amount)
     {
-        return Leaves(amount) || amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => WrittenTo(name.Identifier.ValueText).Any(Leaves));
+        return Leaves(amount) || amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Meant != name ? IsRest(name.Meant) : WrittenTo(name.Identifier.ValueText).Any(Leaves));
 
         static bool Leaves(SyntaxNode number) => number.DescendantNodesAndSelf().Any(node => node switch
         {
@@ -69,16 +70,16 @@ internal sealed partial class Evaluator
         var (from, number) = subtraction switch
         {
             BinaryExpressionSyntax binary => (binary.Left, binary.Right),
-            AssignmentExpressionSyntax assignment => (assignment.Left, assignment.Right),
+            { Increment: { } step } => (step.Target, step.Amount),
             _ => default,
         };
         if (number is null || MemberAround(subtraction) is not { } member)
             return false;
-        var (whole, text) = (from.ToString(), number.ToString());
+        var (whole, text) = (from.Text, number.Text);
         return member.DescendantNodes().Any(node => node switch
         {
-            ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument => argument.Expression.ToString() == text && IsReport(call, argument),
-            VariableDeclaratorSyntax { Initializer.Value: var value } declared => declared.Identifier.ValueText == text && value.ToString() == whole,
+            ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument => (argument.Expression.Text == text || argument.Expression.Meant.IsSameAs(number.Meant)) && IsReport(call, argument),
+            VariableDeclaratorSyntax { Initializer.Value: var value } declared => declared.Identifier.ValueText == text && value.Text == whole,
             _ => false,
         });
 

@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -36,7 +37,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>Evict(int.MaxValue)</c> sets no limit: what is counted, <c>evicted &lt; most</c>, never comes to it.</summary>
     private static ConstantValue? BelowGreatest(BinaryOperatorKind kind, Value left, Value right, IOperation at) =>
-        at is not IBinaryOperation { LeftOperand.Type.SpecialType: var type, RightOperand.ConstantValue.HasValue: false } || left is ConstantValue { Content: not 0L } ? null
+        at is not IBinaryOperation { LeftOperand.Type.SpecialType: var type, Bound.ConstantValue.HasValue: false } || left is ConstantValue { Content: not 0L } ? null
         : kind == BinaryOperatorKind.LessThan && IsGreatest(right, type) ? Value.True
         : kind == BinaryOperatorKind.GreaterThanOrEqual && IsGreatest(right, type) ? Value.False
         : null;
@@ -87,10 +88,10 @@ internal sealed partial class Evaluator
             _ => share.ToString(),
         };
         var uses = share.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<ExpressionSyntax>().Where(node => node.ToString() == name).ToArray();
-        return uses?.Any(use => use.Parent is ArgumentSyntax) == true && uses.Any(use => use.Parent switch
+        return uses?.Any(use => use.Used.Parent is ArgumentSyntax) == true && uses.Any(use => use.Parent switch
         {
             BinaryExpressionSyntax { RawKind: (int)SyntaxKind.SubtractExpression } rest => rest.Right == use && !IsQuota(rest.Left),
-            AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SubtractAssignmentExpression } rest => rest.Right == use && !IsQuota(rest.Left),
+            { Increment: { IsUp: false } rest } => rest.Amount == use && !IsQuota(rest.Target),
             _ => false,
         });
     }
@@ -125,7 +126,7 @@ internal sealed partial class Evaluator
         if (at is IBinaryOperation { LeftOperand: IConversionOperation { Operand.Type: { } one }, RightOperand: IConversionOperation { Operand.Type: { } other } } compared && !IsUnsigned(one) && !IsUnsigned(other))
         {
             // Of two numbers that are both read so the first is asked for, and the second is the length, which is not negative.
-            return compared.OperatorKind is BinaryOperatorKind.LessThan or BinaryOperatorKind.GreaterThanOrEqual ? IsWithin(Signed(left), Signed(right)) : IsBeyond(Signed(left), Signed(right));
+            return compared.Relation is BinaryOperatorKind.LessThan or BinaryOperatorKind.GreaterThanOrEqual ? IsWithin(Signed(left), Signed(right)) : IsBeyond(Signed(left), Signed(right));
         }
 
         return left is TermValue { Kind: TermKind.Unsigned } index ? IsWithin(index[0], right) : IsBeyond(left, Signed(right));

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -37,7 +38,7 @@ internal sealed partial class Evaluator
         }
 
         MayOverflow(binary, binary.IsChecked);
-        var combined = Combine(binary.OperatorKind, left, right, binary, binary.IsChecked);
+        var combined = binary.IsTurned ? Combine(binary.Relation, right, left, binary, binary.IsChecked) : Combine(binary.OperatorKind, left, right, binary, binary.IsChecked);
 
         // Null is neither below nor above a number.
         return binary is { IsLifted: true, Type.SpecialType: SpecialType.System_Boolean } && !IsComparison(binary)
@@ -50,7 +51,7 @@ internal sealed partial class Evaluator
     /// <summary><c>message.GetType() == typeof(Applied)</c> says that <c>message is Applied</c>, and of a sealed type no more.</summary>
     private Value? AsksForType(IBinaryOperation binary, Value left, Value right)
     {
-        if (!IsComparison(binary) || binary.LeftOperand is not IInvocationOperation { TargetMethod: { Name: "GetType", ContainingType.SpecialType: SpecialType.System_Object }, Instance: { } asked } || binary.RightOperand is not ITypeOfOperation { TypeOperand: var type } || PlaceOf(asked) is not { } place || S.Get(place) is not { } value)
+        if (!IsComparison(binary) || binary.Subject is not IInvocationOperation { TargetMethod: { Name: "GetType", ContainingType.SpecialType: SpecialType.System_Object }, Instance: { } asked } || binary.Bound is not ITypeOfOperation { TypeOperand: var type } || PlaceOf(asked) is not { } place || S.Get(place) is not { } value)
             return null;
         var isOfType = IsType(value, type, asked.Type, negated: false);
         var isExactly = type.IsSealed || type.IsValueType ? isOfType : And(isOfType, Equality(left, right));
@@ -261,7 +262,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private Value? EstimateOf(Value left, Value right, IOperation at)
     {
-        var isSum = at is ICompoundAssignmentOperation && SlotWrites.IsInLoop(at.Syntax) && MentionedCopies(left).Any() && MentionedCopies(right).Any();
+        var isSum = at.Syntax.Increment is not null && Loops.IsInLoop(at.Syntax) && MentionedCopies(left).Any() && MentionedCopies(right).Any();
         if (!isSum && (!IsOfEntry(left) || !IsOfEntry(right)))
             return null;
         var copies = MentionedCopies(left).Concat(MentionedCopies(right))
@@ -344,61 +345,6 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.Operator, unary.OperatorKind, operand) is { IsTooDeep: false } other ? other : Unknown(unary);
         }
     }
-
-    private Value EvaluateCompound(ICompoundAssignmentOperation compound)
-    {
-        var (old, operand) = EvaluateBoth(compound.Target, compound.Value);
-        operand = ShareByStep(compound, old, operand) ?? operand;
-        var result = CallOperator(compound.OperatorMethod, compound, (old, compound.Target), (operand, compound.Value));
-        if (result is not null && !compound.OperatorMethod!.IsStatic)
-            return old;
-        result ??= Narrow(Combine(compound.OperatorKind, old, operand, compound, compound.IsChecked), compound.Value.Type, compound.Target.Type, compound.IsChecked);
-        MayOverflow(compound, compound.IsChecked);
-        Assign(compound.Target, result, compound);
-        NoteCounted(compound.Target, operand, compound);
-        return result;
-    }
-
-    private Value EvaluateIncrement(IIncrementOrDecrementOperation increment)
-    {
-        var old = Evaluate(increment.Target);
-        if (increment.OperatorMethod is { IsStatic: true } method && CallOperator(method, increment, (old, increment.Target)) is { } next)
-        {
-            Assign(increment.Target, next, increment);
-            return increment.IsPostfix ? old : next;
-        }
-
-        var kind = increment.Kind == OperationKind.Increment ? BinaryOperatorKind.Add : BinaryOperatorKind.Subtract;
-
-        // An index that begins with the count, `for (var i = _count; i-- > 0;)`, leaves that as it is.
-        var isIndex = increment.Target is ILocalReferenceOperation && IsAskedFirst(increment);
-        var result = (kind == BinaryOperatorKind.Subtract && !isIndex ? Lower(old, increment) : null) ?? Arithmetic(kind, old, Value.One, increment);
-        if (kind == BinaryOperatorKind.Add)
-            StayBelow(old, result, IsKeptUpTo(increment.Syntax));
-        Assign(increment.Target, result, increment);
-        NoteCounted(increment.Target, Value.One, increment);
-        return increment.IsPostfix ? old : result;
-    }
-
-    /// <summary>One more than what is below a limit is not above it.</summary>
-    private void StayBelow(Value number, Value next, bool isInclusive)
-    {
-        if (number is not (UnknownValue or TermValue { Kind: TermKind.Add }) || next is not TermValue { Kind: TermKind.Add })
-            return;
-        foreach (var limit in S.Facts.Keys.OfType<TermValue>().Where(key => key.Kind is TermKind.Less or TermKind.Equal && key.Arguments.Contains(number)).Select(key => key[0].Equals(number) ? key[1] : key[0]).Distinct().ToArray())
-        {
-            if (limit is ConstantValue)
-                continue;
-            if (Assumptions.Decide(S, new TermValue(TermKind.Less, null, number, limit)) == true)
-                S.Learn(new TermValue(TermKind.Less, null, limit, next), Fact.Nothing with { Truth = false });
-            else if (isInclusive && Assumptions.Decide(S, new TermValue(TermKind.Less, null, limit, number)) == false)
-                S.Learn(new TermValue(TermKind.Less, null, new TermValue(TermKind.Add, null, limit, Value.One), next), Fact.Nothing with { Truth = false });
-        }
-    }
-
-    /// <summary><c>for (…; i &lt;= last; i++)</c></summary>
-    private static bool IsKeptUpTo(SyntaxNode step) =>
-        step.Ancestors().Select(LoopCondition).FirstOrDefault(condition => condition is not null) is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LessThanOrEqualExpression };
 
     private Value EvaluateConversion(IConversionOperation conversion)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -27,17 +28,15 @@ internal sealed partial class Evaluator
 
     private bool IsRunningTotal(ExpressionSyntax total, SyntaxNode number) => Context.Graphs.ModelOf(number.SyntaxTree).GetSymbolInfo(total, Context.CancellationToken).Symbol switch
     {
-        ILocalSymbol local => SyntaxOf(local, Context.CancellationToken) is VariableDeclaratorSyntax { Initializer.Value: (InvocationExpressionSyntax or AssignmentExpressionSyntax or BinaryExpressionSyntax) and var value } && IsRunningTotal(value),
         (IFieldSymbol { DeclaredAccessibility: Accessibility.Private } or IPropertySymbol { SetMethod.DeclaredAccessibility: Accessibility.Private }) and var member =>
             (member.IsStatic || ThisValue().Equals(Value.This)) && IsGrowing(member) && !IsTakenBack(member, number),
         _ => false,
     };
 
-    private static IEnumerable<ExpressionSyntax> TotalsWrittenIn(SyntaxNode number) => number switch
+    private static IEnumerable<ExpressionSyntax> TotalsWrittenIn(SyntaxNode number) => (number as ExpressionSyntax)?.Meant switch
     {
-        ParenthesizedExpressionSyntax inner => TotalsWrittenIn(inner.Expression),
         BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum => TotalsWrittenIn(sum.Left).Concat(TotalsWrittenIn(sum.Right)),
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } addition => TotalsWrittenIn(addition.Left),
+        { Increment: { IsUp: true } addition } => TotalsWrittenIn(addition.Target),
         InvocationExpressionSyntax call when IsAtomicAddition(call) => TotalsWrittenIn(call.ArgumentList.Arguments[0].Expression),
         ExpressionSyntax name when name is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax || MemberNames.WrittenIn(name) is not null => [name],
         _ => [],
@@ -65,8 +64,8 @@ internal sealed partial class Evaluator
     {
         var reporting = number.FirstAncestorOrSelf<MemberDeclarationSyntax>();
         var writes = WritesOf(member);
-        var added = writes.Select(write => write.Value?.ToString()).ToArray();
-        return writes.Any(write => TakenOff(write) is { } less && (MemberNames.WrittenIn(less) == member.Name || (IsReached(write.Node) && (less is not MemberAccessExpressionSyntax || added.Count(text => text == less.ToString()) > 1))));
+        var added = writes.Select(write => write.Node.Increment?.Amount?.Text).ToArray();
+        return writes.Any(write => TakenOff(write) is { } less && (MemberNames.WrittenIn(less) == member.Name || (IsReached(write.Node) && (less is not MemberAccessExpressionSyntax || added.Count(text => text == less.Text) > 1))));
 
         bool IsReached(SyntaxNode write) =>
             write.FirstAncestorOrSelf<MemberDeclarationSyntax>() is var taking && (taking == reporting || (taking is MethodDeclarationSyntax method && reporting?.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == method.Identifier.ValueText) == true));
@@ -75,26 +74,21 @@ internal sealed partial class Evaluator
     /// <summary>What the code takes off the total; null where it does something else.</summary>
     private static ExpressionSyntax? TakenOff(Write write) => write switch
     {
-        { Node: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SubtractAssignmentExpression, Right: var less } } => less,
+        { Node.Increment: { IsUp: false, Amount: var less } } => less,
         { Kind: WriteKind.ByReference, Node.Parent.Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [_, { Expression: PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.UnaryMinusExpression, Operand: var less } }] } call } when IsAtomic(call) => less,
         _ => null,
     };
 
     private static bool IsAddition(Write write, string total) => write switch
     {
-        { Node: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression }, Value: not PrefixUnaryExpressionSyntax } => true,
-        { Node: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression }, Value: IdentifierNameSyntax next } => IsSum(ValueOf(next), total),
-        { Node: AssignmentExpressionSyntax, Value: var sum } => IsSum(sum, total),
+        { Node.Increment: { } step } => step is { IsUp: true, Amount: not (null or PrefixUnaryExpressionSyntax) },
+        { Node: AssignmentExpressionSyntax, Value: { } sum } => IsSum(sum.Meant, total),
         { Kind: WriteKind.ByReference, Node.Parent.Parent: InvocationExpressionSyntax call } => IsAtomicAddition(call),
         _ => false,
     };
 
     private static bool IsSum(ExpressionSyntax? value, string total) =>
         value is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum && (MemberNames.WrittenIn(sum.Left) == total || MemberNames.WrittenIn(sum.Right) == total);
-
-    /// <summary>What the local was declared with.</summary>
-    private static ExpressionSyntax? ValueOf(IdentifierNameSyntax local) =>
-        local.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<VariableDeclaratorSyntax>().FirstOrDefault(variable => variable.Identifier.ValueText == local.Identifier.ValueText)?.Initializer?.Value;
 
     private static bool IsAtomicAddition(InvocationExpressionSyntax call) => IsAtomic(call) && call.ArgumentList.Arguments[1].Expression is not PrefixUnaryExpressionSyntax;
 

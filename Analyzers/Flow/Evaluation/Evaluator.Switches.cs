@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -39,7 +40,7 @@ internal sealed partial class Evaluator
 
     private static IOperation? AskedIn(IOperation condition) => condition switch
     {
-        IBinaryOperation comparison => comparison.LeftOperand,
+        IBinaryOperation comparison => comparison.Subject,
         IIsPatternOperation match => match.Value,
         IIsTypeOperation test => test.ValueOperand,
         IInvocationOperation { TargetMethod.Name: "Equals", Instance: { } asked } => asked,

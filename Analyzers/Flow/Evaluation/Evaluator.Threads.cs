@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -52,13 +53,13 @@ internal sealed partial class Evaluator
         var body = at.Ancestors().FirstOrDefault(node => node is MemberDeclarationSyntax or LocalFunctionStatementSyntax or AnonymousFunctionExpressionSyntax);
         var end = at is LockStatementSyntax entered ? entered.Expression.Span.End : at.Span.End;
         var next = body?.DescendantNodes().OfType<IdentifierNameSyntax>().FirstOrDefault(name => name.SpanStart > end && name.Identifier.ValueText == field.Name);
-        return next?.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access ? access : next;
+        return next?.Qualified;
     }
 
     private static bool IsTested(ExpressionSyntax tested) => tested.Parent switch
     {
         IsPatternExpressionSyntax or ConditionalAccessExpressionSyntax => true,
-        BinaryExpressionSyntax binary => binary.Left == tested && binary.Kind() is SyntaxKind.EqualsExpression or SyntaxKind.NotEqualsExpression or SyntaxKind.CoalesceExpression,
+        BinaryExpressionSyntax binary => binary.Subject == tested && binary.Kind() is SyntaxKind.EqualsExpression or SyntaxKind.NotEqualsExpression or SyntaxKind.CoalesceExpression,
         AssignmentExpressionSyntax assignment => assignment.IsKind(SyntaxKind.CoalesceAssignmentExpression) && assignment.Left == tested,
         _ => false,
     };

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -63,8 +64,8 @@ internal sealed partial class Evaluator
             return false;
         }
 
-        return body.DescendantNodes().OfType<AssignmentExpressionSyntax>().Where(write => write.Left.ToString() == total.ToString()).ToArray() is [var addition] &&
-            addition.Ancestors().Where(around => around is CommonForEachStatementSyntax || LoopCondition(around) is not null).All(loop => loop.Contains(number));
+        return body.DescendantNodes().OfType<AssignmentExpressionSyntax>().Where(write => write.Left.IsSameAs(total)).ToArray() is [var addition] &&
+            addition.Ancestors().Where(around => around is CommonForEachStatementSyntax || Loops.ConditionOf(around) is not null).All(loop => loop.Contains(number));
     }
 
     /// <summary>
@@ -72,13 +73,13 @@ internal sealed partial class Evaluator
     /// </summary>
     private void NoteTotalOfCall(SyntaxNode number)
     {
-        if (number is not MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax and var owner } total || !IsAddedByCall() || !IsRunningTotal(total, number))
+        if ((number as ExpressionSyntax)?.Meant is not MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax and var owner } total || !IsAddedByCall() || !IsRunningTotal(total, number))
             return;
         foreach (var copy in S.Copies.Where(c => c.IsPending && !c.IsBorrowed && c.Whole == 0))
             Verdict.Note(Verdict.Of(copy.Site).OthersAmounts, number.GetLocation(), S.Path, MemoryPortion.All, "it still counts the copies of earlier calls");
 
         bool IsAddedByCall() => number.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(call =>
-            call is { Expression: MemberAccessExpressionSyntax { Expression: var receiver }, ArgumentList.Arguments.Count: > 0 } && receiver.ToString() == owner.ToString() &&
+            call is { Expression: MemberAccessExpressionSyntax { Expression: var receiver }, ArgumentList.Arguments.Count: > 0 } && receiver.IsSameAs(owner) &&
             SymbolOf(call) is IMethodSymbol method && SyntaxOf(method, Context.CancellationToken) is { } body && Writes.In(body, total.Name.Identifier.ValueText).Any()) == true;
     }
 
@@ -117,8 +118,7 @@ internal sealed partial class Evaluator
     /// <summary>What the member is set to is a sum that has it in it.</summary>
     private static bool IsRaised(ExpressionSyntax target) => target.Parent switch
     {
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } => true,
-        AssignmentExpressionSyntax { Right: BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum } => sum.Left.ToString() == target.ToString() || sum.Right.ToString() == target.ToString(),
+        { Increment: { IsUp: true, Amount: not null } } => true,
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => IsAtomicAddition(call),
         _ => false,
     };

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -72,7 +73,7 @@ internal sealed partial class Evaluator
             return value;
         }
 
-        if (at.Parent is IArgumentOperation && TotalIn(instance, member, at) is { } total)
+        if ((at.Parent is IArgumentOperation || at.Syntax is ExpressionSyntax { Used.Parent: ArgumentSyntax }) && TotalIn(instance, member, at) is { } total)
             return total;
 
         // What is asked about a count is asked about the array.

@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -121,7 +122,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 var (buffer, slot) = EvaluateBoth(element.Instance, element.Argument);
                 return ReadElement(buffer, new[] { slot }, element);
             case ISimpleAssignmentOperation assignment:
-                return EvaluateAssignment(assignment);
+                return EvaluateSpelledOut(assignment) ?? EvaluateAssignment(assignment);
             case ICompoundAssignmentOperation compound:
                 return EvaluateCompound(compound);
             case IEventAssignmentOperation subscription:

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -11,9 +12,9 @@ namespace MemTrace.Analyzers.Flow;
 internal static class LastOut
 {
     /// <summary>Whether the branch was taken by the last one, or by another; null of any other condition.</summary>
-    public static bool? Of(PathNode node) => node.Kind != PathNodeKind.Branch ? null : node.Syntax switch
+    public static bool? Of(PathNode node) => node.Kind != PathNodeKind.Branch ? null : (node.Syntax as ExpressionSyntax)?.Meant switch
     {
-        BinaryExpressionSyntax { Left: var left, Right: var right } compared when IsZero(right) && IsCountedDown(left) => Of(compared.Kind(), node.Outcome),
+        BinaryExpressionSyntax { Subject: var left, Bound: var right } compared when IsZero(right) && IsCountedDown(left) => Of(compared.Relation, node.Outcome),
         IsPatternExpressionSyntax { Expression: var left, Pattern: ConstantPatternSyntax { Expression: var value } } when IsZero(value) && IsCountedDown(left) => node.Outcome,
         _ => null,
     };
@@ -51,13 +52,8 @@ internal static class LastOut
     private static bool IsZero(ExpressionSyntax value) => value is LiteralExpressionSyntax { Token.Value: 0 };
 
     /// <summary>The call itself, or a local that holds its result: <c>var left = Interlocked.Decrement(ref _holders);</c></summary>
-    private static bool IsCountedDown(ExpressionSyntax value) => value switch
-    {
-        ParenthesizedExpressionSyntax { Expression: var inner } => IsCountedDown(inner),
-        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Decrement", Expression: var type } } => type.ToString().EndsWith("Interlocked", System.StringComparison.Ordinal),
-        IdentifierNameSyntax { Identifier.ValueText: var name } => FunctionAround(value)?.DescendantNodes().OfType<VariableDeclaratorSyntax>().Any(local => local.Identifier.ValueText == name && local.Initializer is { Value: InvocationExpressionSyntax counted } && IsCountedDown(counted)) == true,
-        _ => false,
-    };
+    private static bool IsCountedDown(ExpressionSyntax value) =>
+        value.Meant is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Decrement", Expression: var type } } && type.Text.EndsWith("Interlocked", StringComparison.Ordinal);
 
     private static SyntaxNode? FunctionAround(SyntaxNode node) =>
         node.Ancestors().FirstOrDefault(outer => outer is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or MemberDeclarationSyntax);

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -27,7 +28,7 @@ internal static class Refusals
     private static bool IsTestedForNull(IdentifierNameSyntax name) => name.Parent switch
     {
         IsPatternExpressionSyntax { Pattern: ConstantPatternSyntax or UnaryPatternSyntax } => true,
-        BinaryExpressionSyntax test => test.Right.IsKind(SyntaxKind.NullLiteralExpression),
+        BinaryExpressionSyntax test => test.Bound.IsKind(SyntaxKind.NullLiteralExpression),
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: var called } } => called.ToString() is "nameof" or "ArgumentNullException.ThrowIfNull",
         _ => false,
     };

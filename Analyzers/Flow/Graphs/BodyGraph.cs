@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -79,9 +80,9 @@ internal sealed class BodyGraph
 
     /// <summary>The constant that the loop's condition keeps a local up to: 16 for <c>i &lt; 16</c>; null where it is no constant.</summary>
     public long? LimitOf(int loopHead, ISymbol variable) =>
-        Graph.Blocks[loopHead].BranchValue is IBinaryOperation { OperatorKind: BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual or BinaryOperatorKind.NotEquals } condition &&
-        condition.LeftOperand is ILocalReferenceOperation { Local: var counted } && SymbolEqualityComparer.Default.Equals(counted, variable) && condition.RightOperand.ConstantValue is { HasValue: true, Value: int limit }
-            ? condition.OperatorKind == BinaryOperatorKind.LessThanOrEqual ? limit + 1L : limit
+        Graph.Blocks[loopHead].BranchValue is IBinaryOperation { Relation: BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual or BinaryOperatorKind.NotEquals } condition &&
+        condition.Subject is ILocalReferenceOperation { Local: var counted } && SymbolEqualityComparer.Default.Equals(counted, variable) && condition.Bound.ConstantValue is { HasValue: true, Value: int limit }
+            ? condition.Relation == BinaryOperatorKind.LessThanOrEqual ? limit + 1L : limit
             : null;
 
     /// <summary>The body, or a function within it, calls the method by name.</summary>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -12,12 +13,12 @@ internal static class FilledParts
 {
     /// <summary>The head of a counting loop, without the name of its counter.</summary>
     /// <param name="End">The first number that the counter does not get to.</param>
-    private readonly record struct Head(string Start, string End, string Step);
+    private readonly record struct Head(string Start, string End, int Step);
 
     /// <summary>The array that the loop takes slots of; null where some code uses others, or where the loop goes through all from the first.</summary>
     public static ExpressionSyntax? UsedBy(ForStatementSyntax loop, SemanticModel model, CancellationToken cancellationToken)
     {
-        if (CounterOf(loop) is not { } counter || HeadOf(loop, counter, null) is null or { Start: "0", Step: "1" })
+        if (CounterOf(loop) is not { } counter || HeadOf(loop, counter, null) is null or { Start: "0", Step: 1 })
             return null;
         return loop.Statement.DescendantNodes().OfType<ElementAccessExpressionSyntax>()
             .Where(slot => MemberNames.WrittenIn(slot.Expression) is not null && IndexOf(slot, counter) is not null)
@@ -36,7 +37,7 @@ internal static class FilledParts
         var made = Writes.In(scope, array.Name).Select(write => write.Value).Append(declarator.Initializer?.Value).OfType<ExpressionSyntax>().Distinct().ToArray();
         if (made is not [ArrayCreationExpressionSyntax { Initializer: null, Type.RankSpecifiers: [{ Sizes: [var size] }, ..] }])
             return false;
-        var length = (array.Name, TextOf(size));
+        var length = (array.Name, size.Text);
         if (HeadOf(loop, counter, length) is not { } head || !IsSteady(loop, counter, array, scope, model))
             return false;
         var index = IndexOf(slot, counter);
@@ -44,7 +45,7 @@ internal static class FilledParts
 
         bool IsAlike(IdentifierNameSyntax name)
         {
-            ExpressionSyntax used = name.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } own ? own : name;
+            var used = name.Qualified;
             return used.Parent switch
             {
                 ElementAccessExpressionSyntax access when access.Expression == used => access.Ancestors().OfType<ForStatementSyntax>().Any(other =>
@@ -75,25 +76,19 @@ internal static class FilledParts
         name.Parent is VariableDeclarationSyntax || (name.Parent is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } access && access.Name == name);
 
     private static string? CounterOf(ForStatementSyntax loop) =>
-        loop is { Declaration.Variables: [{ Initializer: not null, Identifier.ValueText: var counter }], Incrementors.Count: 1, Condition: BinaryExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: var compared } } } && compared == counter ? counter : null;
+        loop is { Declaration.Variables: [{ Initializer: not null, Identifier.ValueText: var counter }], Incrementors.Count: 1, Condition: BinaryExpressionSyntax { Subject: IdentifierNameSyntax { Identifier.ValueText: var compared } } } && compared == counter ? counter : null;
 
     private static Head? HeadOf(ForStatementSyntax loop, string counter, (string Array, string Size)? length)
     {
         var condition = (BinaryExpressionSyntax)loop.Condition!;
-        var end = TextOf(condition.Right);
+        var end = condition.Bound.Text;
         if (length is var (array, size) && end == array + ".Length")
             end = size;
-        if (condition.IsKind(SyntaxKind.LessThanOrEqualExpression))
+        if (condition.Relation == SyntaxKind.LessThanOrEqualExpression)
             end = end.EndsWith("-1", StringComparison.Ordinal) ? end.Substring(0, end.Length - 2) : end + "+1";
-        else if (!condition.IsKind(SyntaxKind.LessThanExpression))
+        else if (condition.Relation != SyntaxKind.LessThanExpression)
             return null;
-        var step = loop.Incrementors[0] switch
-        {
-            PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression } or PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreIncrementExpression } => "1",
-            AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression, Right: LiteralExpressionSyntax wide } => TextOf(wide),
-            _ => null,
-        };
-        return step is null || Writes.In(loop.Statement, counter).Any() ? null : new Head(TextOf(loop.Declaration!.Variables[0].Initializer!.Value), end, step);
+        return loop.Incrementors[0].Increment?.By is not (> 0 and var step) || Writes.In(loop.Statement, counter).Any() ? null : new Head(loop.Declaration!.Variables[0].Initializer!.Value.Text, end, step);
     }
 
     /// <summary>How far below the counter the slot is: not at all, or by where the loop starts; null where it is another slot.</summary>
@@ -101,9 +96,7 @@ internal static class FilledParts
     {
         IdentifierNameSyntax name when name.Identifier.ValueText == counter => string.Empty,
         BinaryExpressionSyntax { RawKind: (int)SyntaxKind.SubtractExpression, Left: IdentifierNameSyntax name } below when name.Identifier.ValueText == counter &&
-            slot.Ancestors().OfType<ForStatementSyntax>().FirstOrDefault(loop => CounterOf(loop) == counter) is { } loop && TextOf(loop.Declaration!.Variables[0].Initializer!.Value) == TextOf(below.Right) => "start",
+            slot.Ancestors().OfType<ForStatementSyntax>().FirstOrDefault(loop => CounterOf(loop) == counter) is { } loop && loop.Declaration!.Variables[0].Initializer!.Value.Text == below.Right.Text => "start",
         _ => null,
     };
-
-    private static string TextOf(SyntaxNode node) => string.Concat(node.DescendantTokens().Select(token => token.Text));
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -36,16 +37,8 @@ internal sealed record GridLoops(ImmutableArray<ForStatementSyntax> Loops, Immut
 
     /// <summary>The name of what a loop counts up or down, each round by the same.</summary>
     public static string? CounterOf(ForStatementSyntax loop) =>
-        loop is { Declaration.Variables: [{ Initializer: not null, Identifier.ValueText: var counter }], Incrementors: [var step], Condition: BinaryExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: var compared } } } &&
-        compared == counter && StepOf(step) is not null && !Writes.In(loop.Statement, counter).Any() ? counter : null;
-
-    /// <summary>How far one round is from the next; below zero where the loop counts down.</summary>
-    public static long? StepOf(ExpressionSyntax step) => step switch
-    {
-        PostfixUnaryExpressionSyntax or PrefixUnaryExpressionSyntax => step.RawKind is (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PreIncrementExpression ? 1 : -1,
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression, Right: LiteralExpressionSyntax { Token.Value: int and > 0 and var wide } } => wide,
-        _ => null,
-    };
+        loop is { Declaration.Variables: [{ Initializer: not null, Identifier.ValueText: var counter }], Incrementors: [var step], Condition: BinaryExpressionSyntax { Subject: IdentifierNameSyntax { Identifier.ValueText: var compared } } } &&
+        compared == counter && step.Increment?.By is not (null or 0) && !Writes.In(loop.Statement, counter).Any() ? counter : null;
 
     private static IEnumerable<Cell> CellsIn(ForStatementSyntax loop)
     {
@@ -69,5 +62,5 @@ internal sealed record GridLoops(ImmutableArray<ForStatementSyntax> Loops, Immut
 
     /// <summary>Nothing between them runs the inner one again.</summary>
     private static bool IsRightIn(ForStatementSyntax inner, ForStatementSyntax outer) =>
-        !inner.Ancestors().TakeWhile(node => node != outer).Any(node => SlotWrites.IsLoop(node) || node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
+        !inner.Ancestors().TakeWhile(node => node != outer).Any(node => Spellings.Loops.IsLoop(node) || node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
 }

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -50,8 +51,7 @@ internal static class NewKeys
     /// <summary>The variable that the expression adds one to.</summary>
     private static string? RaisedBy(ExpressionSyntax expression) => expression switch
     {
-        PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression } step => MemberNames.WrittenIn(step.Operand),
-        PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreIncrementExpression } step => MemberNames.WrittenIn(step.Operand),
+        { Increment: { By: > 0 } step } => MemberNames.WrittenIn(step.Target),
         InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Increment" }, ArgumentList.Arguments: [{ Expression: var counter }] } => MemberNames.WrittenIn(counter),
         _ => null,
     };

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -72,7 +73,7 @@ internal readonly struct PageSteps
     private static bool CountsByOne(StatementSyntax loop, string name)
     {
         var steps = new PageSteps(loop, name);
-        return loop.DescendantNodes().Where(steps.IsChange).ToArray() is [{ RawKind: (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PreIncrementExpression, Parent: var place }] &&
+        return loop.DescendantNodes().Where(steps.IsChange).ToArray() is [{ Increment.By: 1, Parent: var place }] &&
                (place == loop || (place is ExpressionStatementSyntax && place.Parent == BodyOf(loop)));
     }
 
@@ -86,15 +87,13 @@ internal readonly struct PageSteps
     private bool IsChange(SyntaxNode node) => node switch
     {
         AssignmentExpressionSyntax assignment => IsIndex(assignment.Left),
-        PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreIncrementExpression or (int)SyntaxKind.PreDecrementExpression } prefix => IsIndex(prefix.Operand),
-        PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PostDecrementExpression } postfix => IsIndex(postfix.Operand),
-        _ => false,
+        _ => node.Increment is { } step && IsIndex(step.Target),
     };
 
     private ExpressionSyntax? OfStep(SyntaxNode step) => step switch
     {
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } raised => OfLength(raised.Right),
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } set => FromIndex(set.Right) is { } by ? OfLength(by) : OfEnd(set.Right),
+        { Increment: { } raised } => raised is { IsUp: true, Amount: { } by } ? OfLength(by) : null,
+        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } set => OfEnd(set.Right),
         _ => null,
     };
 

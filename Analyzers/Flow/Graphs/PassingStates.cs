@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Threading;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -25,7 +26,7 @@ internal sealed class PassingStates(INamedTypeSymbol type, CancellationToken can
     public bool FillOnce(ISymbol owned, SyntaxNode store)
     {
         var fills = Writes.Of(type, owned.Name, cancellationToken).Where(write => write.Kind != WriteKind.Assigned || !FlagWrites.IsDefault(write.Value!, null)).ToArray();
-        return fills is [{ Kind: WriteKind.Assigned, Node: var only }] && only.Span.IntersectsWith(store.Span) && !SlotWrites.IsInLoop(only) &&
+        return fills is [{ Kind: WriteKind.Assigned, Node: var only }] && only.Span.IntersectsWith(store.Span) && !Loops.IsInLoop(only) &&
                StagesOf(only).Any(stage => StateOf(stage) is { } state && IsLeft(stage, state) && IsPassedOnce(state, stage.Value, new List<ExpressionSyntax>()));
     }
 
@@ -82,8 +83,8 @@ internal sealed class PassingStates(INamedTypeSymbol type, CancellationToken can
         statement is ReturnStatementSyntax or ThrowStatementSyntax || statement is BlockSyntax { Statements: [.., ReturnStatementSyntax or ThrowStatementSyntax] };
 
     private static (string State, ExpressionSyntax Value)? Compared(ExpressionSyntax condition, bool isEqual) =>
-        condition is BinaryExpressionSyntax comparison && comparison.IsKind(isEqual ? SyntaxKind.EqualsExpression : SyntaxKind.NotEqualsExpression) && NameOf(comparison.Left) is { } state && IsConstant(comparison.Right)
-            ? (state, comparison.Right)
+        condition.Meant is BinaryExpressionSyntax comparison && comparison.IsKind(isEqual ? SyntaxKind.EqualsExpression : SyntaxKind.NotEqualsExpression) && NameOf(comparison.Subject) is { } state && IsConstant(comparison.Bound)
+            ? (state, comparison.Bound)
             : null;
 
     private static string? NameOf(ExpressionSyntax asked) => MemberNames.WrittenIn(asked is PostfixUnaryExpressionSyntax step ? step.Operand : asked);

@@ -1,5 +1,6 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -14,7 +15,7 @@ internal static class SharedKeys
 
     /// <summary>Whether an assignment in a loop may write over what an earlier round has put under the same key.</summary>
     public static bool IsUsedBy(IOperation store) =>
-        store is IAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [{ Value: var key }] } } && MemberOf(key) is { } member && IsShared(member) && SlotWrites.IsInLoop(store.Syntax);
+        store is IAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [{ Value: var key }] } } && MemberOf(key) is { } member && IsShared(member) && Loops.IsInLoop(store.Syntax);
 
     private static ISymbol? MemberOf(IOperation key) => key switch
     {

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -19,10 +20,10 @@ internal static class SlotWrites
     public static bool AreFilledByCounter(SyntaxNode creation, bool isOfMany)
     {
         if (creation.Parent is AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: var rows } } } made && made.FirstAncestorOrSelf<BlockSyntax>() is { } around)
-            return Named(around, rows).Any(row => row.Parent is ElementAccessExpressionSyntax { Parent: ElementAccessExpressionSyntax slot } && IsWrittenByCounter(slot, around));
+            return Locals.NamesIn(around, rows).Any(row => row.Parent is ElementAccessExpressionSyntax { Parent: ElementAccessExpressionSyntax slot } && IsWrittenByCounter(slot, around));
         if (creation.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } declarator } || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
             return false;
-        var uses = Named(block, name).ToArray();
+        var uses = Locals.NamesIn(block, name).ToArray();
         if (!isOfMany && !uses.Any(IsReplaced))
             return false;
         return uses.Any(slots => IsWrittenByCounter(slots, block) || IsFilledByReference(slots) || (slots.Parent is ArgumentSyntax argument && IsFilledBy(argument, block)));
@@ -35,22 +36,22 @@ internal static class SlotWrites
             AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var index }] } } => index,
             InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: var key }, _] } => key,
             _ => null,
-        }) is { } place && IsCounted(place, store.Ancestors().Where(IsLoop).ToArray());
+        }) is { } place && IsCounted(place, store.Ancestors().Where(Loops.IsLoop).ToArray());
 
     /// <summary>The new array only counts, <c>counts[kind]++</c>: which slot has which number is not worth a state.</summary>
     public static bool OnlyCount(SyntaxNode creation)
     {
         if (creation.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } declarator } || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
             return false;
-        var steps = Named(block, name).Select(slots => slots.Parent).OfType<ElementAccessExpressionSyntax>().Select(slot => slot.Parent)
+        var steps = Locals.NamesIn(block, name).Select(slots => slots.Parent).OfType<ElementAccessExpressionSyntax>().Select(slot => slot.Parent)
             .Where(use => use is PostfixUnaryExpressionSyntax or PrefixUnaryExpressionSyntax or AssignmentExpressionSyntax).ToArray();
-        return steps.Length > 0 && steps.All(step => (IsInLoop(step!) && step!.IsKind(SyntaxKind.PostIncrementExpression)) || step!.IsKind(SyntaxKind.PreIncrementExpression));
+        return steps.Length > 0 && steps.All(step => Loops.IsInLoop(step!) && step!.Increment?.By == 1);
     }
 
     /// <summary>The code takes the array's elements by the local.</summary>
     public static bool Indexes(ILocalSymbol counter, ILocalSymbol array) =>
         array.DeclaringSyntaxReferences is [var declaration] && declaration.GetSyntax().FirstAncestorOrSelf<BlockSyntax>() is { } block &&
-        Named(block, array.Name).Any(slots => slots.Parent is ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var index }] } &&
+        Locals.NamesIn(block, array.Name).Any(slots => slots.Parent is ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var index }] } &&
             index.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == counter.Name));
 
     /// <summary>Another, larger array may take its place.</summary>
@@ -66,7 +67,7 @@ internal static class SlotWrites
     /// <summary><c>foreach (ref var slot in slots.AsSpan()) slot = …</c></summary>
     private static bool IsFilledByReference(IdentifierNameSyntax slots) =>
         slots.Ancestors().OfType<ForEachStatementSyntax>().FirstOrDefault(loop => loop.Expression.Span.Contains(slots.Span)) is { Type: RefTypeSyntax } filling &&
-        Named(filling.Statement, filling.Identifier.ValueText).Any(slot => slot.Parent is AssignmentExpressionSyntax write && write.Left == slot);
+        Locals.NamesIn(filling.Statement, filling.Identifier.ValueText).Any(slot => slot.Parent is AssignmentExpressionSyntax write && write.Left == slot);
 
     /// <summary>A method of the same type, called in a loop, stores into the array under a counter.</summary>
     private static bool IsFilledBy(ArgumentSyntax argument, SyntaxNode block)
@@ -78,7 +79,7 @@ internal static class SlotWrites
         }
 
         return type.Members.OfType<MethodDeclarationSyntax>().Any(method => method.Identifier.ValueText == called && method.ParameterList.Parameters.Count > list.Arguments.IndexOf(argument) &&
-            Named(method, method.ParameterList.Parameters[list.Arguments.IndexOf(argument)].Identifier.ValueText).Any(slots => IsWrittenByCounter(slots, method)));
+            Locals.NamesIn(method, method.ParameterList.Parameters[list.Arguments.IndexOf(argument)].Identifier.ValueText).Any(slots => IsWrittenByCounter(slots, method)));
     }
 
     private static bool IsCounted(ExpressionSyntax index, SyntaxNode[] loops) => index switch
@@ -87,7 +88,7 @@ internal static class SlotWrites
         IdentifierNameSyntax { Identifier.ValueText: var counter } => loops.Any(loop =>
             loop is ForStatementSyntax { Declaration.Variables: var counted } && counted.Any(v => v.Identifier.ValueText == counter) ||
             loop is ForEachStatementSyntax { Expression: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Range" } } } range && range.Identifier.ValueText == counter ||
-            Named(loop, counter).Any(n => n.Parent is { RawKind: (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PreIncrementExpression or (int)SyntaxKind.AddAssignmentExpression })),
+            Writes.In(loop, counter).Any(write => write.Node.Increment is { IsUp: true })),
         _ => false,
     };
 
@@ -99,15 +100,15 @@ internal static class SlotWrites
     {
         if (assignment is not AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax { Expression: IdentifierNameSyntax slots, ArgumentList.Arguments: [{ Expression: var index }] } })
             return false;
-        var loop = assignment.Ancestors().FirstOrDefault(IsLoop);
+        var loop = assignment.Ancestors().FirstOrDefault(Loops.IsLoop);
         if (loop is null)
             return false;
 
         // Who looks at the slots in the loop may empty them in time.
-        if (Named(loop, slots.Identifier.ValueText).Any(n => n != slots && n.Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" }))
+        if (Locals.NamesIn(loop, slots.Identifier.ValueText).Any(n => n != slots && n.Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" }))
             return false;
         return CounterSteps.IsWrapped(index) || IsWrappedBefore(index, loop) || (CounterOf(index) is { } counter &&
-            Named(loop, counter.Identifier.ValueText).Any(n => n.Parent is AssignmentExpressionSyntax step && step.Left == n && (CounterSteps.Wraps(step) || IsZero(step.Right))));
+            Locals.NamesIn(loop, counter.Identifier.ValueText).Any(n => n.Parent is AssignmentExpressionSyntax step && step.Left == n && (CounterSteps.Wraps(step) || IsZero(step.Right))));
     }
 
     /// <summary><c>var slot = n % last.Length; last[slot] = …</c></summary>
@@ -118,17 +119,8 @@ internal static class SlotWrites
     /// <summary>The loop around the call also puts something into the collection that the call asks.</summary>
     public static bool GrowsAround(SyntaxNode call) =>
         call is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: var asked } } } &&
-        call.Ancestors().FirstOrDefault(IsLoop) is { } loop &&
-        Named(loop, asked).Any(n => n.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Add" or "TryAdd" } or ElementAccessExpressionSyntax { Parent: AssignmentExpressionSyntax });
-
-    /// <summary>The code runs again and again in its own member.</summary>
-    public static bool IsInLoop(SyntaxNode node) => LoopAround(node) is not null;
-
-    /// <summary>The innermost loop that the code stands in.</summary>
-    public static SyntaxNode? LoopAround(SyntaxNode node) => node.Ancestors().FirstOrDefault(IsLoop);
-
-    private static IEnumerable<IdentifierNameSyntax> Named(SyntaxNode within, string name) =>
-        within.DescendantNodes().OfType<IdentifierNameSyntax>().Where(n => n.Identifier.ValueText == name);
+        call.Ancestors().FirstOrDefault(Loops.IsLoop) is { } loop &&
+        Locals.NamesIn(loop, asked).Any(n => n.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Add" or "TryAdd" } or ElementAccessExpressionSyntax { Parent: AssignmentExpressionSyntax });
 
     private static IdentifierNameSyntax? CounterOf(ExpressionSyntax index) =>
         (index is PostfixUnaryExpressionSyntax step ? step.Operand : index) as IdentifierNameSyntax;
@@ -142,7 +134,5 @@ internal static class SlotWrites
     };
 
     /// <summary>What may run again and again: loops, and what they may call.</summary>
-    private static bool IsRepeated(SyntaxNode node) => IsLoop(node) || node is LocalFunctionStatementSyntax or LambdaExpressionSyntax or MethodDeclarationSyntax;
-
-    public static bool IsLoop(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
+    private static bool IsRepeated(SyntaxNode node) => Loops.IsLoop(node) || node is LocalFunctionStatementSyntax or LambdaExpressionSyntax or MethodDeclarationSyntax;
 }

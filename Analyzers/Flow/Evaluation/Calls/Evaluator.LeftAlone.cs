@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -56,7 +57,7 @@ internal sealed partial class Evaluator
     private void ForgetUnnamed(SyntaxNode at)
     {
         var running = S.Variables.Where(variable => variable.Key is { Owner: ILocalSymbol, Member: null } && ReadsIn(variable.Value).Count > 0).ToArray();
-        if (running.Length > 0 && !SlotWrites.IsInLoop(at))
+        if (running.Length > 0 && !Loops.IsInLoop(at))
             ForgetReads(running.Where(variable => !IsNamedAfter((ISymbol)variable.Key.Owner, at)).SelectMany(variable => ReadsIn(variable.Value)).Where(read => !IsAnyReleased(read)).ToArray());
     }
 
@@ -87,7 +88,7 @@ internal sealed partial class Evaluator
         if (tasks.Length == 1 && S.Object<ContainerObject>(tasks[0]) is { IsExact: true } known && known.AllItems.Count() == 1)
             return false;
         var waited = call.Syntax.Ancestors().FirstOrDefault(node => node is AwaitExpressionSyntax or StatementSyntax);
-        return waited is AwaitExpressionSyntax { Parent: ExpressionStatementSyntax } && !SlotWrites.IsInLoop(waited);
+        return waited is AwaitExpressionSyntax { Parent: ExpressionStatementSyntax } && !Loops.IsInLoop(waited);
     }
 
     /// <summary>An event of the object here goes on to call what it was given, until that is taken back.</summary>

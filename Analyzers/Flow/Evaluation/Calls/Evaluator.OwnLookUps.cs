@@ -1,5 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -44,7 +45,7 @@ internal sealed partial class Evaluator
     /// <summary>The names of the dictionary that the member looks into, and of the key.</summary>
     private static (string Pages, string Key)? LookUpIn(SyntaxNode declaration)
     {
-        var answer = AnswerOf(declaration);
+        var answer = declaration.Result;
         if (answer is ConditionalExpressionSyntax { WhenTrue: IdentifierNameSyntax, WhenFalse: LiteralExpressionSyntax { RawKind: (int)SyntaxKind.NullLiteralExpression or (int)SyntaxKind.DefaultLiteralExpression } } either)
             answer = either.Condition;
         return answer is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: var asked } access, ArgumentList.Arguments: { Count: var count } and [{ Expression: IdentifierNameSyntax key }, ..] } &&

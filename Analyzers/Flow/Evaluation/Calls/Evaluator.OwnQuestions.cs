@@ -1,5 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -14,7 +15,7 @@ internal sealed partial class Evaluator
     private bool IsOwnQuestion(IMethodSymbol method, Value? receiver)
     {
         if (!Value.This.Equals(receiver) || method is not { ReturnsVoid: false, IsStatic: false, IsAbstract: false, IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var declaration] } ||
-            Contracts.For(method) != MemberContract.None || AnswerOf(declaration.GetSyntax(Context.CancellationToken)) is not { } answer || !answer.DescendantNodesAndSelf().All(OnlyLooks))
+            Contracts.For(method) != MemberContract.None || declaration.GetSyntax(Context.CancellationToken).Result is not { } answer || !answer.DescendantNodesAndSelf().All(OnlyLooks))
         {
             return false;
         }
@@ -23,26 +24,13 @@ internal sealed partial class Evaluator
         return FieldsOf(method.ContainingType).Select(Storing).Any(member => names.Contains(member.Name) && (Contracts.For(member).Owns is not null || FilledBy(member).Length > 0));
     }
 
-    /// <summary>The one expression that the body returns.</summary>
-    private static ExpressionSyntax? AnswerOf(SyntaxNode declaration) => declaration switch
-    {
-        ArrowExpressionClauseSyntax arrow => arrow.Expression,
-        AccessorDeclarationSyntax { ExpressionBody: { } arrow } => arrow.Expression,
-        MethodDeclarationSyntax { ExpressionBody: { } arrow } => arrow.Expression,
-        AccessorDeclarationSyntax { Body.Statements: [ReturnStatementSyntax only] } => only.Expression,
-        MethodDeclarationSyntax { Body.Statements: [ReturnStatementSyntax only] } => only.Expression,
-        MethodDeclarationSyntax { Body.Statements: [LockStatementSyntax { Statement: ReturnStatementSyntax only }] } => only.Expression,
-        MethodDeclarationSyntax { Body.Statements: [LockStatementSyntax { Statement: BlockSyntax { Statements: [ReturnStatementSyntax only] } }] } => only.Expression,
-        _ => null,
-    };
-
     private static bool OnlyLooks(SyntaxNode node) => node switch
     {
         InvocationExpressionSyntax call => call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Contains" or "ContainsKey" or "Any" or "All" or "Count" or "Sum" or "FirstOrDefault" or "LastOrDefault" } || IsVolatileRead(call),
         ArgumentSyntax argument => argument.RefKindKeyword.IsKind(SyntaxKind.None) || argument.Parent?.Parent is InvocationExpressionSyntax call && IsVolatileRead(call),
         PostfixUnaryExpressionSyntax postfix => postfix.IsKind(SyntaxKind.SuppressNullableWarningExpression),
         PrefixUnaryExpressionSyntax prefix => !(prefix.IsKind(SyntaxKind.PreIncrementExpression) || prefix.IsKind(SyntaxKind.PreDecrementExpression)),
-        SimpleLambdaExpressionSyntax { ExpressionBody: not null } => true,
+        SimpleLambdaExpressionSyntax { Result: not null } => true,
         AssignmentExpressionSyntax or AnonymousFunctionExpressionSyntax or AwaitExpressionSyntax or BaseObjectCreationExpressionSyntax => false,
         _ => true,
     };

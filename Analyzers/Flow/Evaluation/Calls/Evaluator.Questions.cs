@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -60,7 +61,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>ids.OrderBy(id => id)</c></summary>
     private static bool IsElementItself(Value closure) =>
-        closure is TermValue { Data: IMethodSymbol function } && function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is SimpleLambdaExpressionSyntax { ExpressionBody: IdentifierNameSyntax named } lambda &&
+        closure is TermValue { Data: IMethodSymbol function } && function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is SimpleLambdaExpressionSyntax { Result: IdentifierNameSyntax named } lambda &&
         named.Identifier.ValueText == lambda.Parameter.Identifier.ValueText;
 
     /// <summary><c>text.All(char.IsDigit)</c></summary>

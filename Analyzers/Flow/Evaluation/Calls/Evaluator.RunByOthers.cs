@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -44,7 +45,7 @@ internal sealed partial class Evaluator
 
     private bool IsKeptByOthers(SimpleNameSyntax name)
     {
-        var use = Context.Graphs.ModelOf(name.SyntaxTree).GetOperation(name, Context.CancellationToken)?.Parent;
+        var use = Context.Graphs.ModelOf(name.SyntaxTree).GetOperation(name.Qualified, Context.CancellationToken)?.Parent;
         while (use is IDelegateCreationOperation or IConversionOperation)
             use = use.Parent;
         return use switch

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -168,8 +169,7 @@ internal sealed partial class Evaluator
         },
         AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.OrAssignmentExpression } => Value.True,
         AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AndAssignmentExpression } => Value.False,
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } => s_more,
-        PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression } or PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreIncrementExpression } => s_more,
+        { Increment.IsUp: true } => s_more,
         _ => s_anything,
     };
 

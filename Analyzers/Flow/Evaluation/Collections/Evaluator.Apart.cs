@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -119,7 +120,7 @@ internal sealed partial class Evaluator
     {
         if (!_remembered.TryGetValue(loop, out var names))
         {
-            var counter = (step as PostfixUnaryExpressionSyntax)?.Operand.ToString() ?? (step as PrefixUnaryExpressionSyntax)?.Operand.ToString();
+            var counter = step.Increment?.Target.Text;
             names = loop.DescendantNodes().OfType<AssignmentExpressionSyntax>()
                 .Where(set => set is { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: IdentifierNameSyntax, Right: IdentifierNameSyntax { Identifier.ValueText: var value } } && value == counter)
                 .Select(set => ((IdentifierNameSyntax)set.Left).Identifier.ValueText).Distinct().ToArray();
@@ -143,7 +144,7 @@ internal sealed partial class Evaluator
             .Any(asked => asked.RawKind is (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression && (IsNamed(asked.Left, counter.Owner) || IsNamed(asked.Right, counter.Owner))) == true;
     }
 
-    private static SyntaxNode? LoopAround(IOperation at) => at.Syntax.Ancestors().FirstOrDefault(node => LoopCondition(node) is not null);
+    private static SyntaxNode? LoopAround(IOperation at) => at.Syntax.Ancestors().FirstOrDefault(node => Loops.ConditionOf(node) is not null);
 
     private static bool IsNamed(ExpressionSyntax expression, object owner) =>
         owner is ILocalSymbol local && expression is IdentifierNameSyntax { Identifier.ValueText: var name } && name == local.Name;

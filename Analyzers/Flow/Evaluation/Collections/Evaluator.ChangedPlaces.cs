@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -15,7 +16,7 @@ internal sealed partial class Evaluator
     /// <summary>Two variables have just exchanged what they hold.</summary>
     private void ExchangeContents(IAssignmentOperation exchange)
     {
-        if (S.IsDead || NamesExchangedBy(exchange.Syntax) is not var (first, second) || !SlotWrites.IsInLoop(exchange.Syntax) ||
+        if (S.IsDead || NamesExchangedBy(exchange.Syntax) is not var (first, second) || !Loops.IsInLoop(exchange.Syntax) ||
             CollectionOf(first) is not { } one || CollectionOf(second) is not { } other || one.Id == other.Id)
         {
             return;

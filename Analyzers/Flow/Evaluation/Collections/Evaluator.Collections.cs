@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -297,7 +298,7 @@ internal sealed partial class Evaluator
     private static bool MustReplace(ContainerObject container, Value key, IOperation at) =>
         container is { Length: null, Owner: null } &&
         at is IAssignmentOperation { Target: IPropertyReferenceOperation { Property: { IsIndexer: true, ContainingType.TypeArguments.Length: 1 } } or IImplicitIndexerReferenceOperation } &&
-        (key.Contains(part => part is TermValue { Kind: TermKind.Size }) || !SlotWrites.IsInLoop(at.Syntax));
+        (key.Contains(part => part is TermValue { Kind: TermKind.Size }) || !Loops.IsInLoop(at.Syntax));
 
     /// <summary>What is put into an owned collection is its owner's duty.</summary>
     private void TakeIn(ContainerObject container, Value value, IOperation at)
@@ -319,7 +320,7 @@ internal sealed partial class Evaluator
             value = Unknown(at, "of an entry");
         value = AsRunningSum(container.Id, AsKey(value), at);
         var isExact = container.IsExact && container.Items.Length < MaximumExactItems && !IsEntries(value) && (container.IsTally || !container.HasEqualData()) &&
-                      (!container.Items.Contains(value) || (container is { IsTally: true, Items.Length: < MaximumTallies } && value is ConstantValue && !SlotWrites.IsInLoop(at.Syntax)) || (IsOneCopy(value) && !IsSet(at) && container.Items.Count(i => i.Equals(value)) == 1));
+                      (!container.Items.Contains(value) || (container is { IsTally: true, Items.Length: < MaximumTallies } && value is ConstantValue && !Loops.IsInLoop(at.Syntax)) || (IsOneCopy(value) && !IsSet(at) && container.Items.Count(i => i.Equals(value)) == 1));
 
         // Only a queue is taken from where nothing is added.
         if (at is not IInvocationOperation { TargetMethod: { Name: "Enqueue", ContainingType.Name: "Queue" or "ConcurrentQueue" } })

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -10,7 +11,7 @@ internal sealed partial class Evaluator
     /// <returns>Null where the condition is no such one, or the field counts nothing that is owned.</returns>
     private Value? CountDown(IBinaryOperation binary)
     {
-        if (binary is not { OperatorKind: BinaryOperatorKind.GreaterThan, LeftOperand: IIncrementOrDecrementOperation { Target: IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } counter } step, RightOperand.ConstantValue: { HasValue: true, Value: 0 } } ||
+        if (binary is not { Subject: IIncrementOrDecrementOperation { Target: IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } counter } step } ||
             !IsAskedFirst(step) || Evaluate(counter) is not { } count || CountedBy(count) is not { } array)
         {
             return null;
@@ -34,6 +35,6 @@ internal sealed partial class Evaluator
     }
 
     /// <summary><c>i-- > 0</c></summary>
-    private static bool IsAskedFirst(IIncrementOrDecrementOperation step) =>
-        step is { Kind: OperationKind.Decrement, IsPostfix: true, Parent: IBinaryOperation { OperatorKind: BinaryOperatorKind.GreaterThan, RightOperand.ConstantValue: { HasValue: true, Value: 0 } } };
+    private static bool IsAskedFirst(IOperation step) =>
+        step is IIncrementOrDecrementOperation { Kind: OperationKind.Decrement, IsPostfix: true, Parent: IBinaryOperation { Relation: BinaryOperatorKind.GreaterThan, Bound.ConstantValue: { HasValue: true, Value: 0 } } };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -15,7 +16,7 @@ internal sealed partial class Evaluator
     /// <summary>Notes the loop in which a variable is raised, or the block where there is none.</summary>
     private void NoteCountedBeside(ISymbol counter, SyntaxNode place, SyntaxNode raised)
     {
-        var around = place.Ancestors().TakeWhile(node => node is not MemberDeclarationSyntax).FirstOrDefault(node => node is CommonForEachStatementSyntax || LoopCondition(node) is not null) ??
+        var around = place.Ancestors().TakeWhile(node => node is not MemberDeclarationSyntax).FirstOrDefault(node => node is CommonForEachStatementSyntax || Loops.ConditionOf(node) is not null) ??
                      raised.FirstAncestorOrSelf<BlockSyntax>();
         if (around is null)
             return;

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -56,7 +57,7 @@ internal sealed partial class Evaluator
 
     /// <summary>What the innermost loop goes through, or its condition.</summary>
     private static SyntaxNode? LoopedOver(SyntaxNode node) =>
-        node.Ancestors().Select(around => around is CommonForEachStatementSyntax loop ? loop.Expression : LoopCondition(around)).FirstOrDefault(over => over is not null);
+        node.Ancestors().Select(around => around is CommonForEachStatementSyntax loop ? loop.Expression : Loops.ConditionOf(around)).FirstOrDefault(over => over is not null);
 
     /// <summary>The number that is reported counts entries, or was computed from one that does.</summary>
     private void NoteReportedCount(SyntaxNode number)

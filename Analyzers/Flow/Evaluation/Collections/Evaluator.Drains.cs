@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -68,7 +69,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>while (queue.Count > 0)</c> around code that takes the next out asks whether there is one.</summary>
     private Value? AdvanceDrain(IOperation at) =>
-        at is IBinaryOperation { LeftOperand: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } && IsLoopCondition(at) &&
+        at is IBinaryOperation { Subject: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } && IsLoopCondition(at) &&
         at.Syntax.Parent!.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(member => member.Name.Identifier.ValueText is "Dequeue" or "Pop") &&
         S.Object<ContainerObject>(Evaluate(queue)) is { } entries && IsOneAhead(entries, at) is { } isThere
             ? Value.Boolean(isThere)

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -54,7 +55,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The number may be in the set already: <c>sizes.Add(entry.Size)</c></summary>
     private static Value AddedToSet(ContainerObject set, Value value, IInvocationOperation call) =>
-        value is AmountValue size && IsSet(call) && (set.IsEmpty == false || SlotWrites.IsInLoop(call.Syntax)) ? size.AsPart() : value;
+        value is AmountValue size && IsSet(call) && (set.IsEmpty == false || Loops.IsInLoop(call.Syntax)) ? size.AsPart() : value;
 
     private static bool IsComparedByReference(ITypeSymbol type)
     {

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -75,7 +76,7 @@ internal sealed partial class Evaluator
         {
             loop = tree.GetRoot(Context.CancellationToken).FindNode(place.SourceSpan).Ancestors()
                 .TakeWhile(n => n is not (MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax))
-                .FirstOrDefault(SlotWrites.IsLoop);
+                .FirstOrDefault(Loops.IsLoop);
             _loops.Add(place, loop);
         }
 

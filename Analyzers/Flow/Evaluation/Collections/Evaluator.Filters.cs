@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -250,7 +251,7 @@ internal sealed partial class Evaluator
 
     /// <summary>A function of statements may do more than answer.</summary>
     private static bool IsOneExpression(Value closure) => closure is TermValue { Data: IMethodSymbol function } &&
-        function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is AnonymousFunctionExpressionSyntax { ExpressionBody: not null };
+        function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is AnonymousFunctionExpressionSyntax { Result: not null };
 
     /// <summary>The condition on any element is on whether it is there, or on how much it holds.</summary>
     private bool AsksWhetherThere(Value condition) => condition switch

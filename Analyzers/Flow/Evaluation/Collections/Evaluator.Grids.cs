@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -158,8 +159,8 @@ internal sealed partial class Evaluator
     /// <param name="begun">Where a loop that has begun already began.</param>
     private Value? NumbersIn(ForStatementSyntax loop, Value? begun, SemanticModel model)
     {
-        if (loop is not { Declaration.Variables: [{ Initializer.Value: var start }], Condition: BinaryExpressionSyntax { Right: var limit } condition, Incrementors: [var step] } ||
-            (begun ?? ValueOf(start, model)) is not { } first || ValueOf(limit, model) is not { } last || GridLoops.StepOf(step) is not { } width || model.GetOperation(condition) is not { } at)
+        if (loop is not { Declaration.Variables: [{ Initializer.Value: var start }], Condition: BinaryExpressionSyntax { Bound: var limit } condition, Incrementors: [var step] } ||
+            (begun ?? ValueOf(start, model)) is not { } first || ValueOf(limit, model) is not { } last || step.Increment?.By is not { } width || model.GetOperation(condition) is not { } at)
         {
             return null;
         }
@@ -169,7 +170,7 @@ internal sealed partial class Evaluator
             (first, last) = (isInclusive ? last : Above(last), Above(first));
         else if (isInclusive)
             last = Above(last);
-        return new TermValue(TermKind.Tuple, Numbers, first, last, new ConstantValue(Math.Abs(width)));
+        return new TermValue(TermKind.Tuple, Numbers, first, last, new ConstantValue(Math.Abs((long)width)));
 
         Value Above(Value number) => Arithmetic(BinaryOperatorKind.Add, number, Value.One, at);
     }
@@ -183,8 +184,8 @@ internal sealed partial class Evaluator
     private bool OnlyComputes(InvocationExpressionSyntax call, SemanticModel model) => call.Expression switch
     {
         MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetLength" or "GetUpperBound" or "Min" or "Max" } => true,
-        IdentifierNameSyntax => model.GetSymbolInfo(call, Context.CancellationToken).Symbol is IMethodSymbol { DeclaringSyntaxReferences: [var declaration] } method && IsInlined(method) &&
-            declaration.GetSyntax(Context.CancellationToken) is MethodDeclarationSyntax { ExpressionBody.Expression: BinaryExpressionSyntax } or LocalFunctionStatementSyntax { ExpressionBody.Expression: BinaryExpressionSyntax },
+        IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } => model.GetSymbolInfo(call, Context.CancellationToken).Symbol is IMethodSymbol { DeclaringSyntaxReferences: [var declaration] } method && IsInlined(method) &&
+            declaration.GetSyntax(Context.CancellationToken).Result is BinaryExpressionSyntax,
         _ => false,
     };
 

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -29,7 +30,7 @@ internal sealed partial class Evaluator
         var found = new List<Value>();
         if (index.Owner is not ILocalSymbol { Name: var name } || at.Syntax.Ancestors().SkipWhile(node => node is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression }).FirstOrDefault() is not { } asked)
             return found;
-        var loop = LoopLeftBy(at.Syntax) ?? asked;
+        var loop = Loops.LeftAtStartBy(at.Syntax)?.Loop ?? asked;
         var model = Context.Graphs.ModelOf(loop.SyntaxTree);
         foreach (var access in loop.DescendantNodes().OfType<ElementAccessExpressionSyntax>())
         {

@@ -1,5 +1,6 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -20,7 +21,7 @@ internal sealed partial class Evaluator
             return isMoved;
 
         // `while (true) { if (i == pages.Length) break;` goes on where this does not hold.
-        if ((LoopLeftBy(at.Syntax) is not null || IsLeftAtEndBy(at.Syntax)) && GoesOnAt(kind) is { } goesOn)
+        if ((Loops.LeftAtStartBy(at.Syntax)?.When ?? Loops.LeftAtEndBy(at.Syntax)) == true && GoesOnAt(kind) is { } goesOn)
             return Advance(goesOn, left, right, at) is { } isThere ? Not(isThere) : null;
         return Advance(kind, left, right, at);
 
@@ -44,7 +45,7 @@ internal sealed partial class Evaluator
 
         // `i-- > 0` asks before it counts down: the new index is at least zero.
         if (kind == BinaryOperatorKind.GreaterThan && right.Equals(Value.Zero) &&
-            at is IBinaryOperation { LeftOperand: IIncrementOrDecrementOperation { Kind: OperationKind.Decrement, IsPostfix: true, Target: var counted } } &&
+            at is IBinaryOperation { Subject: IIncrementOrDecrementOperation { Kind: OperationKind.Decrement, IsPostfix: true, Target: var counted } } &&
             PlainVariable(counted) is { } countedDown && S.Get(Variable.Of(countedDown)) is { } lowered)
         {
             (kind, left) = (BinaryOperatorKind.GreaterThanOrEqual, lowered);
@@ -95,10 +96,6 @@ internal sealed partial class Evaluator
                 return Down(left, Value.One);
             case BinaryOperatorKind.GreaterThan when right is ConstantValue { Content: -1L }:
                 return Down(left, Value.Zero);
-            case BinaryOperatorKind.GreaterThan when !IsIndex(left) && (IsIndex(right) || SizeBound(left) is not null):
-                return Advance(BinaryOperatorKind.LessThan, right, left, at);
-            case BinaryOperatorKind.GreaterThanOrEqual when !IsIndex(left) && IsIndex(right) && (!right.Equals(Value.Zero) || at is IBinaryOperation { RightOperand: ILocalReferenceOperation { Local: var raised } } whole && (whole.LeftOperand is not ILocalReferenceOperation || IsRaisedBy(at, raised))):
-                return Advance(BinaryOperatorKind.LessThanOrEqual, right, left, at);
             case BinaryOperatorKind.LessThan when RingWithin(left, right, at) is { } ring:
                 return AtHead(Up(left, ring, null), ring, at);
             case BinaryOperatorKind.LessThan or BinaryOperatorKind.NotEquals when RingBetween(left = Unwound(left), right, at) is { } ring:
@@ -289,10 +286,6 @@ internal sealed partial class Evaluator
         return all is not null && CopiesIn(all).Count > 0 ? new TermValue(TermKind.Slice, SliceKind.Keys, SliceOf(all, start, null, at)) : null;
     }
 
-    /// <summary>The loop counts up what stands on the right: <c>while (last >= i) … i++;</c></summary>
-    private static bool IsRaisedBy(IOperation condition, ILocalSymbol counted) =>
-        condition.Syntax.Parent is StatementSyntax loop && Writes.In(loop, counted.Name).Any(write => write.Kind == WriteKind.Raised);
-
     private bool IsLastIndex(Value value, IOperation at) => Value.OneAbove(value) is { } count && SizeBound(count, value, at) is not null;
 
     private bool IsGoingDown(Value index) => index is TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int id } && S.Object(id) is IterationObject { IsDown: true };
@@ -346,7 +339,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The loop changes what its counter is compared with, too: <c>low &lt; high; low++, high--</c>.</summary>
     private static bool MovesEnd(IOperation at) =>
-        at is IBinaryOperation { RightOperand: ILocalReferenceOperation { Local.Name: var end } } && at.Syntax.Parent is { } loop && Symbols.Writes.In(loop, end).Any(write => write.Kind is Symbols.WriteKind.Raised or Symbols.WriteKind.Lowered);
+        at is IBinaryOperation { Bound: ILocalReferenceOperation { Local.Name: var end } } && at.Syntax.Parent is { } loop && Symbols.Writes.In(loop, end).Any(write => write.Kind is Symbols.WriteKind.Raised or Symbols.WriteKind.Lowered);
 
     /// <summary>The loop around changes the local by counting alone.</summary>
     private static bool IsCounted(string name, IOperation at)
@@ -355,7 +348,7 @@ internal sealed partial class Evaluator
         return loop is null || loop.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax)
             .OfType<AssignmentExpressionSyntax>()
             .Where(a => IsName(a.Left) && a.Parent != loop)
-            .All(a => !a.IsKind(SyntaxKind.SimpleAssignmentExpression) || a.Right is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } step && IsName(step.Left) || PageSteps.WidthOf(loop, name) is not null);
+            .All(a => !a.IsKind(SyntaxKind.SimpleAssignmentExpression) || a.Increment is not null || PageSteps.WidthOf(loop, name) is not null);
 
         bool IsName(ExpressionSyntax expression) => expression is IdentifierNameSyntax identifier && identifier.Identifier.ValueText == name;
     }
@@ -363,57 +356,27 @@ internal sealed partial class Evaluator
     /// <summary>What else keeps the index below: <c>i &lt; keep &amp;&amp; i &lt; list.Count</c>, or <c>if (i &gt;= keep) break;</c> before anything is done with the element.</summary>
     private Value? LimitBeside(IOperation at)
     {
-        if (at.Syntax is not BinaryExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: var index }, Parent: { } parent } condition)
+        if (at.Syntax is not BinaryExpressionSyntax { Subject: IdentifierNameSyntax index, Parent: { } parent } condition)
             return null;
         var limit = parent switch
         {
             BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression, Parent: ForStatementSyntax or WhileStatementSyntax } both =>
-                (both.Left == condition ? both.Right : both.Left) is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LessThanExpression } other && IsIndex(other.Left) ? other.Right : null,
-            ForStatementSyntax { Statement: BlockSyntax body } when parent is ForStatementSyntax loop && loop.Condition == condition => LimitIn(body),
+                (both.Left == condition ? both.Right : both.Left) is BinaryExpressionSyntax { Relation: SyntaxKind.LessThanExpression } other && other.Subject.IsSameAs(index) ? other.Bound : null,
+            ForStatementSyntax loop when loop.Condition == condition => loop.Statement.Parts.FirstOrDefault()?.DescendantNodes().OfType<BinaryExpressionSyntax>().FirstOrDefault() is { } reached && EndsAt(reached, loop) ? reached.Bound : null,
             _ => null,
         };
         return limit is not null && Context.Graphs.ModelOf(limit.SyntaxTree).GetOperation(limit, Context.CancellationToken) is { } position ? Evaluate(position) : null;
 
-        bool IsIndex(ExpressionSyntax side) => side is IdentifierNameSyntax same && same.Identifier.ValueText == index;
-
-        ExpressionSyntax? LimitIn(BlockSyntax body) =>
-            body.Statements.FirstOrDefault() is IfStatementSyntax { Else: null, Statement: BreakStatementSyntax or BlockSyntax { Statements: [BreakStatementSyntax] }, Condition: BinaryExpressionSyntax { RawKind: (int)SyntaxKind.GreaterThanOrEqualExpression or (int)SyntaxKind.EqualsExpression } reached } &&
-            IsIndex(reached.Left) && reached.Right is IdentifierNameSyntax or MemberAccessExpressionSyntax ? reached.Right : null;
+        bool EndsAt(BinaryExpressionSyntax reached, ForStatementSyntax loop) =>
+            reached is { Relation: SyntaxKind.GreaterThanOrEqualExpression or SyntaxKind.EqualsExpression, Bound: IdentifierNameSyntax or MemberAccessExpressionSyntax } && reached.Subject.IsSameAs(index) &&
+            Loops.ExitBy(reached) is ({ } exit, true) && exit.DescendantNodes().OfType<BreakStatementSyntax>().Any() && Loops.IsFirstIn(loop.Statement, exit, reached);
     }
 
     /// <summary>The loop counts by more than one, <c>i += 2</c>: over a few known elements the index is a number each round.</summary>
     private static bool IsWide(IOperation at) =>
-        at.Syntax.Parent is ForStatementSyntax { Incrementors: [AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression, Right: LiteralExpressionSyntax { Token.Value: int and > 1 } }] };
+        at.Syntax.Parent is ForStatementSyntax { Incrementors: [{ Increment.By: > 1 }] };
 
-    private static bool IsLoopCondition(IOperation at) => (at.Syntax.Parent is { } loop && LoopCondition(loop) == at.Syntax) || LoopLeftBy(at.Syntax) is not null;
-
-    /// <summary>The loop without a condition that begins with leaving it where this holds: <c>for (;; i++) { if (i == pages.Length) break; … }</c>.</summary>
-    private static StatementSyntax? LoopLeftBy(SyntaxNode condition) =>
-        condition.Parent is IfStatementSyntax { Else: null, Statement: var leaving, Parent: LabeledStatementSyntax { Parent: BlockSyntax repeated } label } first && first.Condition == condition && !GoesBackTo(label, leaving) && GoesBackTo(label, repeated) &&
-        leaving is ReturnStatementSyntax or BreakStatementSyntax or GotoStatementSyntax or BlockSyntax { Statements: [ReturnStatementSyntax or BreakStatementSyntax or GotoStatementSyntax] }
-            ? repeated :
-        condition.Parent is IfStatementSyntax { Else: null, Parent: BlockSyntax { Parent: StatementSyntax loop } body } exit && exit.Condition == condition && body.Statements[0] == exit &&
-        exit.Statement is BreakStatementSyntax or ReturnStatementSyntax or BlockSyntax { Statements: [BreakStatementSyntax or ReturnStatementSyntax] } &&
-        loop is ForStatementSyntax { Condition: null } or WhileStatementSyntax { Condition.RawKind: (int)SyntaxKind.TrueLiteralExpression } or DoStatementSyntax { Condition.RawKind: (int)SyntaxKind.TrueLiteralExpression }
-            ? loop
-            : null;
-
-    /// <summary>The same as the condition of a <c>do</c>: <c>while (true) { …; if (++i == pages.Length) break; }</c>.</summary>
-    private static bool IsLeftAtEndBy(SyntaxNode condition) =>
-        condition.Parent is IfStatementSyntax { Else: null, Parent: BlockSyntax { Statements: [.., _, var last], Parent: ForStatementSyntax { Condition: null } or WhileStatementSyntax { Condition.RawKind: (int)SyntaxKind.TrueLiteralExpression } } } exit && exit == last && exit.Condition == condition &&
-        exit.Statement is BreakStatementSyntax or ReturnStatementSyntax or BlockSyntax { Statements: [BreakStatementSyntax or ReturnStatementSyntax] };
-
-    private static ExpressionSyntax? LoopCondition(SyntaxNode loop) => loop switch
-    {
-        ForStatementSyntax counted => counted.Condition,
-        WhileStatementSyntax checkedFirst => checkedFirst.Condition,
-        IfStatementSyntax { Else: null, Parent: LabeledStatementSyntax label } again when GoesBackTo(label, again.Statement) => again.Condition,
-        _ => null,
-    };
-
-    /// <summary><c>next: if (i &lt; pages.Count) { …; goto next; }</c>, or <c>next: if (i == pages.Count) return; …; goto next;</c>.</summary>
-    private static bool GoesBackTo(LabeledStatementSyntax label, SyntaxNode within) =>
-        within.DescendantNodesAndSelf().OfType<GotoStatementSyntax>().Any(jump => jump.Expression is IdentifierNameSyntax { Identifier.ValueText: var name } && name == label.Identifier.ValueText);
+    private static bool IsLoopCondition(IOperation at) => (at.Syntax.Parent is { } loop && Loops.ConditionOf(loop) == at.Syntax) || Loops.LeftAtStartBy(at.Syntax) is not null;
 
     /// <summary>Nothing is in it yet: what the loop finds under its index, <c>sizes[i] = …</c>, it has put there itself.</summary>
     private bool IsFilledLater(Value source) =>

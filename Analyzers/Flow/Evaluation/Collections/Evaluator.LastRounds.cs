@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -60,9 +61,7 @@ internal sealed partial class Evaluator
 
         static ExpressionSyntax? Lowered(SyntaxNode node) => node switch
         {
-            PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PreDecrementExpression } before => before.Operand,
-            PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostDecrementExpression } after => after.Operand,
-            AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SubtractAssignmentExpression } step => step.Left,
+            { Increment: { IsUp: false } step } => step.Target,
             ArgumentSyntax { RefKindKeyword.RawKind: (int)SyntaxKind.RefKeyword, Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Decrement" } } } argument => argument.Expression,
             MemberAccessExpressionSyntax { Name: IdentifierNameSyntax { Identifier.ValueText: nameof(Signal) } signal } => signal,
             _ => null,

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -29,11 +30,11 @@ internal sealed partial class Evaluator
         if (MemberNames.WrittenIn(total.Expression) is not { } collection || !IsLasting(total.Expression, Frame) || number.FirstAncestorOrSelf<TypeDeclarationSyntax>() is not { } type)
             return false;
         var uses = type.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == collection).ToArray();
-        return uses.All(use => !TakesOut(use)) && uses.Any(use => SlotWrittenBy(use)?.Left.ToString() == total.ToString());
+        return uses.All(use => !TakesOut(use)) && uses.Any(use => SlotWrittenBy(use)?.Left.IsSameAs(total) == true);
     }
 
     /// <summary>The collection has less after that, or is in the hands of others.</summary>
-    private static bool TakesOut(IdentifierNameSyntax collection) => collection.Parent switch
+    private static bool TakesOut(IdentifierNameSyntax collection) => collection.Qualified.Parent switch
     {
         MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Clear" or "Remove" or "TryRemove" or "RemoveAt" } => true,
         ArgumentSyntax => true,
@@ -41,7 +42,7 @@ internal sealed partial class Evaluator
     };
 
     private static AssignmentExpressionSyntax? SlotWrittenBy(IdentifierNameSyntax collection) =>
-        collection.Parent is ElementAccessExpressionSyntax { Parent: AssignmentExpressionSyntax write } slot && write.Left == slot ? write : null;
+        collection.Qualified.Parent is ElementAccessExpressionSyntax { Parent: AssignmentExpressionSyntax write } slot && write.Left == slot ? write : null;
 
     /// <summary>What is put there has in it what was there: <c>_sizes[name] = _sizes.GetValueOrDefault(name) + batch.TotalBytes</c>, or what <c>_sizes.TryGetValue(name, out var old)</c> gave.</summary>
     private static bool IsSumWith(AssignmentExpressionSyntax write, string collection)
@@ -53,6 +54,6 @@ internal sealed partial class Evaluator
 
         bool IsLookedUp(string name) => write.FirstAncestorOrSelf<MemberDeclarationSyntax>()!.DescendantNodes().OfType<ArgumentSyntax>().Any(argument =>
             argument.RefKindKeyword.IsKind(SyntaxKind.OutKeyword) && argument.Expression.DescendantTokens().Last().ValueText == name &&
-            argument.Parent?.Parent is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax asked } } && asked.Identifier.ValueText == collection);
+            argument.Parent?.Parent is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var asked } } && MemberNames.WrittenIn(asked) == collection);
     }
 }

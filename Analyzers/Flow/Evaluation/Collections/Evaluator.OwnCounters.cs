@@ -1,5 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -56,24 +58,15 @@ internal sealed partial class Evaluator
         if (_ownCounters.TryGetValue(loop, out var counters))
             return counters;
         var model = Context.Graphs.ModelOf(loop.SyntaxTree);
-        var writes = loop.Statement.DescendantNodes().OfType<IdentifierNameSyntax>().Where(IsWritten).ToArray();
+        var writes = loop.Statement.DescendantNodes().OfType<IdentifierNameSyntax>().Where(Writes.IsTarget).ToArray();
         var found = writes.Where(name => IsRaised(name) && writes.Count(other => other.Identifier.ValueText == name.Identifier.ValueText) == 1 && IsPosition(name.Identifier.ValueText))
             .Select(name => model.GetSymbolInfo(name).Symbol).OfType<ILocalSymbol>().ToArray();
         return _ownCounters[loop] = found;
 
-        static bool IsWritten(IdentifierNameSyntax name) => name.Parent switch
-        {
-            AssignmentExpressionSyntax assignment => assignment.Left == name,
-            PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax => name.Parent.RawKind is
-                (int)SyntaxKind.PreIncrementExpression or (int)SyntaxKind.PostIncrementExpression or (int)SyntaxKind.PreDecrementExpression or (int)SyntaxKind.PostDecrementExpression,
-            ArgumentSyntax argument => !argument.RefKindKeyword.IsKind(SyntaxKind.None),
-            _ => false,
-        };
-
         // Each round comes to it, or ends before with `continue`, which the counter's value tells.
         bool IsRaised(IdentifierNameSyntax name) =>
-            name.Parent!.RawKind is (int)SyntaxKind.PreIncrementExpression or (int)SyntaxKind.PostIncrementExpression &&
-            name.FirstAncestorOrSelf<StatementSyntax>() is { } statement and (ExpressionStatementSyntax or LocalDeclarationStatementSyntax or IfStatementSyntax) && (statement == loop.Statement || statement.Parent == loop.Statement) &&
+            name.Parent!.Increment?.By == 1 &&
+            name.FirstAncestorOrSelf<StatementSyntax>() is { } statement and (ExpressionStatementSyntax or LocalDeclarationStatementSyntax or IfStatementSyntax) && statement.Holder == loop &&
             !name.Ancestors().TakeWhile(node => node != statement).Any(node => node is ConditionalExpressionSyntax or AnonymousFunctionExpressionSyntax or ConditionalAccessExpressionSyntax or
                 BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression or (int)SyntaxKind.LogicalOrExpression or (int)SyntaxKind.CoalesceExpression });
 
@@ -90,8 +83,8 @@ internal sealed partial class Evaluator
         // `if (++i == pages.Length)`
         static bool IsAsked(IdentifierNameSyntax name) => (name.Parent is PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax ? name.Parent.Parent : name.Parent) is BinaryExpressionSyntax
         {
-            RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression or (int)SyntaxKind.LessThanExpression or (int)SyntaxKind.GreaterThanOrEqualExpression,
-            Right: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" } or BinaryExpressionSyntax,
+            Relation: SyntaxKind.EqualsExpression or SyntaxKind.NotEqualsExpression or SyntaxKind.LessThanExpression or SyntaxKind.GreaterThanOrEqualExpression,
+            Bound: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" } or BinaryExpressionSyntax,
         };
 
         static bool IsStored(ElementAccessExpressionSyntax access) => access.Parent is AssignmentExpressionSyntax assignment && assignment.Left == access;

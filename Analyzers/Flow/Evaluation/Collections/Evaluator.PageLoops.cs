@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -25,7 +26,7 @@ internal sealed partial class Evaluator
 
     private PageLoop? PageLoopAt(IOperation at)
     {
-        if (at.Syntax is not BinaryExpressionSyntax { Parent: StatementSyntax loop } condition || LoopCondition(loop) != condition)
+        if (at.Syntax is not BinaryExpressionSyntax { Parent: StatementSyntax loop } condition || Loops.ConditionOf(loop) != condition)
             return null;
         if (!_pageConditions.TryGetValue(condition, out var asked))
             _pageConditions.Add(condition, asked = (PageSteps.SizeOverFullPages(loop, condition), PageSteps.NumberOfPages(loop, condition)));

@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -16,7 +17,7 @@ internal sealed partial class Evaluator
     /// <summary>The pages that the loop takes, and how wide they are; null where it takes none.</summary>
     private (Value Pages, Value Width)? PagesOf(Value source, Variable start, IOperation at)
     {
-        if (at.Syntax.Parent is not StatementSyntax loop || LoopCondition(loop) != at.Syntax || start.Owner is not ILocalSymbol { Name: var name } ||
+        if (at.Syntax.Parent is not StatementSyntax loop || Loops.ConditionOf(loop) != at.Syntax || start.Owner is not ILocalSymbol { Name: var name } ||
             PageSteps.WidthOf(loop, name) is not { } step || !PageSteps.BodyOf(loop)!.DescendantNodes().Where(IsNamed).Any(IsStartAt) ||
             ((!(IsWhole(source) || RangeOf(source) is not null) || S.Object<CopyObject>(Underlying(source)) is null) && S.Object<ContainerObject>(source) is not { Acquires: null }))
         {

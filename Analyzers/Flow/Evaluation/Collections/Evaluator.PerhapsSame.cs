@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -84,7 +85,7 @@ internal sealed partial class Evaluator
     /// <summary>A set that code asks for its size has one element of two equal ones: <c>new HashSet&lt;string> { from, to }</c></summary>
     private bool IsHeldAlready(ContainerObject set, Value value, IInvocationOperation add)
     {
-        if (!set.IsExact || set.Items.Length is 0 or > 3 || value is ConstantValue || !Assumptions.IsPlain(value) || !set.Items.All(Assumptions.IsPlain) || SlotWrites.IsInLoop(add.Syntax) || !NamesAfter(add.Syntax).Overlaps(s_sizeQuestions))
+        if (!set.IsExact || set.Items.Length is 0 or > 3 || value is ConstantValue || !Assumptions.IsPlain(value) || !set.Items.All(Assumptions.IsPlain) || Loops.IsInLoop(add.Syntax) || !NamesAfter(add.Syntax).Overlaps(s_sizeQuestions))
             return false;
         foreach (var item in set.Items)
         {

@@ -1,5 +1,6 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -16,11 +17,11 @@ internal sealed partial class Evaluator
         if (LeftOf(left) is var (counted, more) && right is ConstantValue { Content: long least })
             return Compare(counted, kind, least + more, isBefore: false);
         if (PositionOf(left) is not var (iteration, offset))
-            return PositionOf(right) is not null && Mirrored(kind) is { } mirrored ? ComparePosition(mirrored, right, left, at) : null;
+            return PositionOf(right) is not null && Comparisons.Mirrored(kind) is { } mirrored ? ComparePosition(mirrored, right, left, at) : null;
         if (iteration.Id == Ids.Of(Frame, at.Syntax, "iteration") || iteration is { IsPart: true } or { IsFromPast: true } or { Width: not null } or { Copies: not 0 } || WasTakenOut(iteration))
             return null;
         return (iteration.From is { } from && Behind(from, right) is { } number ? Compare(iteration, kind, number - offset, isBefore: !iteration.IsDown) : null)
-            ?? (BehindEnd(iteration, right) is { } behind && Mirrored(kind) is { } fromEnd ? Compare(iteration, fromEnd, offset - behind - 1, isBefore: iteration.IsDown) : null);
+            ?? (BehindEnd(iteration, right) is { } behind && Comparisons.Mirrored(kind) is { } fromEnd ? Compare(iteration, fromEnd, offset - behind - 1, isBefore: iteration.IsDown) : null);
 
         // How the number of elements on that side of this one compares.
         Value? Compare(IterationObject iteration, BinaryOperatorKind comparison, long count, bool isBefore) => comparison switch
@@ -93,16 +94,6 @@ internal sealed partial class Evaluator
         _ when isMeant(number) => 0,
         TermValue { Kind: TermKind.Subtract } before when before[1] is ConstantValue { Content: long taken } && isMeant(before[0]) => -taken,
         TermValue { Kind: TermKind.Add } behind when behind[1] is ConstantValue { Content: long added } && isMeant(behind[0]) => added,
-        _ => null,
-    };
-
-    private static BinaryOperatorKind? Mirrored(BinaryOperatorKind kind) => kind switch
-    {
-        BinaryOperatorKind.LessThan => BinaryOperatorKind.GreaterThan,
-        BinaryOperatorKind.LessThanOrEqual => BinaryOperatorKind.GreaterThanOrEqual,
-        BinaryOperatorKind.GreaterThan => BinaryOperatorKind.LessThan,
-        BinaryOperatorKind.GreaterThanOrEqual => BinaryOperatorKind.LessThanOrEqual,
-        BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals => kind,
         _ => null,
     };
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -11,7 +12,7 @@ internal sealed partial class Evaluator
     /// <summary>Puts what was just added where it will come out.</summary>
     private void PlaceByPriority(Value collection, Value[] values, IInvocationOperation add)
     {
-        if (add.TargetMethod.ContainingType.Name is not ("PriorityQueue" or "ConcurrentBag") || SlotWrites.IsInLoop(add.Syntax) ||
+        if (add.TargetMethod.ContainingType.Name is not ("PriorityQueue" or "ConcurrentBag") || Loops.IsInLoop(add.Syntax) ||
             S.Object<ContainerObject>(collection) is not { IsExact: true, Keyed.Length: 0, Items: { Length: <= MaximumOrdered } items } || items.Length == 0 || !items[items.Length - 1].Equals(ElementOf(values[0])))
         {
             return;

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -18,8 +19,8 @@ internal sealed partial class Evaluator
     /// <returns>The answer; null where no such number is compared with zero.</returns>
     private Value? AskSlotsInUse(IBinaryOperation question)
     {
-        if (question is not { RightOperand.ConstantValue: { HasValue: true, Value: 0 }, LeftOperand: IMemberReferenceOperation { Instance: IInstanceReferenceOperation or ILocalReferenceOperation or IFieldReferenceOperation } count } ||
-            question.OperatorKind is not (BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals or BinaryOperatorKind.GreaterThan or BinaryOperatorKind.LessThanOrEqual) ||
+        if (question is not { Bound.ConstantValue: { HasValue: true, Value: 0 }, Subject: IMemberReferenceOperation { Instance: IInstanceReferenceOperation or ILocalReferenceOperation or IFieldReferenceOperation } count } ||
+            question.Relation is not (BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals or BinaryOperatorKind.GreaterThan or BinaryOperatorKind.LessThanOrEqual) ||
             !IsPrivate(count.Member.ContainingType) || SlotsCountedBy(count.Member) is not { } slots || S.Object<ContainerObject>(S.Get(Variable.Of(Evaluate(count.Instance), slots))) is not { Owner: null } array)
         {
             return null;
@@ -28,7 +29,7 @@ internal sealed partial class Evaluator
         var isEmpty = Choose(Equality(Evaluate(count), Value.Zero));
         if (isEmpty && !S.IsDead)
             EmptySlots(array.Id);
-        return Value.Boolean(isEmpty == question.OperatorKind is BinaryOperatorKind.Equals or BinaryOperatorKind.LessThanOrEqual);
+        return Value.Boolean(isEmpty == question.Relation is BinaryOperatorKind.Equals or BinaryOperatorKind.LessThanOrEqual);
     }
 
     private void EmptySlots(int id)
@@ -47,7 +48,7 @@ internal sealed partial class Evaluator
         if (_slotsInUse.TryGetValue(member, out var slots))
             return slots;
         var type = member.ContainingType;
-        var shown = SyntaxOf(member, Context.CancellationToken) is PropertyDeclarationSyntax { ExpressionBody.Expression: var expression } ? MemberNames.WrittenIn(expression) : null;
+        var shown = SyntaxOf(member, Context.CancellationToken) is PropertyDeclarationSyntax { Result: var expression } ? MemberNames.WrittenIn(expression) : null;
         var counter = shown is null ? member : type.GetMembers(shown).FirstOrDefault();
         slots = counter is null ? null : type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(array => array.Type is IArrayTypeSymbol && Contracts.For(array).Owns is null && Counts(array) && TakesOutWhereLowered(array));
         _slotsInUse.Add(member, slots);

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -17,7 +18,7 @@ internal sealed partial class Evaluator
         if (RestBehind(position, size) is not { } items)
         {
             (position, size) = (right, left);
-            if (Mirrored(kind) is not { } mirrored || RestBehind(position, size) is not { } others)
+            if (Comparisons.Mirrored(kind) is not { } mirrored || RestBehind(position, size) is not { } others)
                 return null;
             (kind, items) = (mirrored, others);
         }

@@ -1,5 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -39,9 +40,9 @@ internal sealed partial class Evaluator
         if (from is IFieldSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
             return false;
         var model = Context.Graphs.ModelOf(call.Syntax.SyntaxTree);
-        return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Span)).All(IsQuestion);
+        return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Span)).Select(name => name.Qualified).All(IsQuestion);
 
-        bool IsQuestion(IdentifierNameSyntax name) => name.Parent switch
+        bool IsQuestion(ExpressionSyntax name) => name.Parent switch
         {
             BinaryExpressionSyntax compared => compared.Kind() is SyntaxKind.EqualsExpression or SyntaxKind.NotEqualsExpression,
             IsPatternExpressionSyntax { Pattern: var pattern } => !pattern.DescendantNodesAndSelf().OfType<VariableDesignationSyntax>().Any(),

@@ -1,5 +1,6 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -43,7 +44,7 @@ internal sealed partial class Evaluator
     private static bool LooksBeside(SyntaxNode write) =>
         write is not AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax slot } || MemberNames.WrittenIn(slot.Expression) is not { } array ||
         write.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Any(name => name.Identifier.ValueText == array && !slot.Expression.Span.Contains(name.Span) && name.Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" }) != false;
+            .Any(name => name.Identifier.ValueText == array && !slot.Expression.Span.Contains(name.Span) && name.Qualified.Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" }) != false;
 
     /// <summary>
     /// The ring whose slots in use the loop comes to, all of them: <c>for (var i = 0; i &lt; _count; i++) Report(_ring[(_head + i) % _ring.Length]);</c>.

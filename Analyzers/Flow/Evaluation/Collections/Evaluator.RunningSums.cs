@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -33,7 +34,7 @@ internal sealed partial class Evaluator
     /// <summary><c>ends.Add(sum += entry.Size)</c>: the list has a number more, of which nothing else is to be known than that it is the latest sum.</summary>
     private Value AsRunningSum(int list, Value sum, IOperation at)
     {
-        if (sum is not AmountValue || at.Syntax is not InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: var added }] } || !SlotWrites.IsInLoop(at.Syntax) || !IsSumSoFar(added))
+        if (sum is not AmountValue || at.Syntax is not InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: var added }] } || !Loops.IsInLoop(at.Syntax) || !IsSumSoFar(added))
             return sum;
         S.Set(SumIn(list), sum);
         return Unknown(at, SoFar);
@@ -57,7 +58,7 @@ internal sealed partial class Evaluator
     }
 
     private static ElementAccessExpressionSyntax? SlotOfSum(AssignmentExpressionSyntax write) =>
-        write is { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax { ArgumentList.Arguments: [var index] } slot } && SlotWrites.IsInLoop(write) && write.Right switch
+        write is { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax { ArgumentList.Arguments: [var index] } slot } && Loops.IsInLoop(write) && write.Right switch
         {
             BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum => sum.DescendantNodes().OfType<ElementAccessExpressionSyntax>()
                 .Any(before => SyntaxFactory.AreEquivalent(before.Expression, slot.Expression) && before.ArgumentList.Arguments is [var other] && IsNext(other.Expression, index.Expression)),
@@ -66,7 +67,7 @@ internal sealed partial class Evaluator
 
     private static bool IsSumSoFar(ExpressionSyntax total) => total switch
     {
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression, Left: IdentifierNameSyntax raised } => IsOnlyRaised(raised),
+        { Increment: { IsUp: true, Target: IdentifierNameSyntax raised } } => IsOnlyRaised(raised),
         IdentifierNameSyntax local => IsOnlyRaised(local),
         _ => false,
     };
@@ -80,7 +81,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The loop adds to the local, and never begins it anew.</summary>
     private static bool IsOnlyRaised(IdentifierNameSyntax total) =>
-        SlotWrites.LoopAround(total) is { } loop &&
-        Writes.In(loop, total.Identifier.ValueText).ToArray() is { Length: > 0 } writes && writes.All(raise => raise.Node is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression }) &&
+        Loops.Around(total) is { } loop &&
+        Writes.In(loop, total.Identifier.ValueText).ToArray() is { Length: > 0 } writes && writes.All(raise => raise.Node.Increment is { IsUp: true }) &&
         !loop.DescendantNodes().OfType<VariableDeclaratorSyntax>().Any(local => local.Identifier.ValueText == total.Identifier.ValueText);
 }

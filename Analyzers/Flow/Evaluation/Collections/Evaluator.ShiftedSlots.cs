@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -17,7 +18,7 @@ internal sealed partial class Evaluator
     private Value? MoveDown(BinaryOperatorKind kind, Value left, Value right, IOperation at)
     {
         if (kind != BinaryOperatorKind.LessThan || at.Syntax.Parent is not ForStatementSyntax { Incrementors: [var step] } loop || loop.Condition != at.Syntax || left is not ConstantValue { Content: long } and not UnknownValue ||
-            step.Kind() is not (SyntaxKind.PostIncrementExpression or SyntaxKind.PreIncrementExpression) || MovedBy(loop) is not var (slots, isFromNext) || Indexed(slots, Context.Graphs.ModelOf(loop.SyntaxTree)) is not { } moved ||
+            step.Increment?.By != 1 || MovedBy(loop) is not var (slots, isFromNext) || Indexed(slots, Context.Graphs.ModelOf(loop.SyntaxTree)) is not { } moved ||
             S.Object<ContainerObject>(moved) is not { Acquires: null } container)
         {
             return null;
@@ -30,9 +31,8 @@ internal sealed partial class Evaluator
     /// <summary>The collection, and whether it is <c>pages[i] = pages[i + 1]</c> that the loop does.</summary>
     private static (ExpressionSyntax Slots, bool IsFromNext)? MovedBy(ForStatementSyntax loop)
     {
-        var statement = loop.Statement is BlockSyntax { Statements: [var only] } ? only : loop.Statement;
         if (loop.Declaration?.Variables is not [{ Identifier.ValueText: var index }] ||
-            statement is not ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax to, Right: ElementAccessExpressionSyntax from } } || !to.Expression.IsEquivalentTo(from.Expression))
+            loop.Statement.Parts is not [ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax to, Right: ElementAccessExpressionSyntax from } }] || !to.Expression.IsEquivalentTo(from.Expression))
         {
             return null;
         }

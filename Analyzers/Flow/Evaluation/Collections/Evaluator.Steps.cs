@@ -1,5 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -42,7 +44,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The loop looks at no other element beside its own: not at <c>pages[i + 1]</c>.</summary>
     private static bool TakesEverySecond(Variable index, IOperation at) =>
-        index.Owner is ILocalSymbol { Name: var name } && at.Syntax.Parent is ForStatementSyntax { Incrementors: [AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression, Right: LiteralExpressionSyntax { Token.Value: 2 } }] } loop &&
+        index.Owner is ILocalSymbol { Name: var name } && at.Syntax.Parent is ForStatementSyntax { Incrementors: [{ Increment.By: 2 }] } loop &&
         !loop.Statement.DescendantNodes().OfType<IdentifierNameSyntax>().Any(used => used.Identifier.ValueText == name &&
             (used.Parent is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } or PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax or AssignmentExpressionSyntax || IsStartAt(used)));
 
@@ -51,9 +53,9 @@ internal sealed partial class Evaluator
     /// </summary>
     private Value? CompareEnds(BinaryOperatorKind kind, Value left, Value right, IOperation at)
     {
-        if (at is not IBinaryOperation { LeftOperand: ILocalReferenceOperation { Local: var low }, RightOperand: ILocalReferenceOperation { Local: var high } })
+        if (at is not IBinaryOperation { Subject: ILocalReferenceOperation { Local: var low }, Bound: ILocalReferenceOperation { Local: var high } })
             return AdvanceByPairs(kind, right, at);
-        if (at.Syntax.Parent is { } loop && LoopCondition(loop) == at.Syntax)
+        if (at.Syntax.Parent is { } loop && Loops.ConditionOf(loop) == at.Syntax)
         {
             return kind is BinaryOperatorKind.LessThanOrEqual or BinaryOperatorKind.LessThan && TakesBoth(loop, low.Name, high.Name) is { } takesBoth
                 ? AdvanceFromEnds(Variable.Of(low), Variable.Of(high), takesBoth, leavesLast: kind == BinaryOperatorKind.LessThan, at)
@@ -61,7 +63,7 @@ internal sealed partial class Evaluator
         }
 
         if (MeetingAt(left) is not null)
-            return Mirrored(kind) is { } mirrored ? Compare(mirrored, right, left) : null;
+            return Comparisons.Mirrored(kind) is { } mirrored ? Compare(mirrored, right, left) : null;
         return Compare(kind, left, right);
 
         Value? Compare(BinaryOperatorKind comparison, Value one, Value other)
@@ -119,7 +121,7 @@ internal sealed partial class Evaluator
     /// <summary><c>for (; i + 1 &lt; pages.Length; i += 2)</c> goes on where two are left, and may leave the last one.</summary>
     private Value? AdvanceByPairs(BinaryOperatorKind kind, Value right, IOperation at)
     {
-        if (kind != BinaryOperatorKind.LessThan || at.Syntax is not BinaryExpressionSyntax { Parent: { } loop } condition || LoopCondition(loop) != condition || at is not IBinaryOperation { LeftOperand: var left })
+        if (kind != BinaryOperatorKind.LessThan || at.Syntax is not BinaryExpressionSyntax { Parent: { } loop } condition || Loops.ConditionOf(loop) != condition || at is not IBinaryOperation { Subject: var left })
             return null;
         var (counter, size) = left is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, LeftOperand: ILocalReferenceOperation above, RightOperand.ConstantValue: { HasValue: true, Value: 1 } } ? (above, right) : (left as ILocalReferenceOperation, Value.OneAbove(right));
         if (counter is null || size is null || !StepsByTwo(loop, counter.Local.Name))
@@ -140,8 +142,7 @@ internal sealed partial class Evaluator
         return isThere;
     }
 
-    private static bool StepsByTwo(SyntaxNode loop, string name) => loop.DescendantNodes().OfType<AssignmentExpressionSyntax>().Any(step =>
-        step is { RawKind: (int)SyntaxKind.AddAssignmentExpression, Left: IdentifierNameSyntax { Identifier.ValueText: var stepped }, Right: LiteralExpressionSyntax { Token.Value: 2 } } && stepped == name);
+    private static bool StepsByTwo(SyntaxNode loop, string name) => Writes.In(loop, name).Any(write => write.Node.Increment?.By == 2);
 
     private bool IsRunning(int id, Variable index) =>
         S.Get(index) is TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int running } && running == id && S.Object(id) is IterationObject;
@@ -189,7 +190,7 @@ internal sealed partial class Evaluator
         {
             var nodes = loop.DescendantNodes().ToArray();
             if (nodes.OfType<AssignmentExpressionSyntax>().Any(set => set.Left is ElementAccessExpressionSyntax or TupleExpressionSyntax) ||
-                StepOf(low, SyntaxKind.PostIncrementExpression, SyntaxKind.PreIncrementExpression) is not { } raised || StepOf(high, SyntaxKind.PostDecrementExpression, SyntaxKind.PreDecrementExpression) is not { } lowered)
+                StepOf(low, WriteKind.Raised) is not { } raised || StepOf(high, WriteKind.Lowered) is not { } lowered)
             {
                 return null;
             }
@@ -197,12 +198,10 @@ internal sealed partial class Evaluator
             var (around, aroundOther) = (Branches(raised).ToArray(), Branches(lowered).ToArray());
             if (around.Length == 0 && aroundOther.Length == 0)
                 return true;
-            return around is [var branch] && aroundOther is [var other] && branch != other && branch.Parent == other.Parent && !nodes.OfType<BinaryExpressionSyntax>().Any(asked => Compares(asked) && LoopCondition(loop) != asked) ? false : null;
+            return around is [var branch] && aroundOther is [var other] && branch != other && branch.Parent == other.Parent && !nodes.OfType<BinaryExpressionSyntax>().Any(asked => Compares(asked) && Loops.ConditionOf(loop) != asked) ? false : null;
 
             // The only step of the index, by one.
-            SyntaxNode? StepOf(string name, SyntaxKind after, SyntaxKind before) =>
-                nodes.OfType<IdentifierNameSyntax>().Where(used => used.Identifier.ValueText == name && used.Parent is PostfixUnaryExpressionSyntax or PrefixUnaryExpressionSyntax or AssignmentExpressionSyntax or ArgumentSyntax { RefKindKeyword.RawKind: not 0 }).ToArray() is
-                    [{ Parent: { } step }] && (step.IsKind(after) || step.IsKind(before)) ? step : null;
+            SyntaxNode? StepOf(string name, WriteKind kind) => Writes.In(loop, name).ToArray() is [var only] && only.Kind == kind ? only.Node : null;
         }
 
         // What runs only in some rounds; not a branch for where the two have not met.

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -36,7 +37,7 @@ internal sealed partial class Evaluator
     /// <summary>What a loop counts beside the bytes under a key, <c>(old.Count + 1, old.Bytes + entry.Size)</c>, is another number each round: only from where on is known.</summary>
     private Value WithoutCounts(Value row, IOperation at)
     {
-        if (row is not TermValue { Kind: TermKind.Tuple } || !Rows.IsNumber(row) || !SlotWrites.IsInLoop(at.Syntax))
+        if (row is not TermValue { Kind: TermKind.Tuple } || !Rows.IsNumber(row) || !Loops.IsInLoop(at.Syntax))
             return row;
         var columns = at.Syntax is not AssignmentExpressionSyntax put ? default : put.Right switch
         {

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -90,7 +91,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>GroupBy(…).ToDictionary(group => group.Key, …)</c></summary>
     private static bool IsKeyedByGroup(IInvocationOperation call) =>
-        call.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary", Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: SimpleLambdaExpressionSyntax { ExpressionBody: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Key" } } }, ..] } };
+        call.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary", Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: SimpleLambdaExpressionSyntax { Result: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Key" } } }, ..] } };
 
     /// <param name="selector">What is kept of each element; null where that is the element.</param>
     private Value? DictionaryOf(IInvocationOperation call, Value source, Value? selector)

@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -135,7 +136,7 @@ internal sealed partial class Evaluator
     private bool IsGivenOut(ISymbol holder) =>
         Writes.Of(holder.ContainingType, holder.Name, Context.CancellationToken).Any(write => write.Value is BaseObjectCreationExpressionSyntax) &&
         (holder.DeclaredAccessibility == Accessibility.Public || holder.ContainingType.GetMembers().OfType<IPropertySymbol>().Any(property => property.DeclaredAccessibility == Accessibility.Public &&
-            property.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) is PropertyDeclarationSyntax { ExpressionBody.Expression: IdentifierNameSyntax returned } && returned.Identifier.ValueText == holder.Name));
+            property.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) is PropertyDeclarationSyntax { Result: var returned } && MemberNames.WrittenIn(returned) == holder.Name));
 
     /// <summary>The place is in no constructor, nor in the member that is looked at, unless in a lambda there, nor in a private method that only this one calls.</summary>
     private bool IsByOthers(SyntaxNode place, SyntaxNode at)

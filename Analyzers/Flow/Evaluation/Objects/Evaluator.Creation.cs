@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -87,7 +88,7 @@ internal sealed partial class Evaluator
 
     /// <summary>A record that a loop puts in front of those before it, <c>head = new Node(batch, head)</c>: they are too many to be parts of one another.</summary>
     private static bool IsLinkedInLoop(INamedTypeSymbol record, IObjectCreationOperation creation) =>
-        SlotWrites.IsInLoop(creation.Syntax) && creation.Arguments.Any(argument => !argument.Value.ConstantValue.HasValue && SymbolEqualityComparer.Default.Equals(argument.Parameter?.Type, record));
+        Loops.IsInLoop(creation.Syntax) && creation.Arguments.Any(argument => !argument.Value.ConstantValue.HasValue && SymbolEqualityComparer.Default.Equals(argument.Parameter?.Type, record));
 
     /// <summary>The constructor that a record's parameters make stores what it is passed, where nothing else is computed as the record begins.</summary>
     private bool OnlyHoldsParts(IMethodSymbol constructor) =>

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -47,7 +48,7 @@ internal sealed partial class Evaluator
             ConstructorDeclarationSyntax declared => Writes.In(declared, member.Name).ToArray() is [{ Kind: WriteKind.Assigned, Value: var value }] ? value : null,
             TypeDeclarationSyntax => SyntaxOf(member, Context.CancellationToken) switch
             {
-                PropertyDeclarationSyntax property => property.ExpressionBody?.Expression ?? property.Initializer?.Value,
+                PropertyDeclarationSyntax property => property.Result ?? property.Initializer?.Value,
                 VariableDeclaratorSyntax field => field.Initializer?.Value,
                 _ => null,
             },

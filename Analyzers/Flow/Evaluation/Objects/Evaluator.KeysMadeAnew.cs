@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -30,7 +31,7 @@ internal sealed partial class Evaluator
         IsTextOrNumber(member.HeldType()) && member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null or { IsInitOnly: true } };
 
     private bool OnlyAssigns(IMethodSymbol constructor) => SyntaxOf(constructor, Context.CancellationToken) is ConstructorDeclarationSyntax { Initializer: null } declared &&
-        (declared.Body?.Statements.All(statement => statement is ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax }) ?? declared.ExpressionBody is { Expression: AssignmentExpressionSyntax });
+        (declared.Body?.Parts.All(statement => statement is ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax }) ?? declared.ExpressionBody is { Expression: AssignmentExpressionSyntax });
 
     /// <summary>A function that says a text or a key for plain values, <c>public static PageId Of(string file, int number) => new(file, number);</c>, is understood whoever may call it.</summary>
     private bool OnlyMakesKeys(IMethodSymbol method)
@@ -55,5 +56,5 @@ internal sealed partial class Evaluator
     private Value? TextOfKey(IMethodSymbol method, Value? key, IOperation at) =>
         method is { Name: "ToString", Parameters.IsEmpty: true } && key is not null && at is IInvocationOperation { Instance.Type: INamedTypeSymbol type } && IsKey(type) && FieldsOf(type).All(field => IsFixedPart(Storing(field))) ? Term(method, [key], at) : null;
 
-    private static bool OnlyReturns(SyntaxNode? method) => method is MethodDeclarationSyntax { ExpressionBody: not null } or MethodDeclarationSyntax { Body.Statements: [ReturnStatementSyntax] };
+    private static bool OnlyReturns(SyntaxNode? method) => method is MethodDeclarationSyntax { Result: not null };
 }

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -217,7 +218,7 @@ internal sealed partial class Evaluator
         NoteFinally(record, copy);
         if ((copy[portion] & PortionStates.AnyReport) != 0 && !copy.IsMany && !copy.IsImprecise)
             Verdict.Note(record.ReportedTwice, Where(at, copy.Site), S.Path, portion, string.Empty);
-        else if (range is not null && copy is { IsMany: false, IsImprecise: false } && copy.Counted.Contains(new CountedRange(portion, range.Value)) && !SlotWrites.IsInLoop(at.Syntax))
+        else if (range is not null && copy is { IsMany: false, IsImprecise: false } && copy.Counted.Contains(new CountedRange(portion, range.Value)) && !Loops.IsInLoop(at.Syntax))
             Verdict.Note(record.ReportedTwice, Where(at, copy.Site), S.Path, portion, string.Empty);
         S.Put(copy with { IsPartlyReported = true });
         if (range is null || !Count(id, portion, range))

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -35,9 +36,9 @@ internal sealed partial class Evaluator
         var additions = new List<SyntaxNode>();
         foreach (var write in Writes.Of(number.ContainingType, number.Name, Context.CancellationToken).Where(write => write.Kind == WriteKind.Assigned))
         {
-            if (FlagWrites.IsDefault(write.Value!, null) || write.Node.IsKind(SyntaxKind.SubtractAssignmentExpression))
+            if (FlagWrites.IsDefault(write.Value!, null) || write.Node.Increment is { IsUp: false })
                 continue;
-            if (write.Value is not MemberAccessExpressionSyntax size || Contracts.For(Context.Graphs.ModelOf(size.SyntaxTree).GetSymbolInfo(size, Context.CancellationToken).Symbol).Bytes != MemoryPortion.All ||
+            if ((write.Node.Increment?.Amount ?? write.Value!).Meant is not MemberAccessExpressionSyntax size || Contracts.For(Context.Graphs.ModelOf(size.SyntaxTree).GetSymbolInfo(size, Context.CancellationToken).Symbol).Bytes != MemoryPortion.All ||
                 !(MemberNames.WrittenIn(size.Expression) is { } measured && (measured == owned.Name || IsStoredBeside(write.Node, measured, owned.Name))))
             {
                 return false;

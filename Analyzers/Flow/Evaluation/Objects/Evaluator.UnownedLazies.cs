@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -21,7 +22,7 @@ internal sealed partial class Evaluator
     private bool IsOnlyRead(ISymbol lazy)
     {
         var uses = NamedInType(lazy).Where(name => !Writes.IsTarget(name)).ToArray();
-        return uses.Length > 0 && uses.All(name => name.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Value" or "IsValueCreated" } asked && (asked.Name.Identifier.ValueText != "Value" || IsReadOf(asked)));
+        return uses.Length > 0 && uses.All(name => name.Qualified.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Value" or "IsValueCreated" } asked && (asked.Name.Identifier.ValueText != "Value" || IsReadOf(asked)));
     }
 
     private static bool IsReadOf(SyntaxNode value)
