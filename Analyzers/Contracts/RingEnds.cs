@@ -28,7 +28,7 @@ internal sealed record RingEnds(IFieldSymbol Head, IFieldSymbol Tail)
     }
 
     /// <summary>The code has asked where the other end is before it stores: the slot is free.</summary>
-    public bool IsAskedBefore(SyntaxNode store) => FieldQuestions.IsAskedBefore(store, Head.Name);
+    public bool IsAskedBefore(SyntaxNode store) => FieldQuestions.IsAskedBefore(store, Head);
 
     private static bool IsFilled(ElementAccessExpressionSyntax slot) => slot.Parent is AssignmentExpressionSyntax write && write.Left == slot && !FlagWrites.IsDefault(write.Right, null);
 }

@@ -2,6 +2,8 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -23,16 +25,16 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
                 continue;
             foreach (var syntax in list.Parameters)
             {
-                if (model.GetDeclaredSymbol(syntax, context.CancellationToken) is IParameterSymbol parameter && Dropped(model, declaration, parameter) is { } finding && !context.Graphs.HasErrors(declaration, context.CancellationToken))
+                if (model.GetDeclaredSymbol(syntax, context.CancellationToken) is IParameterSymbol parameter && Dropped(declaration, parameter) is { } finding && !context.Graphs.HasErrors(declaration, context.CancellationToken))
                     yield return finding;
             }
         }
     }
 
-    private Finding? Dropped(SemanticModel model, TypeDeclarationSyntax declaration, IParameterSymbol parameter)
+    private Finding? Dropped(TypeDeclarationSyntax declaration, IParameterSymbol parameter)
     {
         if (context.Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal).Owns is not { When: null } owned || (owned.Portion == MemoryPortion.None && !context.Contracts.HasReleaseHalf(parameter.Type)) ||
-            !IsOnlyLookedAt(model, declaration, parameter))
+            !IsOnlyLookedAt(declaration, parameter))
         {
             return null;
         }
@@ -48,16 +50,15 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
                 .Add(FindingProperties.Local, parameter.Name));
     }
 
-    private bool IsOnlyLookedAt(SemanticModel model, SyntaxNode declaration, IParameterSymbol parameter) =>
-        parameter.ContainingType.DeclaringSyntaxReferences.Length == 1 &&
-        declaration.DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Where(name => name.Identifier.ValueText == parameter.Name && SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, context.CancellationToken).Symbol, parameter))
-            .All(name => model.GetOperation(name, context.CancellationToken) is { } reference && IsLook(reference));
+    private bool IsOnlyLookedAt(SyntaxNode declaration, IParameterSymbol parameter) =>
+        (declaration is TypeDeclarationSyntax ? Declarations.Of(parameter.ContainingType) : new[] { declaration }.AsEnumerable()).All(part => context.Graphs.ModelOf(part.SyntaxTree) is var model &&
+            Locals.NamesIn(part, parameter.Name).Where(name => SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, context.CancellationToken).Symbol, parameter))
+                .All(name => model.GetOperation(name, context.CancellationToken) is { } reference && IsLook(reference)));
 
     /// <summary>The constructor of the base is passed it, <c>: Job(batch)</c>, and only looks at it as well.</summary>
     private bool IsOnlyLookedAt(IParameterSymbol passedToBase) =>
         passedToBase.OriginalDefinition is var parameter && parameter.ContainingSymbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken) is { } declaration &&
-        declaration is not RecordDeclarationSyntax && IsOnlyLookedAt(context.Graphs.ModelOf(declaration.SyntaxTree), declaration, parameter);
+        declaration is not RecordDeclarationSyntax && IsOnlyLookedAt(declaration, parameter);
 
     /// <summary>The parameter is compared, or something of it is read that does not go to a report: <c>_count = batch.Count</c>.</summary>
     private bool IsLook(IOperation reference)

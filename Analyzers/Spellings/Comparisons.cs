@@ -21,6 +21,9 @@ internal static class Comparisons
         NamedConstant,
         Any,
 
+        /// <summary>The loop around sets it.</summary>
+        Set,
+
         /// <summary>The loop around counts it down.</summary>
         Lowered,
 
@@ -87,7 +90,7 @@ internal static class Comparisons
         PostfixUnaryExpressionSyntax step => RankOf(step.Operand),
         BinaryExpressionSyntax computed => (Rank)Math.Max((int)RankOf(computed.Left), (int)RankOf(computed.Right)),
         _ => MemberNames.WrittenIn(side) is { } name && Loops.Around(side) is { } loop
-            ? Writes.In(loop, name).Select(static write => write.Node.Increment switch { null => Rank.Any, { IsUp: true } => Rank.Raised, _ => Rank.Lowered }).DefaultIfEmpty(Rank.Any).Max()
+            ? Writes.In(loop, name).Select(static write => write.Node.Increment switch { null => Rank.Set, { IsUp: true } => Rank.Raised, _ => Rank.Lowered }).DefaultIfEmpty(Rank.Any).Max()
             : Rank.Any,
     };
 }

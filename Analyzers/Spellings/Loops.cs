@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -21,6 +22,22 @@ internal static class Loops
         ForStatementSyntax counted => counted.Condition,
         WhileStatementSyntax checkedFirst => checkedFirst.Condition,
         IfStatementSyntax { Else: null, Parent: LabeledStatementSyntax label } again when GoesBackTo(label, again.Statement) => again.Condition,
+        _ => null,
+    };
+
+    /// <summary>
+    /// The loop as one that comes to each element of a sequence: a <c>foreach</c>, or a <c>for (var i = 0; i &lt; ids.Length; i++)</c> that names the sequence and its index in
+    /// <c>ids[i]</c> alone, and only reads there. Null of any other.
+    /// </summary>
+    public static EachLoop? AsEach(SyntaxNode? loop) => loop switch
+    {
+        CommonForEachStatementSyntax each => new(each, each.Expression, each.Statement),
+        ForStatementSyntax
+        {
+            Declaration.Variables: [{ Identifier.ValueText: var index, Initializer.Value: LiteralExpressionSyntax { Token.Value: 0 } }],
+            Condition: BinaryExpressionSyntax { Relation: SyntaxKind.LessThanExpression, Bound: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length", Expression: var all } } condition,
+            Incrementors: [{ Increment: { By: 1 } step }],
+        } counted when condition.Subject.Text == index && step.Target.Text == index && OnlyReads(counted.Statement, all, index) => new(counted, all, counted.Statement),
         _ => null,
     };
 
@@ -58,6 +75,16 @@ internal static class Loops
     /// <summary>Nothing is done in the body before the <c>if</c>, but that its condition is asked.</summary>
     public static bool IsFirstIn(StatementSyntax body, IfStatementSyntax exit, SyntaxNode condition) =>
         body.Parts.FirstOrDefault(part => part == exit || !part.Contains(condition)) == exit;
+
+    private static bool OnlyReads(StatementSyntax body, ExpressionSyntax sequence, string index)
+    {
+        if (MemberNames.WrittenIn(sequence) is not { } name)
+            return false;
+        var elements = Locals.NamesIn(body, name).Select(static named => named.Qualified.Parent).ToArray();
+        return elements.Length > 0 && elements.Length == Locals.NamesIn(body, index).Count() && elements.All(element =>
+            element is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var place], Parent: not (RefExpressionSyntax or ArgumentSyntax { Parent: TupleExpressionSyntax { Parent: AssignmentExpressionSyntax } }) } read &&
+            place.Expression.Text == index && !Writes.IsTarget(read) && !(read.Parent is MemberAccessExpressionSyntax member && Writes.IsTarget(member)));
+    }
 
     private static StatementSyntax? EndlessBody(SyntaxNode? loop) => loop switch
     {

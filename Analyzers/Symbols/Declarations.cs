@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Symbols;
 
-/// <summary>What a file declares, without a look into any member.</summary>
+/// <summary>What files and types declare, without a look into any member.</summary>
 internal static class Declarations
 {
     /// <summary>All types, each before those that are nested in it.</summary>
@@ -30,4 +30,12 @@ internal static class Declarations
 
         return types;
     }
+
+    /// <summary>The declarations of the type, and of all its parts.</summary>
+    public static IEnumerable<TypeDeclarationSyntax> Of(INamedTypeSymbol? type) =>
+        type?.DeclaringSyntaxReferences.Select(static reference => reference.GetSyntax()).OfType<TypeDeclarationSyntax>() ?? [];
+
+    /// <summary>The files whose code can reach the private members of the member's type.</summary>
+    public static IEnumerable<SyntaxTree> FilesAround(ISymbol member) =>
+        member.ContainingType is { } type ? FilesAround(type) : member.DeclaringSyntaxReferences.Select(static reference => reference.SyntaxTree);
 }

@@ -6,7 +6,7 @@ using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 
 namespace MemTrace.Analyzers.Tests.Corpus.Styles;
 
-/// <summary>Styles of counting and comparing.</summary>
+/// <summary>Styles of counting, comparing and calling.</summary>
 internal static class ExpressionStyles
 {
     /// <summary><c>i += 1</c> for <c>i++</c>.</summary>
@@ -37,6 +37,27 @@ internal static class ExpressionStyles
     public static SyntaxNode ComparisonsMirrored(SemanticModel model) => model.Replace<BinaryExpressionSyntax>((known, test) =>
         test.OperatorToken.Text is "<" or "<=" or ">" or ">=" or "==" or "!=" && model.GetOperation(known) is IBinaryOperation { OperatorMethod: null } && OnlyReads(test.Left) && OnlyReads(test.Right)
             ? ParseExpression($"{test.Right} {string.Concat(test.OperatorToken.Text.Select(sign => sign switch { '<' => '>', '>' => '<', _ => sign }))} {test.Left}")
+            : null);
+
+    /// <summary><c>await task.ConfigureAwait(false)</c> for <c>await task</c>.</summary>
+    public static SyntaxNode AwaitsConfigured(SemanticModel model) => model.Replace<AwaitExpressionSyntax>((known, wait) =>
+        model.GetTypeInfo(known.Expression).Type is { Name: "Task" or "ValueTask" } ? ParseExpression($"await {Operand(wait.Expression)}.ConfigureAwait(false)") : null);
+
+    /// <summary><c>pages.ForEach(page => trace.Report(page))</c> for <c>pages.ForEach(trace.Report)</c>.</summary>
+    public static SyntaxNode MethodGroupsAsLambdas(SemanticModel model) => model.Replace<ArgumentSyntax>((known, argument) =>
+        model.GetOperation(known.Expression) is IMethodReferenceOperation { Method.Parameters: var parameters } && IsName(known.Expression) &&
+        string.Join(", ", parameters.Select(parameter => $"passed{parameter.Ordinal}")) is var passed
+            ? argument.WithExpression(ParseExpression($"({passed}) => {argument.Expression}({passed})"))
+            : null);
+
+    /// <summary><c>(page) => …</c> for <c>page => …</c>.</summary>
+    public static SyntaxNode LambdasParenthesized(SemanticModel model) => model.Replace<SimpleLambdaExpressionSyntax>((_, lambda) => ParseExpression($"{lambda.Modifiers} ({lambda.Parameter}) => {lambda.Body}"));
+
+    /// <summary><c>List&lt;Batch> all = [];</c> for <c>var all = new List&lt;Batch>();</c>, and <c>new(…)</c> of other types.</summary>
+    public static SyntaxNode CreationsShortened(SemanticModel model) => model.Replace<VariableDeclarationSyntax>((_, declaration) =>
+        declaration is { Type.IsVar: true, Variables: [{ Initializer.Value: ObjectCreationExpressionSyntax made }] }
+            ? declaration.ReplaceNode(made, ParseExpression(made is { Type: GenericNameSyntax { Identifier.ValueText: "List" }, ArgumentList.Arguments: [], Initializer: null } ? "[]" : $"new{made.ArgumentList ?? ArgumentList()} {made.Initializer}"))
+                .WithType(made.Type.WithTrailingTrivia(Space))
             : null);
 
     /// <summary>A variable, or a member of one.</summary>

@@ -12,7 +12,7 @@ internal static class NameStyles
     /// <summary><c>Batch batch = …</c> for <c>var batch = …</c>.</summary>
     public static SyntaxNode ExplicitTypes(SemanticModel model) => model.Replace<IdentifierNameSyntax>((known, _) =>
         known is { IsVar: true, Parent: VariableDeclarationSyntax or ForEachStatementSyntax or DeclarationExpressionSyntax { Designation: SingleVariableDesignationSyntax } } &&
-        model.GetTypeInfo(known).Type?.ToMinimalDisplayString(model, known.SpanStart) is { } type && !type.Contains("anonymous", StringComparison.Ordinal)
+        NameOf(known, model) is { } type
             ? ParseTypeName(type)
             : null);
 
@@ -50,6 +50,17 @@ internal static class NameStyles
         var named = list.Arguments.Select((argument, place) => argument.WithNameColon(NameColon("@" + parameters[place])));
         return list.WithArguments(SeparatedList(list.Arguments.All(argument => argument is { Expression: IdentifierNameSyntax or LiteralExpressionSyntax, RefKindKeyword.RawKind: 0 }) ? named.Reverse() : named));
     });
+
+    /// <summary>Private fields that nothing needs the place of are properties.</summary>
+    public static SyntaxNode FieldsAsProperties(SemanticModel model) => model.Replace<FieldDeclarationSyntax>((known, field) =>
+        known.Declaration.Variables is [var only] && model.GetDeclaredSymbol(only) is IFieldSymbol { DeclaredAccessibility: Accessibility.Private, IsConst: false, IsVolatile: false } symbol &&
+        (symbol.Type.IsReferenceType || symbol.Type.SpecialType != SpecialType.None) && !known.Parent!.ToString().Contains($"ref {symbol.Name}", StringComparison.Ordinal)
+            ? ParseMemberDeclaration($"{field.AttributeLists} private {(symbol.IsStatic ? "static" : "")} {field.Declaration.Type} {symbol.Name} {{ get; {(symbol.IsReadOnly ? "" : "set;")} }} {(only.Initializer is { } first ? $"{first};" : "")}")
+            : null);
+
+    /// <summary>The type as it can be written there; null of one that has no name.</summary>
+    public static string? NameOf(TypeSyntax type, SemanticModel model) =>
+        model.GetTypeInfo(type).Type?.ToMinimalDisplayString(model, type.SpanStart) is { } name && !name.Contains("anonymous", StringComparison.Ordinal) ? name : null;
 
     private static bool IsFreelyNamed(ISymbol? symbol) => symbol is { IsImplicitlyDeclared: false, DeclaringSyntaxReferences.IsEmpty: false } && symbol switch
     {

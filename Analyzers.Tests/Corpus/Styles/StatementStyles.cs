@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
 using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 
 namespace MemTrace.Analyzers.Tests.Corpus.Styles;
@@ -29,17 +28,8 @@ internal static class StatementStyles
     });
 
     /// <summary><c>using (var lease = …) { … }</c> for <c>using var lease = …;</c></summary>
-    public static SyntaxNode UsingBlocks(SemanticModel model) => model.Replace<BlockSyntax>((_, block) =>
-    {
-        var statements = block.Statements;
-        for (var place = statements.Count - 1; place >= 0; place--)
-        {
-            if (statements[place] is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 } used)
-                statements = [.. statements.Take(place), UsingStatement(used.Declaration, null, Block(statements.Skip(place + 1))).WithAwaitKeyword(used.AwaitKeyword)];
-        }
-
-        return block.WithStatements(statements);
-    });
+    public static SyntaxNode UsingBlocks(SemanticModel model) => model.Replace<BlockSyntax>((_, block) => Nested(block, (statement, rest) =>
+        statement is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 } used ? UsingStatement(used.Declaration, null, rest).WithAwaitKeyword(used.AwaitKeyword) : null));
 
     /// <summary>Each block begins with a statement that has nothing to do with it.</summary>
     public static SyntaxNode StatementsAdded(SemanticModel model) => model.Replace<BlockSyntax>((known, block) =>
@@ -58,24 +48,32 @@ internal static class StatementStyles
     public static SyntaxNode ResultsInLocals(SemanticModel model) => model.Replace<ReturnStatementSyntax>((known, exit) =>
         known.Expression is { } result and not RefExpressionSyntax ? InLocal(model, result, exit, exit.Expression!) : null);
 
-    /// <summary>The branches of each <c>if</c> change places under the negated condition.</summary>
-    public static SyntaxNode IfsInverted(SemanticModel model) => model.Replace<IfStatementSyntax>((_, branch) =>
-        ParseStatement($"if (!({branch.Condition})) {{ {branch.Else?.Statement} }} else {{ {branch.Statement} }}"));
+    /// <summary><c>Batch batch; batch = …;</c> for <c>var batch = …;</c></summary>
+    public static SyntaxNode DeclarationsSplit(SemanticModel model) => model.Replace<BlockSyntax>((known, block) => block.WithStatements([.. block.Statements.SelectMany((statement, place) =>
+        known.Statements[place] is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: 0, IsConst: false, Declaration: { Variables: [{ Initializer.Value: not (RefExpressionSyntax or InitializerExpressionSyntax) } local] } declaration } &&
+        NameStyles.NameOf(declaration.Type, model) is { } type
+            ? new[] { ParseStatement($"{type} {local.Identifier}; "), ParseStatement($"{local.Identifier} {((LocalDeclarationStatementSyntax)statement).Declaration.Variables[0].Initializer}; ") }
+            : [statement])]));
 
-    /// <summary>Each <c>foreach</c> over a variable that is a list or an array, and is not named in the loop, counts instead.</summary>
-    public static SyntaxNode ForEachCounted(SemanticModel model) => model.Replace<ForEachStatementSyntax>((known, loop) =>
+    /// <summary>A line is written to the console before each statement of a block, where nobody looks at what that may throw.</summary>
+    public static SyntaxNode StatementsLogged(SemanticModel model) => model.SyntaxTree.GetRoot().DescendantNodes().Any(node => node is TryStatementSyntax)
+        ? model.SyntaxTree.GetRoot()
+        : model.Replace<BlockSyntax>((_, block) => block.WithStatements([.. block.Statements.SelectMany(statement => new[] { ParseStatement("System.Console.WriteLine(); "), statement })]));
+
+    /// <summary>The block in which some statements hold those behind them.</summary>
+    /// <param name="block">The block.</param>
+    /// <param name="around">Is given a statement and those behind it; null leaves them as they are.</param>
+    public static BlockSyntax Nested(BlockSyntax block, Func<StatementSyntax, BlockSyntax, StatementSyntax?> around)
     {
-        var count = model.GetTypeInfo(known.Expression).Type switch
+        var statements = block.Statements;
+        for (var place = statements.Count - 1; place >= 0; place--)
         {
-            IArrayTypeSymbol { Rank: 1 } => "Length",
-            { Name: "List" or "IReadOnlyList" or "IList" or "Batch" } => "Count",
-            _ => null,
-        };
-        var (all, index) = (loop.Expression.ToString(), $"index{known.SpanStart}");
-        return count is null || !loop.Type.IsVar || model.GetOperation(known.Expression) is not (ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation) || loop.Statement.DescendantNodes().Any(node => node is IdentifierNameSyntax && node.ToString() == all)
-            ? null
-            : ParseStatement($"for (var {index} = 0; {index} < {all}.{count}; {index}++) {{ var {loop.Identifier} = {all}[{index}]; {loop.Statement} }}");
-    });
+            if (around(statements[place], Block(statements.Skip(place + 1))) is { } holding)
+                statements = [.. statements.Take(place), holding];
+        }
+
+        return block.WithStatements(statements);
+    }
 
     private static bool IsEmbedded(StatementSyntax statement) =>
         statement.Parent is IfStatementSyntax or ElseClauseSyntax or ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax or UsingStatementSyntax or LockStatementSyntax;

@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Corpus.Styles;
 /// <param name="Apply">The program of the model's tree in this style; a node that is equivalent to its root where the style has nothing to change.</param>
 internal sealed record Style(string Name, Func<SemanticModel, SyntaxNode> Apply)
 {
-    /// <summary>All styles. Those of a list can be applied one after the other; what one list does, the other one undoes.</summary>
+    /// <summary>All styles. Those of a list are applied one after the other; those of different lists may undo each other.</summary>
     public static readonly IReadOnlyList<Style[]> Lists =
     [
         [
@@ -35,8 +35,25 @@ internal sealed record Style(string Name, Func<SemanticModel, SyntaxNode> Apply)
             new("ArgumentsInLocals", StatementStyles.ArgumentsInLocals),
             new("ConditionsInLocals", StatementStyles.ConditionsInLocals),
             new("ResultsInLocals", StatementStyles.ResultsInLocals),
-            new("IfsInverted", StatementStyles.IfsInverted),
-            new("ForEachCounted", StatementStyles.ForEachCounted),
+            new("IfsInverted", BranchStyles.IfsInverted),
+            new("ForEachCounted", LoopStyles.ForEachCounted),
+        ],
+        [
+            new("AwaitsConfigured", ExpressionStyles.AwaitsConfigured),
+            new("MethodGroupsAsLambdas", ExpressionStyles.MethodGroupsAsLambdas),
+            new("LambdasParenthesized", ExpressionStyles.LambdasParenthesized),
+            new("CreationsShortened", ExpressionStyles.CreationsShortened),
+            new("NullOperatorsAsIfs", BranchStyles.NullOperatorsAsIfs),
+            new("ConditionalsAsIfs", BranchStyles.ConditionalsAsIfs),
+            new("AndsNested", BranchStyles.AndsNested),
+            new("GuardsWithElse", BranchStyles.GuardsWithElse),
+            new("BoundsInLocals", LoopStyles.BoundsInLocals),
+        ],
+        [
+            new("FieldsAsProperties", NameStyles.FieldsAsProperties),
+            new("DeclarationsSplit", StatementStyles.DeclarationsSplit),
+            new("ForsAsWhiles", LoopStyles.ForsAsWhiles),
+            new("StatementsLogged", StatementStyles.StatementsLogged),
         ],
     ];
 

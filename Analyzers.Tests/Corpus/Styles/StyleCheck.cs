@@ -10,6 +10,8 @@ internal static class StyleCheck
     /// <returns>The wrong verdicts; null where the styles change nothing, or make a program that does not compile.</returns>
     public static async Task<IReadOnlyList<CorpusVerdict>?> MovedAsync(CorpusCase @case, IReadOnlyList<Style> styles, CancellationToken cancellationToken)
     {
+        // Where any call may throw, another call is another path.
+        styles = [.. styles.Where(style => style.Apply != StatementStyles.StatementsLogged || @case.Directives.Options.Count == 0)];
         var styled = InStyles(@case, styles);
         if (styled.Source == @case.Source)
             return null;

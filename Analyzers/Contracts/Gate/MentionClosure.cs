@@ -16,16 +16,18 @@ internal sealed class MentionClosure
 {
     private readonly Compilation _compilation;
     private readonly Relevance _relevance;
+    private readonly TypeParts _parts;
     private readonly NameRoles _everywhere;
     private readonly Dictionary<SyntaxTree, NameRoles> _ofFile = [];
     private readonly Dictionary<SyntaxTree, FileMentions> _mentions = [];
     private readonly HashSet<SyntaxTree> _pending = [];
     private NameTable _table;
 
-    private MentionClosure(Compilation compilation, NameRoles names, Relevance relevance)
+    private MentionClosure(Compilation compilation, NameRoles names, Relevance relevance, TypeParts parts)
     {
         _compilation = compilation;
         _relevance = relevance;
+        _parts = parts;
         _everywhere = names;
         _table = names.ToTable();
     }
@@ -35,9 +37,9 @@ internal sealed class MentionClosure
 
     /// <summary>Runs to the fixpoint. <paramref name="names"/> is changed on the way and must not be used by anybody else.</summary>
     public static (IReadOnlyDictionary<SyntaxTree, FileMentions> Files, int FilesRead) Compute(
-        Compilation compilation, NameRoles names, Relevance relevance)
+        Compilation compilation, NameRoles names, Relevance relevance, TypeParts parts)
     {
-        var closure = new MentionClosure(compilation, names, relevance);
+        var closure = new MentionClosure(compilation, names, relevance, parts);
         closure._pending.UnionWith(compilation.SyntaxTrees);
         while (closure._pending.Count != 0)
         {
@@ -107,7 +109,7 @@ internal sealed class MentionClosure
                 AddMember(null, name, MentionRole.Copy, member is ConstructorDeclarationSyntax);
         }
 
-        if ((mention.Role & MentionRole.Copy) != 0 && PrivateMembers.DelegateSetBy(token, member) is { } factory)
+        if ((mention.Role & MentionRole.Copy) != 0 && PrivateMembers.DelegateSetBy(token, member, _parts) is { } factory)
             AddMember(FilesOf(tree, member), factory, MentionRole.Copy, isConstructor: false);
         if (!PrivateMembers.IsPrivate(member))
         {
@@ -121,7 +123,7 @@ internal sealed class MentionClosure
         if (role == MentionRole.None || (isSignature && PrivateMembers.NamesOf(member).Contains(token.ValueText)))
             return;
         // A number of bytes that a private member computes is one for its callers too; all else must matter to the member itself.
-        if ((role & MentionRole.Bytes) == 0 && !_relevance.Decide(role | (mentions.Within(member.Span) & MentionRole.Bytes), member) && !((role & MentionRole.TakesNumber) != 0 && PrivateMembers.PassesField(member, token)))
+        if ((role & MentionRole.Bytes) == 0 && !_relevance.Decide(role | (mentions.Within(member.Span) & MentionRole.Bytes), member) && !((role & MentionRole.TakesNumber) != 0 && PrivateMembers.PassesField(member, token, _parts)))
             return;
         foreach (var name in PrivateMembers.NamesOf(member))
             AddMember(FilesOf(tree, member), name, role, member is ConstructorDeclarationSyntax);
@@ -145,14 +147,8 @@ internal sealed class MentionClosure
     }
 
     /// <summary>The files from which a private member can be reached: those of its outermost type.</summary>
-    private ImmutableArray<SyntaxTree> FilesOf(SyntaxTree tree, MemberDeclarationSyntax member)
-    {
-        var types = member.Ancestors().OfType<BaseTypeDeclarationSyntax>().ToArray();
-        if (types.Length == 0 || !types.Any(static type => type.Modifiers.Any(SyntaxKind.PartialKeyword)))
-            return [tree];
-        var outermost = _compilation.GetSemanticModel(tree).GetDeclaredSymbol(types[types.Length - 1]);
-        return outermost is null ? [tree] : [.. outermost.DeclaringSyntaxReferences.Select(static reference => reference.SyntaxTree).Distinct()];
-    }
+    private ImmutableArray<SyntaxTree> FilesOf(SyntaxTree tree, MemberDeclarationSyntax member) =>
+        member.Ancestors().OfType<TypeDeclarationSyntax>().LastOrDefault() is { } outermost ? [.. _parts.Of(outermost).Select(static part => part.SyntaxTree).Distinct()] : [tree];
 
     private void AddMember(ImmutableArray<SyntaxTree>? files, string name, MentionRole role, bool isConstructor)
     {

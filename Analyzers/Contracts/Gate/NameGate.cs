@@ -17,8 +17,9 @@ internal sealed class NameGate
     {
         _state = new Lazy<State>(() =>
         {
-            var relevance = new Relevance(new NumericNames(compilation));
-            var (files, filesRead) = MentionClosure.Compute(compilation, names(), relevance);
+            var parts = new TypeParts(compilation);
+            var relevance = new Relevance(new NumericNames(compilation), parts);
+            var (files, filesRead) = MentionClosure.Compute(compilation, names(), relevance, parts);
             return new State(files, filesRead, relevance);
         });
     }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -61,27 +62,24 @@ internal static class PrivateMembers
     };
 
     /// <summary>The private field or property that a member sets to a delegate with the mention in it: <c>_read = first => cache.Take(first);</c></summary>
-    public static string? DelegateSetBy(SyntaxToken mention, MemberDeclarationSyntax member)
+    public static string? DelegateSetBy(SyntaxToken mention, MemberDeclarationSyntax member, TypeParts parts)
     {
-        if (member.Parent is not TypeDeclarationSyntax type || mention.Parent?.Ancestors().TakeWhile(node => node != member).OfType<AssignmentExpressionSyntax>().LastOrDefault() is not { } assignment)
+        if (mention.Parent?.Ancestors().TakeWhile(node => node != member).OfType<AssignmentExpressionSyntax>().LastOrDefault() is not { } assignment)
             return null;
         if (!assignment.Right.Span.Contains(mention.SpanStart) || MemberNames.WrittenIn(assignment.Left) is not { } name)
             return null;
         var isDelegate = assignment.Right is AnonymousFunctionExpressionSyntax;
-        return type.Members.Any(set => set is FieldDeclarationSyntax or PropertyDeclarationSyntax && IsPrivate(set) && NamesOf(set).Contains(name) && (isDelegate || MakesSomething(set))) ? name : null;
+        return parts.Beside(member).Any(set => set is FieldDeclarationSyntax or PropertyDeclarationSyntax && IsPrivate(set) && NamesOf(set).Contains(name) && (isDelegate || MakesSomething(set))) ? name : null;
     }
 
     /// <summary>To its own type a member that does nothing but give out a field is that field: <c>public Batch? Current => _page;</c></summary>
-    public static bool GivesOut(MemberDeclarationSyntax member, SyntaxToken mention)
-    {
-        var field = mention.Parent is IdentifierNameSyntax { Parent: MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access } ? access : mention.Parent;
-        return member is PropertyDeclarationSyntax or MethodDeclarationSyntax { ParameterList.Parameters.Count: 0 } && field is IdentifierNameSyntax or MemberAccessExpressionSyntax && field.Parent is ArrowExpressionClauseSyntax or ReturnStatementSyntax;
-    }
+    public static bool GivesOut(MemberDeclarationSyntax member, SyntaxToken mention) =>
+        member is PropertyDeclarationSyntax or MethodDeclarationSyntax { ParameterList.Parameters.Count: 0 } && mention.Parent is IdentifierNameSyntax name && name.Qualified.Used.Parent is ArrowExpressionClauseSyntax or ReturnStatementSyntax;
 
     /// <summary>What others have left in a field goes to what is mentioned: <c>void Flush() => trace.Add(_pending);</c></summary>
-    public static bool PassesField(MemberDeclarationSyntax member, SyntaxToken mention) =>
-        member.Parent is TypeDeclarationSyntax type && mention.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList.Arguments: var arguments } &&
-        arguments.Any(argument => MemberNames.WrittenIn(argument.Expression) is { } name && type.Members.Any(field => field is FieldDeclarationSyntax && NamesOf(field).Contains(name)));
+    public static bool PassesField(MemberDeclarationSyntax member, SyntaxToken mention, TypeParts parts) =>
+        mention.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList.Arguments: var arguments } &&
+        arguments.Any(argument => MemberNames.WrittenIn(argument.Expression.Meant) is { } name && parts.Beside(member).Any(field => field is FieldDeclarationSyntax && NamesOf(field).Contains(name)));
 
     private static bool MakesSomething(MemberDeclarationSyntax member) =>
         (member is FieldDeclarationSyntax field ? field.Declaration.Type : ((PropertyDeclarationSyntax)member).Type).DescendantNodesAndSelf().OfType<GenericNameSyntax>().Any(static name => name.Identifier.ValueText == "Func");

@@ -6,7 +6,8 @@ namespace MemTrace.Analyzers.Contracts.Gate;
 
 /// <summary>Whether what a body mentions can matter to it, given what its parameters can be.</summary>
 /// <param name="numbers">Names of types that may stand for numbers.</param>
-internal sealed class Relevance(NumericNames numbers)
+/// <param name="parts">A primary constructor may stand in another part of the type.</param>
+internal sealed class Relevance(NumericNames numbers, TypeParts parts)
 {
     /// <param name="roles">All roles that are mentioned within the member.</param>
     /// <param name="member">The member; null for what is outside of members, which may hold anything.</param>
@@ -26,7 +27,7 @@ internal sealed class Relevance(NumericNames numbers)
     }
 
     /// <summary>The types of all parameters that the member's code can see.</summary>
-    private static IEnumerable<TypeSyntax?> ParametersInReach(MemberDeclarationSyntax member)
+    private IEnumerable<TypeSyntax?> ParametersInReach(MemberDeclarationSyntax member)
     {
         IEnumerable<ParameterSyntax> parameters = member switch
         {
@@ -42,7 +43,7 @@ internal sealed class Relevance(NumericNames numbers)
             yield return property.Type;
         }
 
-        foreach (var type in member.Ancestors().OfType<TypeDeclarationSyntax>())
+        foreach (var type in member.Ancestors().OfType<TypeDeclarationSyntax>().SelectMany(type => parts.Of(type)))
         {
             if (type.ParameterList is null)
                 continue;

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -33,5 +34,5 @@ internal sealed partial class Evaluator
         _ => false,
     };
 
-    private bool IsAsked(string name) => Context.Graphs.AskedForNull(Frame.Graph.OriginalOperation.Syntax.SyntaxTree, Context.Contracts).Contains(name);
+    private bool IsAsked(string name) => Declarations.FilesAround(Frame.Owner).Any(file => Context.Graphs.AskedForNull(file, Context.Contracts).Contains(name));
 }

@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -15,7 +16,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private bool IsPastEveryName(IOperation condition, Value value, bool outcome, State state)
     {
-        if (AskedIn(condition) is not { } tested || NamedTypeOf(tested) is not var (type, mayBeNull) || IfAround(condition.Syntax) is not { } statement)
+        if (AskedIn(MeantBy(condition)) is not { } tested || NamedTypeOf(tested) is not var (type, mayBeNull) || IfAround(condition.Syntax) is not { } statement)
             return false;
         var isPast = false;
         Within(state, () =>
@@ -75,7 +76,7 @@ internal sealed partial class Evaluator
             return true;
         var named = new HashSet<string>();
         for (SyntaxNode? link = statement; link is IfStatementSyntax { Condition: var asked }; link = link.Parent is ElseClauseSyntax { Parent: var before } ? before : null)
-            named.UnionWith(asked.DescendantTokens().Select(token => token.ValueText));
+            named.UnionWith(asked.Meant.DescendantTokens().Select(token => token.ValueText));
         return (type.TypeKind == TypeKind.Enum ? MembersOf(type) : KindsOf(type).Cast<ISymbol>()).All(member => named.Contains(member.Name));
     }
 }

@@ -15,7 +15,7 @@ internal sealed partial class Evaluator
 {
     private Value EvaluateBinary(IBinaryOperation binary)
     {
-        if ((CountDown(binary) ?? AskSlotsInUse(binary)) is { } isLeft)
+        if ((MoveByIndex(binary) ?? CountDown(binary) ?? AskSlotsInUse(binary)) is { } isLeft)
             return isLeft;
         var (left, right) = EvaluateBoth(binary.LeftOperand, binary.RightOperand);
         NoteSign(left, binary.LeftOperand);

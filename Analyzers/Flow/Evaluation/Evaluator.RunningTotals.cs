@@ -21,7 +21,7 @@ internal sealed partial class Evaluator
         Frame.Root.Method is { MethodKind: not (MethodKind.Constructor or MethodKind.StaticConstructor), Name: not ("Main" or "Dispose" or "DisposeAsync") } &&
         TotalsWrittenIn(number).Any(total => total switch
         {
-            ElementAccessExpressionSyntax slot => IsRunningTotal(slot, number),
+            ElementAccessExpressionSyntax slot => IsRunningTotal(slot),
             MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } other => IsRunningTotal(other, number),
             _ => IsRunningTotal(total, number),
         });

@@ -40,6 +40,7 @@ internal sealed partial class Evaluator
 
     private static IOperation? AskedIn(IOperation condition) => condition switch
     {
+        IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd or BinaryOperatorKind.ConditionalOr } both => AskedIn(both.RightOperand),
         IBinaryOperation comparison => comparison.Subject,
         IIsPatternOperation match => match.Value,
         IIsTypeOperation test => test.ValueOperand,

@@ -1,4 +1,6 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -14,7 +16,7 @@ internal sealed partial class Evaluator
     private void KeepType(Value value, IConversionOperation conversion)
     {
         if (conversion is not { Conversion: { IsImplicit: true, IsIdentity: false }, Operand.Type: { } from, Type: { IsReferenceType: true } } || !IsHolding(value) ||
-            !Context.Graphs.AsksForTypes(conversion.Syntax.SyntaxTree) || MadeAs(value) is not null || FoundToBe(value) is not null)
+            !Declarations.FilesAround(Frame.Owner).Any(Context.Graphs.AsksForTypes) || MadeAs(value) is not null || FoundToBe(value) is not null)
         {
             return;
         }

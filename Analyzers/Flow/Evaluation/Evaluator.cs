@@ -458,6 +458,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
 
     private sealed record Half(State State, bool Outcome);
 
+    private IOperation MeantBy(IOperation operand) => operand.MeantIn(Context.Graphs.ModelOf(operand.Syntax.SyntaxTree));
+
     private static SyntaxNode? SyntaxOf(ISymbol symbol, System.Threading.CancellationToken cancellationToken) =>
         symbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
 }

@@ -8,28 +8,29 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>Keys under which nothing stands yet, told by the syntax: <c>Guid.NewGuid()</c>, or a number from a field that only goes up, <c>_sessions[++_lastId] = …</c>.</summary>
-internal static class NewKeys
+/// <param name="type">The type whose code makes the keys.</param>
+internal readonly struct NewKeys(INamedTypeSymbol? type)
 {
     /// <param name="store">What puts something under a key: an assignment to an element, or a call.</param>
-    public static bool IsUsedBy(SyntaxNode store) => store switch
+    public bool IsUsedBy(SyntaxNode store) => store switch
     {
         AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var key }] } } => IsNew(key),
         InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: var key }, _] } => IsNew(key),
         _ => false,
     };
 
-    private static bool IsNew(ExpressionSyntax key) => IsMadeNew(key) || key switch
+    private bool IsNew(ExpressionSyntax key) => IsMadeNew(key) || key switch
     {
         IdentifierNameSyntax name when MadeBy(name) is { } first => IsMadeNew(first),
-        IdentifierNameSyntax or MemberAccessExpressionSyntax => MemberNames.WrittenIn(key) is { } counter && IsRaisedBeside(key, counter) && OnlyGoesUp(key, counter),
+        IdentifierNameSyntax or MemberAccessExpressionSyntax => MemberNames.WrittenIn(key) is { } counter && IsRaisedBeside(key, counter) && OnlyGoesUp(counter),
         _ => false,
     };
 
-    private static bool IsMadeNew(ExpressionSyntax key) => key switch
+    private bool IsMadeNew(ExpressionSyntax key) => key switch
     {
         InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "NewGuid" or "CreateVersion7" } } => true,
         InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToString", Expression: var shown } } => IsMadeNew(shown),
-        _ => RaisedBy(key) is { } counter && OnlyGoesUp(key, counter),
+        _ => RaisedBy(key) is { } counter && OnlyGoesUp(counter),
     };
 
     /// <summary>What a local is made with that never changes, and that each round of a loop has anew.</summary>
@@ -57,10 +58,7 @@ internal static class NewKeys
     };
 
     /// <summary>A field that is set, at most, while its object is made, and raised from there.</summary>
-    private static bool OnlyGoesUp(SyntaxNode at, string counter)
-    {
-        var type = at.FirstAncestorOrSelf<TypeDeclarationSyntax>();
-        return type?.DescendantNodes().OfType<FieldDeclarationSyntax>().Any(field => field.Declaration.Variables.Any(variable => variable.Identifier.ValueText == counter)) == true &&
-               Writes.In(type, counter).Select(write => write.Node).All(write => write is VariableDeclaratorSyntax || write.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null || RaisedBy(write as ExpressionSyntax ?? write.FirstAncestorOrSelf<InvocationExpressionSyntax>()!) == counter);
-    }
+    private bool OnlyGoesUp(string counter) =>
+        type?.GetMembers(counter) is [IFieldSymbol] &&
+        Writes.Of(type, counter, CancellationToken.None).Select(write => write.Node).All(write => write is VariableDeclaratorSyntax || write.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null || RaisedBy(write as ExpressionSyntax ?? write.FirstAncestorOrSelf<InvocationExpressionSyntax>()!) == counter);
 }

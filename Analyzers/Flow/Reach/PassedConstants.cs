@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -56,7 +57,7 @@ internal sealed class PassedConstants(AnalysisContext context)
 
     private bool IsLeftRunning(InvocationExpressionSyntax call)
     {
-        for (var node = call.Parent; node is not null; node = node.Parent)
+        for (var node = call.Used.Parent; node is not null; node = node.Parent)
         {
             switch (node)
             {

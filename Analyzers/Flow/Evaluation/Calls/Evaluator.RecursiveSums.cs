@@ -34,7 +34,7 @@ internal sealed partial class Evaluator
         // `return sum;`, or `return i == batch.Count ? sum : …`
         bool IsReturned(int i) => active.Graph.Blocks
             .SelectMany(block => block.Operations.OfType<IFlowCaptureOperation>().Select(capture => capture.Value).Append(block.BranchValue))
-            .Any(value => value is IParameterReferenceOperation { Parameter.Ordinal: var ordinal } && ordinal == i);
+            .Any(value => value is not null && MeantBy(value) is IParameterReferenceOperation { Parameter.Ordinal: var ordinal } && ordinal == i);
 
         bool IsNext(int i) => S.Get(ArgumentOf(active, i)) is ConstantValue { Content: long first } && arguments[i].Equals(new ConstantValue(first + 1));
     }

@@ -255,7 +255,7 @@ internal sealed partial class Evaluator
         else
         {
             // What an owned collection held under a key before is not known to be absent, nor is what an earlier round put into a ring.
-            if (old is null && replaces && !container.Absent.Contains(key) && !(container.Length is null && NewKeys.IsUsedBy(at.Syntax) && !EmptiesSlot(at, value)) && (MustReplace(container, key, at) ||
+            if (old is null && replaces && !container.Absent.Contains(key) && !(container.Length is null && new NewKeys(Frame.Owner.ContainingType).IsUsedBy(at.Syntax) && !EmptiesSlot(at, value)) && (MustReplace(container, key, at) ||
                 (container.Owner is not null ? !container.IsExact && !key.Equals(container.Filled) && !IsRoomOfRing(container, key, value, at) : (SlotWrites.MayComeRound(at.Syntax) || IsUnderSharedKey(key, at)) && _choices.Either())))
             {
                 old = SomeItem(container.Whole(), key, at);

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -70,8 +71,8 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The loop takes something out of some collection.</summary>
-    private static bool TakesOne(IOperation at) =>
-        at.Syntax.Parent is CommonForEachStatementSyntax loop && loop.Statement.DescendantTokens().Any(token => token.Text is "Dequeue" or "Pop" or "TryDequeue" or "TryPop" or "RemoveFirst" or "RemoveLast" or "Take" or "TryTake");
+    private bool TakesOne(IOperation at) =>
+        EachLoopAt(at) is { } loop && loop.Body.DescendantTokens().Any(token => token.Text is "Dequeue" or "Pop" or "TryDequeue" or "TryPop" or "RemoveFirst" or "RemoveLast" or "Take" or "TryTake");
 
     /// <summary>One fewer than are left in this round.</summary>
     private static Value? CountAfterTaking(ContainerObject before) =>
@@ -115,7 +116,7 @@ internal sealed partial class Evaluator
     /// <summary>The number of elements of the sequence that a <c>foreach</c> runs over, as the code would ask for it.</summary>
     private Value LengthOf(Value source, IOperation at) =>
         LengthOfRange(source) is { } count ? count :
-        at.Syntax.FirstAncestorOrSelf<CommonForEachStatementSyntax>() is { } loop && LengthMember(Context.Graphs.ModelOf(loop.SyntaxTree).GetTypeInfo(loop.Expression, Context.CancellationToken).Type) is { } length
+        (EachLoopAt(at)?.Sequence ?? at.Syntax.FirstAncestorOrSelf<CommonForEachStatementSyntax>()?.Expression) is { } sequence && LengthMember(Context.Graphs.ModelOf(sequence.SyntaxTree).GetTypeInfo(sequence, Context.CancellationToken).Type) is { } length
             ? AsFound(source, length)
             : new UnknownValue(Ids.Of(null, source, "length"));
 

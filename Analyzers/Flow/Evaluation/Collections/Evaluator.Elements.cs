@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -96,7 +97,7 @@ internal sealed partial class Evaluator
         {
             names.UnionWith(NamesIn(member.DescendantTokens(new Microsoft.CodeAnalysis.Text.TextSpan(loop.Span.End, int.MaxValue - loop.Span.End))));
             var functions = member.DescendantNodes().OfType<LocalFunctionStatementSyntax>().Where(function => names.Contains(function.Identifier.ValueText))
-                .Concat<SyntaxNode>(((member.Parent as TypeDeclarationSyntax)?.Members ?? default).OfType<MethodDeclarationSyntax>().Where(method => names.Contains(method.Identifier.ValueText)));
+                .Concat<SyntaxNode>(Declarations.Of(Frame.Owner.ContainingType).SelectMany(type => type.Members).OfType<MethodDeclarationSyntax>().Where(method => names.Contains(method.Identifier.ValueText)));
             foreach (var function in functions.ToArray())
                 names.UnionWith(NamesIn(function.DescendantTokens()));
         }

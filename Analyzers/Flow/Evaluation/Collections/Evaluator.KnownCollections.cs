@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -104,7 +105,7 @@ internal sealed partial class Evaluator
                 return Value.False;
             case "TryAdd" when values.Length == 2:
                 // Where nobody else can add meanwhile, a key that was asked for and is not there is not refused.
-                if (!NewKeys.IsUsedBy(call.Syntax) && !(container.Absent.Any(absent => IsSameKey(absent, values[0])) && !method.ContainingType.Name.StartsWith("Concurrent", StringComparison.Ordinal)) && !_choices.Either())
+                if (!new NewKeys(Frame.Owner.ContainingType).IsUsedBy(call.Syntax) && !(container.Absent.Any(absent => IsSameKey(absent, values[0])) && !method.ContainingType.Name.StartsWith("Concurrent", StringComparison.Ordinal)) && !_choices.Either())
                     return Value.False;
                 Store(container, values[0], values[1], call, replaces: false);
                 return Value.True;

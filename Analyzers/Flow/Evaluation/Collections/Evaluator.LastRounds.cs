@@ -18,7 +18,7 @@ internal sealed partial class Evaluator
     /// <summary>The next element; what counts down in step holds as many as are left with it, and zero at the loop's end.</summary>
     private Value MoveCountdowns(int id, IOperation at)
     {
-        if (at.Syntax.Parent is not CommonForEachStatementSyntax loop || CountdownsAround(loop) is not { Count: > 0 } names || S.Object(id) is not IterationObject iteration)
+        if (EachLoopAt(at) is not { Loop: var loop } || CountdownsAround(loop) is not { Count: > 0 } names || S.Object(id) is not IterationObject iteration)
             return MoveCounted(id, at);
         var source = Underlying(iteration.Source);
         var all = SizeOf(source) ?? LengthOf(source, at);
@@ -52,7 +52,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The names of what the member lowers by one somewhere, be it in a delegate.</summary>
-    private HashSet<string> CountdownsAround(CommonForEachStatementSyntax loop)
+    private HashSet<string> CountdownsAround(StatementSyntax loop)
     {
         if (_countdowns.TryGetValue(loop, out var names))
             return names;

@@ -25,11 +25,11 @@ internal sealed partial class Evaluator
     private Value? NumberUnder(Value collection, Value key) => S.Get(new Variable(collection, key));
 
     /// <summary>What stands under the key was added to, <c>_sizes[name] += batch.TotalBytes</c>, and nothing is ever taken out of the collection.</summary>
-    private bool IsRunningTotal(ElementAccessExpressionSyntax total, SyntaxNode number)
+    private bool IsRunningTotal(ElementAccessExpressionSyntax total)
     {
-        if (MemberNames.WrittenIn(total.Expression) is not { } collection || !IsLasting(total.Expression, Frame) || number.FirstAncestorOrSelf<TypeDeclarationSyntax>() is not { } type)
+        if (MemberNames.WrittenIn(total.Expression) is null || !IsLasting(total.Expression, Frame))
             return false;
-        var uses = type.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == collection).ToArray();
+        var uses = NamedInType(SymbolOf(total.Expression)!).ToArray();
         return uses.All(use => !TakesOut(use)) && uses.Any(use => SlotWrittenBy(use)?.Left.IsSameAs(total) == true);
     }
 

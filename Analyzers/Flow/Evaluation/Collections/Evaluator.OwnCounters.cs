@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
     /// <summary>Other collections that the loop takes elements of by its counter are gone through side by side with the source.</summary>
     private void BeginCounted(int id, Value source, IOperation at)
     {
-        if (at.Syntax.Parent is not CommonForEachStatementSyntax loop)
+        if (EachLoopAt(at) is not { } loop)
             return;
         foreach (var counter in OwnCountersOf(loop).Select(Variable.Of).Where(counter => Value.Zero.Equals(S.Get(counter))))
         {
@@ -31,7 +31,7 @@ internal sealed partial class Evaluator
 
     private Value MoveCounted(int id, IOperation at)
     {
-        if (at.Syntax.Parent is not CommonForEachStatementSyntax loop || OwnCountersOf(loop) is not { Length: > 0 } counters || S.Object(id) is not IterationObject iteration)
+        if (EachLoopAt(at) is not { } loop || OwnCountersOf(loop) is not { Length: > 0 } counters || S.Object(id) is not IterationObject iteration)
             return MoveAbreast(id, at);
         var source = Underlying(iteration.Source);
         var isFirst = !iteration.HasPassed;
@@ -53,12 +53,13 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>Locals that each round raises by one, and by which the code takes elements, or goes on behind those that the loop has passed.</summary>
-    private ILocalSymbol[] OwnCountersOf(CommonForEachStatementSyntax loop)
+    private ILocalSymbol[] OwnCountersOf(EachLoop each)
     {
+        var loop = each.Loop;
         if (_ownCounters.TryGetValue(loop, out var counters))
             return counters;
         var model = Context.Graphs.ModelOf(loop.SyntaxTree);
-        var writes = loop.Statement.DescendantNodes().OfType<IdentifierNameSyntax>().Where(Writes.IsTarget).ToArray();
+        var writes = each.Body.DescendantNodes().OfType<IdentifierNameSyntax>().Where(Writes.IsTarget).ToArray();
         var found = writes.Where(name => IsRaised(name) && writes.Count(other => other.Identifier.ValueText == name.Identifier.ValueText) == 1 && IsPosition(name.Identifier.ValueText))
             .Select(name => model.GetSymbolInfo(name).Symbol).OfType<ILocalSymbol>().ToArray();
         return _ownCounters[loop] = found;

@@ -1,6 +1,9 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -47,6 +50,8 @@ internal sealed partial class Evaluator
         var key = read is IPropertyReferenceOperation or IFieldReferenceOperation ? read.Parent : null;
         while (key is IConversionOperation or ITupleOperation or IPropertyReferenceOperation or IFieldReferenceOperation)
             key = key.Parent;
+        if (key?.Syntax is VariableDeclaratorSyntax { Initializer.Value.Used.Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } })
+            return CalledMembers.NameOf(call.Expression) is "Remove" or "TryRemove";
         return key is IArgumentOperation { Parent: IInvocationOperation { TargetMethod: { Name: "Remove" or "TryRemove" } remove, Arguments: [var first, ..] } } && first == key && IsSystem(remove.ContainingType);
     }
 }

@@ -25,8 +25,7 @@ internal sealed partial class Evaluator
     /// <summary>The value is a parameter, or in a field of the object, that owes nothing; beside the removal the member only asks it something.</summary>
     private bool IsOnlyRemoved(IOperation value, IInvocationOperation call)
     {
-        while (value is IConversionOperation { OperatorMethod: null } conversion)
-            value = conversion.Operand;
+        value = MeantBy(value);
         if (value is ITupleOperation row && row.Elements.FirstOrDefault(part => part.Type is { } type && Context.Shapes.Of(type).HasCopies) is { } held)
             value = held;
         ISymbol? from = value switch
@@ -40,7 +39,7 @@ internal sealed partial class Evaluator
         if (from is IFieldSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
             return false;
         var model = Context.Graphs.ModelOf(call.Syntax.SyntaxTree);
-        return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Span)).Select(name => name.Qualified).All(IsQuestion);
+        return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Qualified.Used.Span)).Select(name => name.Qualified).All(IsQuestion);
 
         bool IsQuestion(ExpressionSyntax name) => name.Parent switch
         {

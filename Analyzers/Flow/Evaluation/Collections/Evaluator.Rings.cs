@@ -30,12 +30,12 @@ internal sealed partial class Evaluator
 
     /// <summary><c>if (_count == _ring.Length) return; _ring[_tail] = …</c>, with a number that nothing but an emptied slot has lowered since.</summary>
     private bool IsRoomAtTail(ContainerObject ring, ISymbol array, Value key, IOperation at) =>
-        !key.Contains(part => part is TermValue { Kind: TermKind.Add }) && Contracts.FillFields.RingCounterOf(array) is { } counter && FieldQuestions.IsAskedBefore(at.Syntax, counter.Name) &&
+        !key.Contains(part => part is TermValue { Kind: TermKind.Add }) && Contracts.FillFields.RingCounterOf(array) is { } counter && FieldQuestions.IsAskedBefore(at.Syntax, counter) &&
         (NowIn(counter) is not TermValue { Kind: TermKind.Subtract } || ring.Keyed.Any(k => k.Item is ConstantValue { IsNull: true }));
 
     /// <summary>The index raises the counter, or another member made room: what was asked of the counter is forgotten by now, but nothing here has moved the ring.</summary>
     private static bool IsAskedBefore(TermValue end, SyntaxNode at) =>
-        end[0] is TermValue { Kind: TermKind.Member } && end[1] is TermValue { Kind: TermKind.Member, Data: IFieldSymbol counter } && FieldQuestions.IsAskedBefore(at, counter.Name);
+        end[0] is TermValue { Kind: TermKind.Member } && end[1] is TermValue { Kind: TermKind.Member, Data: IFieldSymbol counter } && FieldQuestions.IsAskedBefore(at, counter);
 
     /// <summary><c>_ring[_head++ &amp; 63] = null</c>: what no array needs where nothing was stored.</summary>
     private static bool EmptiesSlot(IOperation at, Value value) => value is ConstantValue { IsNull: true } && at is IAssignmentOperation { Target: IArrayElementReferenceOperation };

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -13,7 +14,7 @@ internal sealed partial class Evaluator
     /// <summary>The loop over the sequence has come to its end.</summary>
     private void EmptyByKeys(Value sequence, IOperation at)
     {
-        if (at.Syntax.FirstAncestorOrSelf<ForEachStatementSyntax>() is not { } loop)
+        if (EachLoopAt(at) is not { } loop)
             return;
         foreach (var filled in S.Objects.Values.OfType<ContainerObject>().Where(c => c.KeysFrom is TermValue keys && keys[0].Equals(sequence) && IsRemovedEachRound(c.Id, keys[1], loop)).ToArray())
         {
@@ -25,35 +26,34 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>Each round removes the key of its element, whatever else it does.</summary>
-    private bool IsRemovedEachRound(int dictionary, Value key, ForEachStatementSyntax loop)
+    private bool IsRemovedEachRound(int dictionary, Value key, EachLoop loop)
     {
-        var model = Context.Graphs.ModelOf(loop.SyntaxTree);
-        var steps = loop.Statement is BlockSyntax block ? block.Statements.TakeWhile(step => !MayEndRound(step) || Removes(step)).ToArray() : [loop.Statement];
+        var model = Context.Graphs.ModelOf(loop.Body.SyntaxTree);
+        var steps = loop.Body.Parts.TakeWhile(step => !MayEndRound(step) || Removes(step));
         return steps.Any(Removes);
 
         bool Removes(StatementSyntax step) =>
             (step switch { IfStatementSyntax condition => condition.Condition, ExpressionStatementSyntax statement => statement.Expression, _ => null }) is { } asked &&
             FirstAsked(asked) is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Remove" or "TryRemove" } call, ArgumentList.Arguments: [{ Expression: var removed }, ..] } &&
-            IsKeyOfRound(removed, key, loop.Identifier.ValueText) && Indexed(call.Expression, model) is ReferenceValue emptied && emptied.Id == dictionary;
+            IsKeyOfRound(removed, key, loop) && Indexed(call.Expression, model) is ReferenceValue emptied && emptied.Id == dictionary;
     }
 
     private static bool MayEndRound(StatementSyntax step) => step.DescendantNodesAndSelf().Any(node => node is ContinueStatementSyntax or GotoStatementSyntax);
 
     /// <summary>What is surely evaluated: of <c>a &amp;&amp; b</c> the first.</summary>
-    private static ExpressionSyntax FirstAsked(ExpressionSyntax condition) => condition switch
+    private static ExpressionSyntax FirstAsked(ExpressionSyntax condition) => condition.Meant switch
     {
         BinaryExpressionSyntax both => FirstAsked(both.Left),
         PrefixUnaryExpressionSyntax not => FirstAsked(not.Operand),
-        ParenthesizedExpressionSyntax inner => FirstAsked(inner.Expression),
-        _ => condition,
+        var asked => asked,
     };
 
     /// <summary>The loop's element, or that member of it of which the dictionary has got its keys.</summary>
-    private bool IsKeyOfRound(ExpressionSyntax removed, Value key, string element) => (removed, key) switch
+    private bool IsKeyOfRound(ExpressionSyntax removed, Value key, EachLoop loop) => (removed.Meant, key) switch
     {
-        (IdentifierNameSyntax name, _) when key.Equals(AnyElement) => name.Identifier.ValueText == element,
-        (MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } member, TermValue { Kind: TermKind.Member, Data: ISymbol { Name: var asked }, Subject: { } subject }) when subject.Equals(AnyElement) =>
-            name.Identifier.ValueText == element && member.Name.Identifier.ValueText == asked,
+        _ when key.Equals(AnyElement) => loop.IsElement(removed),
+        (MemberAccessExpressionSyntax member, TermValue { Kind: TermKind.Member, Data: ISymbol { Name: var asked }, Subject: { } subject }) when subject.Equals(AnyElement) =>
+            loop.IsElement(member.Expression) && member.Name.Identifier.ValueText == asked,
         _ => false,
     };
 

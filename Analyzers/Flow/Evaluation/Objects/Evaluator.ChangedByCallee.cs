@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -64,7 +65,7 @@ internal sealed partial class Evaluator
     private bool IsChanged(IParameterSymbol declared)
     {
         if (!_isChanged.TryGetValue(declared, out var changes))
-            _isChanged.Add(declared, changes = SyntaxOf(declared.ContainingSymbol, Context.CancellationToken) is { } method && method.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == declared.Name && IsChangedAt(name)));
+            _isChanged.Add(declared, changes = (SyntaxOf(declared.ContainingSymbol, Context.CancellationToken) switch { null => [], TypeDeclarationSyntax => NamedInType(declared), var method => Locals.NamesIn(method, declared.Name) }).Any(IsChangedAt));
         return changes;
     }
 
@@ -106,11 +107,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>Where the member's type names it.</summary>
-    private IEnumerable<IdentifierNameSyntax> NamedInType(ISymbol member) =>
-        member.ContainingType.DeclaringSyntaxReferences.SelectMany(type => type.GetSyntax(Context.CancellationToken).DescendantNodes()).OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == member.Name);
+    private static IEnumerable<IdentifierNameSyntax> NamedInType(ISymbol member) =>
+        Declarations.Of(member.ContainingType).SelectMany(type => Locals.NamesIn(type, member.Name));
 
     private static bool IsChangedAt(IdentifierNameSyntax name) =>
-        name.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } own ? IsChangedAt((ExpressionSyntax)own) : IsChangedAt((ExpressionSyntax)name);
+        IsChangedAt(name.Qualified);
 
     private static bool IsChangedAt(ExpressionSyntax name) => name.Parent switch
     {

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -247,7 +248,7 @@ internal sealed partial class Evaluator
     /// <summary>The task of what is done once is kept, and whoever asks again gets it, the disposal too: <c>public Task CloseAsync() => _closing ??= ReportAsync();</c></summary>
     private bool IsOfOnce(IFieldSymbol task) =>
         Contracts.For(task).Owns is null && IsAskedByDisposal(task) && Writes.Of(task.ContainingType, task.Name, Context.CancellationToken)
-            .All(write => write.Node is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } || FieldQuestions.IsAskedBefore(write.Node, task.Name));
+            .All(write => write.Node is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } || FieldQuestions.IsAskedBefore(write.Node, task));
 
     private bool IsAskedByDisposal(ISymbol flag)
     {

@@ -23,11 +23,9 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The argument that brought the number, which is a parameter that stays as it was passed; null of any other.</summary>
-    private static IArgumentOperation? PassedFor(IOperation number, Frame frame)
+    private IArgumentOperation? PassedFor(IOperation number, Frame frame)
     {
-        while (number is IArgumentOperation or IConversionOperation { IsImplicit: true })
-            number = number is IArgumentOperation argument ? argument.Value : ((IConversionOperation)number).Operand;
-        if (number is not IParameterReferenceOperation { Parameter: var parameter } || frame.Method is not { MethodKind: not (MethodKind.LambdaMethod or MethodKind.LocalFunction) } method ||
+        if (MeantBy(number) is not IParameterReferenceOperation { Parameter: var parameter } || frame.Method is not { MethodKind: not (MethodKind.LambdaMethod or MethodKind.LocalFunction) } method ||
             !SymbolEqualityComparer.Default.Equals(parameter.ContainingSymbol.OriginalDefinition, method.OriginalDefinition) || frame.Body.WritesOf(parameter).Any())
         {
             return null;
