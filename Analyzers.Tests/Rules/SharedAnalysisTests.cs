@@ -89,12 +89,13 @@ public sealed class SharedAnalysisTests
     [Fact]
     public void Findings_OfAFile_AreKeptByItsOptions()
     {
-        var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; }");
+        var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; void Leak() => M(); }");
         var analysis = SharedAnalysis.Of(compilation, []);
         var model = compilation.GetSemanticModel(compilation.SyntaxTrees[0]);
-        var findings = analysis.Findings(model, FlowOptions.Default, TestContext.Current.CancellationToken);
-        Assert.Same(findings, analysis.Findings(model, FlowOptions.Default, TestContext.Current.CancellationToken));
-        Assert.NotSame(findings, analysis.Findings(model, new FlowOptions(AllExceptions: true), TestContext.Current.CancellationToken));
+        Assert.Same(FindingWith(FlowOptions.Default), FindingWith(FlowOptions.Default));
+        Assert.NotSame(FindingWith(FlowOptions.Default), FindingWith(new FlowOptions(AllExceptions: true)));
+
+        Finding FindingWith(FlowOptions options) => Assert.Single(analysis.Findings(model, options, TestContext.Current.CancellationToken));
     }
 
     [Theory]

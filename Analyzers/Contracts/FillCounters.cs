@@ -16,7 +16,7 @@ internal static class FillCounters
 {
     public static ISymbol? Of(ISymbol array)
     {
-        if (array is not IFieldSymbol { Type: IArrayTypeSymbol })
+        if (array.Field?.Type is not IArrayTypeSymbol)
             return null;
         ISymbol? found = null;
         var (isFilled, isAsked) = (false, false);

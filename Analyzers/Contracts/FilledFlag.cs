@@ -22,7 +22,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     /// <summary>The flags of an owned field.</summary>
     public static ImmutableArray<FilledFlag> Of(ISymbol owned)
     {
-        if (owned is not IFieldSymbol { IsStatic: false, IsReadOnly: false, ContainingType: { } type } field)
+        if (owned.Field is not { IsStatic: false, IsReadOnly: false, ContainingType: { } type } field)
             return ImmutableArray<FilledFlag>.Empty;
         var flags = type.GetMembers().OfType<IFieldSymbol>().Where(flag => MaySay(flag, field)).ToArray();
         if (flags.Length == 0)
@@ -95,7 +95,9 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     private static bool IsAlongWith(SyntaxNode set, SyntaxNode fill)
     {
         var statement = set.FirstAncestorOrSelf<StatementSyntax>();
-        if (statement is null || MemberOf(set) != MemberOf(fill) || statement is not (ExpressionStatementSyntax or LocalDeclarationStatementSyntax or IfStatementSyntax or SwitchStatementSyntax))
+        while (statement?.Parent is BlockSyntax { Parent: BlockSyntax } inner && !inner.Contains(fill))
+            statement = inner;
+        if (statement is null || MemberOf(set) != MemberOf(fill) || statement is not (ExpressionStatementSyntax or LocalDeclarationStatementSyntax or IfStatementSyntax or SwitchStatementSyntax or BlockSyntax))
             return false;
         var isBefore = set.SpanStart < fill.SpanStart;
         return isBefore && statement.Contains(fill) || statement.Parent is BlockSyntax or SwitchSectionSyntax && (isBefore ? statement.Parent.Contains(fill) : fill.FirstAncestorOrSelf<StatementSyntax>()?.Parent == statement.Parent);

@@ -46,8 +46,8 @@ internal static class MarkedMembers
             names.AddMember(name, RoleOf(member, contract), member is IMethodSymbol { MethodKind: MethodKind.Constructor });
             AddPrimaryParameters(names, member, contract);
 
-            // Who sets the counter of an owned array changes what it holds. A property's name, `Count`, is too common to look for.
-            if (contract.Owns is not null && FillCounters.Of(member) is IFieldSymbol counter)
+            // Who sets the counter of an owned array changes what it holds. A public property's name, `Count`, is too common to look for.
+            if (contract.Owns is not null && FillCounters.Of(member) is (IFieldSymbol or { DeclaredAccessibility: Accessibility.Private }) and var counter)
                 names.Add(counter.Name, MentionRole.Copy);
         }
 

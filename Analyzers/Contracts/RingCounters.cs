@@ -16,7 +16,7 @@ internal static class RingCounters
 {
     public static ISymbol? Of(ISymbol array)
     {
-        if (array is not IFieldSymbol { Type: IArrayTypeSymbol })
+        if (array.Field?.Type is not IArrayTypeSymbol)
             return null;
         var type = array.ContainingType;
         var stores = type.DeclaringSyntaxReferences.SelectMany(reference => reference.GetSyntax().DescendantNodes()).OfType<AssignmentExpressionSyntax>()
@@ -25,7 +25,7 @@ internal static class RingCounters
                stores.Where(store => !FlagWrites.IsDefault(store.Right, null)).Select(store => CountedBeside(store, type)).FirstOrDefault(member => member is not null);
     }
 
-    private static ExpressionSyntax IndexOf(AssignmentExpressionSyntax store) => LocalValues.MadeBy(((ElementAccessExpressionSyntax)store.Left).ArgumentList.Arguments[0].Expression);
+    private static ExpressionSyntax IndexOf(AssignmentExpressionSyntax store) => ((ElementAccessExpressionSyntax)store.Left).ArgumentList.Arguments[0].Expression.Meant;
 
     /// <summary>A number that only the type itself changes: <c>public int Count { get; private set; }</c> is as good as a field.</summary>
     public static bool MayCount(ISymbol member) => member switch
@@ -40,7 +40,7 @@ internal static class RingCounters
     {
         var index = IndexOf(store);
         var names = index.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText).ToArray();
-        var tail = names.FirstOrDefault(name => type.GetMembers(name).OfType<IFieldSymbol>().Any(field => MayCount(field) && !field.IsReadOnly));
+        var tail = names.FirstOrDefault(name => type.GetMembers(name).Any(end => MayCount(end) && end.Field is { IsReadOnly: false }));
         if (tail is null || store.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member || !(CounterSteps.IsWrapped(index) || Writes.Of(type, tail, CancellationToken.None).Any(GoesRound)))
             return null;
         var counted = type.GetMembers().Where(other => other.Name != tail && !other.IsStatic && MayCount(other) && Writes.In(member, other.Name).Any(write => write.Kind == WriteKind.Raised) && IsLowered(other)).ToArray();

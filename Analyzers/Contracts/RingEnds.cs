@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -9,20 +10,20 @@ namespace MemTrace.Analyzers.Contracts;
 /// The two fields between which an owned array is in use, told by the syntax of their type: <c>_slots[_tail] = …</c> stores, and everything else that has an index of its own looks at
 /// <c>_slots[_head]</c>.
 /// </summary>
-internal sealed record RingEnds(IFieldSymbol Head, IFieldSymbol Tail)
+internal sealed record RingEnds(ISymbol Head, ISymbol Tail)
 {
     public static RingEnds? Of(ISymbol array)
     {
-        if (array is not IFieldSymbol { Type: IArrayTypeSymbol, ContainingType: { } type })
+        if (array is not { Field.Type: IArrayTypeSymbol, ContainingType: { } type })
             return null;
         var slots = type.DeclaringSyntaxReferences.SelectMany(reference => reference.GetSyntax().DescendantNodes()).OfType<ElementAccessExpressionSyntax>()
             .Where(slot => MemberNames.WrittenIn(slot.Expression) == array.Name).ToLookup(IsFilled);
         return EndOf(true) is { } tail && EndOf(false) is { } head && !SymbolEqualityComparer.Default.Equals(head, tail) ? new RingEnds(head, tail) : null;
 
-        IFieldSymbol? EndOf(bool isFilled)
+        ISymbol? EndOf(bool isFilled)
         {
-            var ends = slots[isFilled].SelectMany(slot => slot.ArgumentList.DescendantNodes().OfType<IdentifierNameSyntax>()).SelectMany(name => LocalValues.MadeBy(name).DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()).Select(name => name.Identifier.ValueText).Distinct()
-                .SelectMany(name => type.GetMembers(name)).OfType<IFieldSymbol>().Where(field => field is { IsReadOnly: false, IsConst: false } && NumericTypes.IsNumeric(field.Type)).ToArray();
+            var ends = slots[isFilled].SelectMany(slot => slot.ArgumentList.DescendantNodes().OfType<IdentifierNameSyntax>()).SelectMany(name => name.Meant.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()).Select(name => name.Identifier.ValueText).Distinct()
+                .SelectMany(name => type.GetMembers(name)).Where(end => end.Field is { IsReadOnly: false, IsConst: false } field && NumericTypes.IsNumeric(field.Type)).ToArray();
             return ends.Length == 1 ? ends[0] : null;
         }
     }

@@ -8,11 +8,11 @@ internal static class Bodies
 {
     extension(StatementSyntax statement)
     {
-        /// <summary>The statements that it consists of, in their order: without blocks, and without what only gives a name to a literal.</summary>
+        /// <summary>The statements that it consists of, in their order: without blocks, and without locals that begin with a literal or with nothing.</summary>
         public StatementSyntax[] Parts => statement switch
         {
             BlockSyntax block => [.. block.Statements.SelectMany(static part => part.Parts)],
-            LocalDeclarationStatementSyntax { Declaration.Variables: [{ Initializer.Value: LiteralExpressionSyntax }] } or EmptyStatementSyntax => [],
+            LocalDeclarationStatementSyntax { Declaration.Variables: [{ Initializer: null } or { Initializer.Value: LiteralExpressionSyntax }] } or EmptyStatementSyntax => [],
             _ => [statement],
         };
 
@@ -39,6 +39,7 @@ internal static class Bodies
     {
         [ReturnStatementSyntax only] => only.Expression,
         [LocalDeclarationStatementSyntax { Declaration.Variables: [{ Initializer.Value: var value }] }, ReturnStatementSyntax { Expression: var result }] when value.Used == result => value,
+        [ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { Right: var value } }, ReturnStatementSyntax { Expression: var result }] when value.Used == result => value,
         [LockStatementSyntax locked] => Returned(locked.Statement),
         _ => null,
     };

@@ -89,8 +89,8 @@ internal static class Comparisons
         PrefixUnaryExpressionSyntax signed => RankOf(signed.Operand),
         PostfixUnaryExpressionSyntax step => RankOf(step.Operand),
         BinaryExpressionSyntax computed => (Rank)Math.Max((int)RankOf(computed.Left), (int)RankOf(computed.Right)),
-        _ => MemberNames.WrittenIn(side) is { } name && Loops.Around(side) is { } loop
-            ? Writes.In(loop, name).Select(static write => write.Node.Increment switch { null => Rank.Set, { IsUp: true } => Rank.Raised, _ => Rank.Lowered }).DefaultIfEmpty(Rank.Any).Max()
+        _ => MemberNames.WrittenIn(side) is { } name && side.Ancestors().FirstOrDefault(static around => Loops.IsLoop(around) || around is LabeledStatementSyntax) is { } loop
+            ? Writes.In(loop is LabeledStatementSyntax ? loop.Parent! : loop, name).Select(static write => write.Node.Increment switch { null => Rank.Set, { IsUp: true } => Rank.Raised, _ => Rank.Lowered }).DefaultIfEmpty(Rank.Any).Max()
             : Rank.Any,
     };
 }

@@ -16,16 +16,11 @@ internal static class Expressions
         /// <summary>With the <c>this.</c> in front of it, where it is a name that has one: what stands around that tells how the member is used.</summary>
         public ExpressionSyntax Qualified => expression.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access && access.Name == expression ? access : expression;
 
-        /// <summary>What the expression stands for: of a local that is set where it is declared and never again, what it is set to.</summary>
-        public ExpressionSyntax Meant => expression.Bare is IdentifierNameSyntax name && Locals.DeclarationOf(name) is { Initializer.Value: var value } ? value.Meant : expression.Bare;
+        /// <summary>What the expression stands for: of a local that is set once, what it is set to.</summary>
+        public ExpressionSyntax Meant => expression.Bare is IdentifierNameSyntax name && Locals.ValueOf(name) is { } value ? value.Meant : expression.Bare;
 
         /// <summary>Where the value is used: of what such a local is set to, the only place that names it.</summary>
-        public ExpressionSyntax Used => expression.Parent switch
-        {
-            ParenthesizedExpressionSyntax around => around.Used,
-            EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax local } when Locals.UsesOf(local) is [var only] => only.Used,
-            _ => expression,
-        };
+        public ExpressionSyntax Used => expression.Parent is ParenthesizedExpressionSyntax around ? around.Used : Locals.UsesOf(expression) is [var only] ? only.Used : expression;
 
         /// <summary>The tokens, without <c>this.</c> and what stands between them.</summary>
         public string Text => MemberNames.WrittenIn(expression) ?? string.Concat(expression.DescendantTokens()

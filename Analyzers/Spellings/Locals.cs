@@ -1,41 +1,63 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Spellings;
 
-/// <summary>Locals that only give a name to a value: they are set where they are declared, and never again.</summary>
+/// <summary>Locals that only give a name to a value: they are set once, where they are declared or by a statement of their own behind that.</summary>
 internal static class Locals
 {
     private static readonly ConditionalWeakTable<SyntaxNode, ILookup<string, IdentifierNameSyntax>> s_names = new();
 
-    /// <summary>The declaration of the local that is named; null where the name is something else.</summary>
-    public static VariableDeclaratorSyntax? DeclarationOf(IdentifierNameSyntax name)
+    /// <summary>What the local that is named is set to; null where the name is something else.</summary>
+    public static ExpressionSyntax? ValueOf(IdentifierNameSyntax name) => DeclarationOf(name) is { } local && ValueOf(local) is { } value && value.Span.End <= name.SpanStart ? value : null;
+
+    /// <summary>Where the local is read that is set to the value; nothing where no such local is.</summary>
+    public static IdentifierNameSyntax[] UsesOf(ExpressionSyntax value) => Given(value) is { } local && ValueOf(local) == value
+        ? [.. NamesIn(ScopeOf(local), local.Identifier.ValueText).Where(name => !IsOfMember(name) && name.SpanStart >= value.Span.End)]
+        : [];
+
+    /// <summary>The local that is declared with the value, or set to it, whatever else it is set to; null where none is.</summary>
+    public static VariableDeclaratorSyntax? Given(SyntaxNode value) => value.Parent switch
     {
-        for (var scope = name.Parent; scope is not (null or MemberDeclarationSyntax) && !IsOfMember(name); scope = scope.Parent)
-        {
-            var statements = scope switch { BlockSyntax block => block.Statements, SwitchSectionSyntax section => section.Statements, _ => default };
-            foreach (var statement in statements)
-            {
-                if ((statement as LocalDeclarationStatementSyntax)?.Declaration.Variables.FirstOrDefault(local => local.Identifier.ValueText == name.Identifier.ValueText) is { } found)
-                    return found.Span.End <= name.SpanStart && ScopeOf(found) is not null ? found : null;
-            }
-        }
+        EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent.Parent: LocalDeclarationStatementSyntax } local } => local,
+        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Parent: ExpressionStatementSyntax, Left: IdentifierNameSyntax name } set when set.Right == value => DeclarationOf(name),
+        _ => null,
+    };
 
-        return null;
-    }
-
-    /// <summary>Where the local is named; nothing of any other variable.</summary>
-    public static IdentifierNameSyntax[] UsesOf(VariableDeclaratorSyntax local) =>
-        ScopeOf(local) is { } scope ? [.. NamesIn(scope, local.Identifier.ValueText).Where(static name => !IsOfMember(name))] : [];
+    /// <summary>Where the local can be named.</summary>
+    public static SyntaxNode ScopeOf(VariableDeclaratorSyntax local) => local.Ancestors().First(static scope => scope is BlockSyntax or SwitchStatementSyntax or CompilationUnitSyntax);
 
     /// <summary>Where the source has the name, whatever it stands for. Each piece of source is gone through once for all who ask.</summary>
     public static IEnumerable<IdentifierNameSyntax> NamesIn(SyntaxNode source, string name) =>
         s_names.GetValue(source, static all => all.DescendantNodes().OfType<IdentifierNameSyntax>().ToLookup(static found => found.Identifier.ValueText))[name];
 
-    private static SyntaxNode? ScopeOf(VariableDeclaratorSyntax local) =>
-        local is { Initializer.Value: not RefExpressionSyntax, Parent.Parent: LocalDeclarationStatementSyntax { Parent: (BlockSyntax or SwitchSectionSyntax) and var scope } } && !Writes.In(scope, local.Identifier.ValueText).Any() ? scope : null;
+    private static VariableDeclaratorSyntax? DeclarationOf(IdentifierNameSyntax name)
+    {
+        for (var scope = IsOfMember(name) ? null : name.Parent; scope is not null; scope = scope.Parent)
+        {
+            IEnumerable<StatementSyntax> statements = scope switch
+            {
+                BlockSyntax block => block.Statements,
+                SwitchSectionSyntax section => section.Statements,
+                GlobalStatementSyntax { Parent: CompilationUnitSyntax unit } => unit.Members.OfType<GlobalStatementSyntax>().Select(static top => top.Statement),
+                _ => [],
+            };
+            if (statements.OfType<LocalDeclarationStatementSyntax>().SelectMany(static declared => declared.Declaration.Variables).FirstOrDefault(local => local.Identifier.ValueText == name.Identifier.ValueText) is { } found)
+                return found;
+        }
+
+        return null;
+    }
+
+    private static ExpressionSyntax? ValueOf(VariableDeclaratorSyntax local) => (local.Initializer?.Value, Writes.In(ScopeOf(local), local.Identifier.ValueText).Take(2).ToArray()) switch
+    {
+        (not (null or RefExpressionSyntax) and var first, []) => first,
+        (null, [{ Node: { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Parent: ExpressionStatementSyntax set }, Value: var only }]) when set.Parent == local.Parent!.Parent!.Parent => only,
+        _ => null,
+    };
 
     private static bool IsOfMember(IdentifierNameSyntax name) => name.Parent is MemberBindingExpressionSyntax or NameColonSyntax || (name.Parent is MemberAccessExpressionSyntax access && access.Name == name);
 }

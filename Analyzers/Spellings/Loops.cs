@@ -32,12 +32,8 @@ internal static class Loops
     public static EachLoop? AsEach(SyntaxNode? loop) => loop switch
     {
         CommonForEachStatementSyntax each => new(each, each.Expression, each.Statement),
-        ForStatementSyntax
-        {
-            Declaration.Variables: [{ Identifier.ValueText: var index, Initializer.Value: LiteralExpressionSyntax { Token.Value: 0 } }],
-            Condition: BinaryExpressionSyntax { Relation: SyntaxKind.LessThanExpression, Bound: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length", Expression: var all } } condition,
-            Incrementors: [{ Increment: { By: 1 } step }],
-        } counted when condition.Subject.Text == index && step.Target.Text == index && OnlyReads(counted.Statement, all, index) => new(counted, all, counted.Statement),
+        ForStatementSyntax counted when CountingLoop.Of(counted) is { Start: LiteralExpressionSyntax { Token.Value: 0 }, Step.By: 1, Condition: { Relation: SyntaxKind.LessThanExpression } condition, Counter: var index } &&
+            condition.Bound is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length", Expression: var all } && OnlyReads(counted.Statement, all, index) => new(counted, all, counted.Statement),
         _ => null,
     };
 
@@ -72,9 +68,12 @@ internal static class Loops
         static bool JumpsAway(StatementSyntax? side) => side?.Parts is [BreakStatementSyntax or ReturnStatementSyntax or GotoStatementSyntax];
     }
 
-    /// <summary>Nothing is done in the body before the <c>if</c>, but that its condition is asked.</summary>
+    /// <summary>What the body does before the <c>if</c>, besides asking its condition, neither jumps nor names anything of that.</summary>
     public static bool IsFirstIn(StatementSyntax body, IfStatementSyntax exit, SyntaxNode condition) =>
-        body.Parts.FirstOrDefault(part => part == exit || !part.Contains(condition)) == exit;
+        body.Parts.FirstOrDefault(part => part == exit || !(part.Contains(condition) || IsApartFrom(part, condition))) == exit;
+
+    private static bool IsApartFrom(StatementSyntax statement, SyntaxNode condition) =>
+        statement is ExpressionStatementSyntax or LocalDeclarationStatementSyntax && !condition.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => Locals.NamesIn(statement, name.Identifier.ValueText).Any());
 
     private static bool OnlyReads(StatementSyntax body, ExpressionSyntax sequence, string index)
     {

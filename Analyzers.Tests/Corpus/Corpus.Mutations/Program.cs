@@ -21,7 +21,7 @@ var most = int.Parse(args.ElementAtOrDefault(2) ?? "60", null);
 
 var folder = typeof(MutatedAnalyzers).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "AnalyzersFolder").Value!;
 var assembly = Path.Combine(tests, "MemTrace.Analyzers.dll");
-var mutants = MutatedAnalyzers.Write(folder, ["Flow", "Contracts"], assembly, sample[0], sample[1]).ToArray();
+var mutants = MutatedAnalyzers.Write(folder, ["Flow", "Contracts", "Spellings"], assembly, sample[0], sample[1]).ToArray();
 Console.WriteLine($"{mutants.Length} changes");
 
 // Which programs come by which change. What is computed once, as the process starts, the first program comes by only the first time.

@@ -17,7 +17,7 @@ internal static class StatementStyles
         IsEmbedded(known) && block.Statements is [ExpressionStatementSyntax or ReturnStatementSyntax or ThrowStatementSyntax or BreakStatementSyntax or ContinueStatementSyntax] ? block.Statements[0] : null);
 
     /// <summary>Methods, getters and lambdas have a block for an expression.</summary>
-    public static SyntaxNode BlockBodies(SemanticModel model) => model.Replace<CSharpSyntaxNode>((known, node) => node switch
+    public static SyntaxNode BlockBodies(SemanticModel model) => model.Replace<SyntaxNode>((known, node) => node switch
     {
         MethodDeclarationSyntax { ExpressionBody: { } arrow } method => method.WithExpressionBody(null).WithSemicolonToken(default).WithBody(BodyOf(arrow.Expression, model.GetDeclaredSymbol(known))),
         LocalFunctionStatementSyntax { ExpressionBody: { } arrow } function => function.WithExpressionBody(null).WithSemicolonToken(default).WithBody(BodyOf(arrow.Expression, model.GetDeclaredSymbol(known))),
@@ -37,7 +37,8 @@ internal static class StatementStyles
 
     /// <summary><c>var bytes = batch.TotalBytes; trace.Add(bytes);</c> for <c>trace.Add(batch.TotalBytes);</c></summary>
     public static SyntaxNode ArgumentsInLocals(SemanticModel model) => model.Replace<ExpressionStatementSyntax>((known, statement) =>
-        known.Expression is InvocationExpressionSyntax { ArgumentList.Arguments: [{ RefKindKeyword.RawKind: 0, Expression: var passed }] } call && ExpressionStyles.IsName(call.Expression)
+        known.Expression is InvocationExpressionSyntax { ArgumentList.Arguments: [{ RefKindKeyword.RawKind: 0, Expression: var passed }] } call && ExpressionStyles.IsName(call.Expression) &&
+        model.GetSymbolInfo(call).Symbol is not IMethodSymbol { IsConditional: true } and not IMethodSymbol { IsPartialDefinition: true }
             ? InLocal(model, passed, statement, ((InvocationExpressionSyntax)statement.Expression).ArgumentList.Arguments[0].Expression)
             : null);
 

@@ -12,79 +12,78 @@ internal static class Shrinker
     /// <summary>A program of which no part can be left out.</summary>
     public static async Task<Judgement> ShrinkAsync(Judgement judgement, DisagreementKind kind)
     {
-        while (true)
-        {
-            var root = CSharpSyntaxTree.ParseText(judgement.Program.Source, CorpusCompiler.ParseOptions).GetRoot();
-            var candidates = Candidates(root)
-                .Select(candidate => candidate.NormalizeWhitespace().ToFullString())
-                .Where(source => source.Length < judgement.Program.Source.Length)
-                .Distinct()
-                .OrderBy(source => source.Length)
-                .Select(source => judgement.Program with { Source = source })
-                .ToArray();
-            Judgement? smaller = null;
-            foreach (var some in candidates.Chunk(40))
-            {
-                var judged = await ProgramJudge.JudgeAsync(some).ConfigureAwait(false);
-                smaller = judged.FirstOrDefault(other => other.Disagreements.Any(disagreement => disagreement.Kind == kind));
-                if (smaller is not null)
-                    break;
-            }
-
-            if (smaller is null)
-                return judgement;
+        // A cut that did not help seldom does after the next one, so it is tried again only when no other is left.
+        var failed = new HashSet<string>();
+        while (await CutOnceAsync(judgement, kind, failed).ConfigureAwait(false) is { } smaller)
             judgement = smaller;
-        }
+        return await CutOnceAsync(judgement, kind, []).ConfigureAwait(false) is { } again ? await ShrinkAsync(again, kind).ConfigureAwait(false) : judgement;
     }
 
-    private static IEnumerable<SyntaxNode> Candidates(SyntaxNode root)
+    /// <summary>The program after the largest cut that keeps the disagreement; null where none does.</summary>
+    private static async Task<Judgement?> CutOnceAsync(Judgement judgement, DisagreementKind kind, HashSet<string> failed)
+    {
+        var root = CSharpSyntaxTree.ParseText(judgement.Program.Source, CorpusCompiler.ParseOptions).GetRoot().NormalizeWhitespace();
+        var cuts = CutsOf(root).Where(cut => cut.Saved > 0 && !failed.Contains(cut.Key)).OrderByDescending(cut => cut.Saved);
+        foreach (var some in cuts.Chunk(8))
+        {
+            var judged = await ProgramJudge.JudgeAsync([.. some.Select(cut => judgement.Program with { Source = cut.ApplyTo(root) })]).ConfigureAwait(false);
+            var kept = judged.Select(other => other.Disagreements.Any(disagreement => disagreement.Kind == kind)).ToArray();
+            failed.UnionWith(some.Where((_, place) => !kept[place]).Select(cut => cut.Key));
+            if (Array.IndexOf(kept, true) is >= 0 and var first)
+                return judged[first];
+        }
+
+        return null;
+    }
+
+    private static IEnumerable<Cut> CutsOf(SyntaxNode root)
     {
         foreach (var node in root.DescendantNodes())
         {
             switch (node)
             {
                 case MethodDeclarationSyntax { Identifier.ValueText: not "M" } method:
-                    yield return root.RemoveNode(method, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(method);
                     break;
                 case StatementSyntax { Parent: BlockSyntax or SwitchSectionSyntax } statement:
-                    yield return root.RemoveNode(statement, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(statement);
                     foreach (var inner in InnerBlocks(statement).Where(inner => inner is not null))
-                        yield return root.ReplaceNode(statement, Unwrapped(inner!));
+                        yield return new(statement, Unwrapped(inner!));
                     break;
                 case ElseClauseSyntax clause:
-                    yield return root.RemoveNode(clause, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(clause);
                     break;
                 case CatchClauseSyntax { Parent: TryStatementSyntax tried } clause when tried.Finally is not null || tried.Catches.Count > 1:
-                    yield return root.RemoveNode(clause, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(clause);
                     break;
                 case CatchFilterClauseSyntax filter:
-                    yield return root.RemoveNode(filter, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(filter);
                     break;
                 case FinallyClauseSyntax { Parent: TryStatementSyntax { Catches.Count: > 0 } } clause:
-                    yield return root.RemoveNode(clause, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(clause);
                     break;
                 case SwitchSectionSyntax section:
-                    yield return root.RemoveNode(section, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(section);
                     break;
                 case ConditionalExpressionSyntax conditional:
-                    yield return root.ReplaceNode(conditional, conditional.WhenTrue);
-                    yield return root.ReplaceNode(conditional, conditional.WhenFalse);
+                    yield return new(conditional, conditional.WhenTrue);
+                    yield return new(conditional, conditional.WhenFalse);
                     break;
                 case BinaryExpressionSyntax binary:
-                    yield return root.ReplaceNode(binary, binary.Left);
-                    yield return root.ReplaceNode(binary, binary.Right);
+                    yield return new(binary, binary.Left);
+                    yield return new(binary, binary.Right);
                     break;
                 case PrefixUnaryExpressionSyntax prefix:
-                    yield return root.ReplaceNode(prefix, prefix.Operand);
+                    yield return new(prefix, prefix.Operand);
                     break;
                 case ParenthesizedExpressionSyntax parenthesized:
-                    yield return root.ReplaceNode(parenthesized, parenthesized.Expression);
+                    yield return new(parenthesized, parenthesized.Expression);
                     break;
                 case ParameterSyntax { Parent: ParameterListSyntax { Parent: MethodDeclarationSyntax { Identifier.ValueText: "M" } } } parameter:
-                    yield return root.RemoveNode(parameter, SyntaxRemoveOptions.KeepNoTrivia)!;
+                    yield return new(parameter);
                     break;
                 case ConditionalAccessExpressionSyntax { WhenNotNull: InvocationExpressionSyntax { Expression: MemberBindingExpressionSyntax binding } call } access:
-                    yield return root.ReplaceNode(access, call.WithExpression(SyntaxFactory.MemberAccessExpression(SyntaxKind.SimpleMemberAccessExpression, access.Expression, binding.Name)));
+                    yield return new(access, call.WithExpression(SyntaxFactory.MemberAccessExpression(SyntaxKind.SimpleMemberAccessExpression, access.Expression, binding.Name)));
                     break;
             }
         }
@@ -92,7 +91,7 @@ internal static class Shrinker
         foreach (var (from, to) in new[] { ("TakeOrNull", "Take"), ("RentOrNull", "Rent"), ("Sink.Flag()", "true"), ("Sink.Flag()", "a") })
         {
             if (root.ToFullString() is var text && text.Contains(from, StringComparison.Ordinal))
-                yield return CSharpSyntaxTree.ParseText(text.Replace(from, to, StringComparison.Ordinal), CorpusCompiler.ParseOptions).GetRoot();
+                yield return new(root, CSharpSyntaxTree.ParseText(text.Replace(from, to, StringComparison.Ordinal), CorpusCompiler.ParseOptions).GetRoot());
         }
     }
 
@@ -115,4 +114,22 @@ internal static class Shrinker
         LocalFunctionStatementSyntax { Body: { } body } => [body],
         _ => [],
     };
+
+    /// <summary>A part of the program, and what takes its place, if anything does.</summary>
+    private sealed record Cut(SyntaxNode Part, params SyntaxNode[] Instead)
+    {
+        /// <summary>Characters.</summary>
+        public int Saved => Tokens(Part).Length - Tokens(Instead).Length;
+
+        public string Key => $"{Tokens(Part)} => {Tokens(Instead)}";
+
+        public string ApplyTo(SyntaxNode root) => (Instead switch
+        {
+            [] => root.RemoveNode(Part, SyntaxRemoveOptions.KeepNoTrivia)!,
+            [var one] => root.ReplaceNode(Part, one),
+            _ => root.ReplaceNode(Part, Instead),
+        }).NormalizeWhitespace().ToFullString();
+
+        private static string Tokens(params SyntaxNode[] nodes) => string.Concat(nodes.SelectMany(node => node.DescendantTokens()).Select(token => token.Text));
+    }
 }

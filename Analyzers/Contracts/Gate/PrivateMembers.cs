@@ -79,7 +79,7 @@ internal static class PrivateMembers
     /// <summary>What others have left in a field goes to what is mentioned: <c>void Flush() => trace.Add(_pending);</c></summary>
     public static bool PassesField(MemberDeclarationSyntax member, SyntaxToken mention, TypeParts parts) =>
         mention.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList.Arguments: var arguments } &&
-        arguments.Any(argument => MemberNames.WrittenIn(argument.Expression.Meant) is { } name && parts.Beside(member).Any(field => field is FieldDeclarationSyntax && NamesOf(field).Contains(name)));
+        arguments.Any(argument => MemberNames.WrittenIn(argument.Expression.Meant) is { } name && parts.Beside(member).Any(field => field is FieldDeclarationSyntax or PropertyDeclarationSyntax && NamesOf(field).Contains(name)));
 
     private static bool MakesSomething(MemberDeclarationSyntax member) =>
         (member is FieldDeclarationSyntax field ? field.Declaration.Type : ((PropertyDeclarationSyntax)member).Type).DescendantNodesAndSelf().OfType<GenericNameSyntax>().Any(static name => name.Identifier.ValueText == "Func");

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -19,12 +20,12 @@ internal sealed partial class Evaluator
 
     private void LetOthersChangeCollections(SyntaxNode at)
     {
-        S.Rewrite(value => value is TermValue { Kind: TermKind.Member, Data: IPropertySymbol { Name: "Count" or "IsEmpty" }, Arguments: [TermValue { Kind: TermKind.Member, Data: IFieldSymbol field, Arguments: [{ } instance] }] } && instance.Equals(Value.This) && IsChangedInMembers(field)
+        S.Rewrite(value => value is TermValue { Kind: TermKind.Member, Data: IPropertySymbol { Name: "Count" or "IsEmpty" }, Arguments: [TermValue { Kind: TermKind.Member, Data: ISymbol { Field: not null } field, Arguments: [{ } instance] }] } && instance.Equals(Value.This) && IsChangedInMembers(field)
             ? new UnknownValue(Ids.Of(null, value, "before"))
             : null);
-        foreach (var variable in S.Variables.Where(v => v.Key.Member is IFieldSymbol && Value.This.Equals(v.Key.Instance) && S.Object<ContainerObject>(v.Value) is { Acquires: null, Owner: not null }).ToArray())
+        foreach (var variable in S.Variables.Where(v => v.Key.Member is ISymbol { Field: not null } && Value.This.Equals(v.Key.Instance) && S.Object<ContainerObject>(v.Value) is { Acquires: null, Owner: not null }).ToArray())
         {
-            if (!IsAsBefore(variable.Key.Instance, (IFieldSymbol)variable.Key.Member!) && IsAskedNext((IFieldSymbol)variable.Key.Member!, at))
+            if (!IsAsBefore(variable.Key.Instance, (ISymbol)variable.Key.Member!) && IsAskedNext((ISymbol)variable.Key.Member!, at))
                 ForgetMissing(variable.Key, S.Object<ContainerObject>(variable.Value)!);
         }
     }
@@ -43,7 +44,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The next that the body does with the field is to look whether something is there.</summary>
-    private static bool IsAskedNext(IFieldSymbol field, SyntaxNode at) => NextUse(field, at) is { } use && use.Parent switch
+    private static bool IsAskedNext(ISymbol field, SyntaxNode at) => NextUse(field, at) is { } use && use.Parent switch
     {
         MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name, Parent: var call } asked => asked.Expression == use && s_lookUps.Contains(name) && call?.Parent is not ExpressionStatementSyntax,
         ElementAccessExpressionSyntax slot => slot.Expression == use && IsTested(slot),
@@ -51,7 +52,7 @@ internal sealed partial class Evaluator
     };
 
     /// <summary>The type's members add to the field's collection, or take from it.</summary>
-    private bool IsChangedInMembers(IFieldSymbol field)
+    private bool IsChangedInMembers(ISymbol field)
     {
         if (!_areChanged.TryGetValue(field, out var areChanged))
         {

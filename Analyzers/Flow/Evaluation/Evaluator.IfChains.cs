@@ -23,7 +23,7 @@ internal sealed partial class Evaluator
         {
             isPast = AskedOf(value) is { } asked && IsNoneOf(asked, type) && (!mayBeNull || Assumptions.DecideNull(S, asked) == false);
         });
-        return isPast && !IsForOthers(outcome ? statement.Statement : statement.Else?.Statement, statement, type);
+        return isPast && !IsForOthers(outcome ? statement.Statement : statement.Else?.Statement, type);
     }
 
     /// <summary>The enumeration or abstract type of what is asked, and whether it may be null instead.</summary>
@@ -61,22 +61,20 @@ internal sealed partial class Evaluator
 
     private static IfStatementSyntax? IfAround(SyntaxNode condition)
     {
-        var current = condition;
+        var current = (condition as ExpressionSyntax)?.Used ?? condition;
         while (current.Parent is ExpressionSyntax outer and not (AnonymousFunctionExpressionSyntax or ConditionalExpressionSyntax))
-            current = outer;
+            current = outer.Used;
         return current.Parent is IfStatementSyntax statement && statement.Condition == current ? statement : null;
     }
 
     /// <summary>The branch is there for values that have no name.</summary>
-    private bool IsForOthers(StatementSyntax? branch, IfStatementSyntax statement, INamedTypeSymbol type)
+    private bool IsForOthers(StatementSyntax? branch, INamedTypeSymbol type)
     {
-        if (branch is null)
+        if (branch?.Parts is null or [])
             return false;
-        if (branch is ThrowStatementSyntax or BlockSyntax { Statements: [.., ThrowStatementSyntax] })
+        if (branch.Parts is [.., ThrowStatementSyntax])
             return true;
-        var named = new HashSet<string>();
-        for (SyntaxNode? link = statement; link is IfStatementSyntax { Condition: var asked }; link = link.Parent is ElseClauseSyntax { Parent: var before } ? before : null)
-            named.UnionWith(asked.Meant.DescendantTokens().Select(token => token.ValueText));
+        var named = new HashSet<string>(PathCondition.Of(branch).Where(guard => guard.Guarded.Parent is IfStatementSyntax).SelectMany(guard => guard.Condition.DescendantTokens()).Select(token => token.ValueText));
         return (type.TypeKind == TypeKind.Enum ? MembersOf(type) : KindsOf(type).Cast<ISymbol>()).All(member => named.Contains(member.Name));
     }
 }

@@ -100,7 +100,7 @@ internal sealed partial class Evaluator
     private bool IsQuota(ExpressionSyntax from) =>
         MemberNames.WrittenIn(from) is not null && Context.Graphs.ModelOf(from.SyntaxTree).GetSymbolInfo(from, Context.CancellationToken).Symbol switch
         {
-            IFieldSymbol field => S.Get(Variable.Of(field.IsStatic ? null : ThisValue(), field)) is not AmountValue,
+            { Field: not null } field => S.Get(Variable.Of(field.IsStatic ? null : ThisValue(), field)) is not AmountValue,
             ILocalSymbol local => S.Get(Variable.Of(local)) is not (null or AmountValue),
             IParameterSymbol parameter => S.Get(Variable.Of(parameter)) is not (null or AmountValue),
             _ => false,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using System.Threading.Tasks;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -146,7 +147,7 @@ internal sealed partial class Evaluator
     /// <summary>To its own type an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
         IsAutoProperty(property) && property is { IsVirtual: false, IsOverride: false } && (property.SetMethod is not { } setter || !HasBody(setter)) &&
-        SymbolEqualityComparer.Default.Equals(Frame.Root.Owner.ContainingType?.OriginalDefinition, property.ContainingType.OriginalDefinition);
+        new[] { Frame.Root, Frame }.Any(code => SymbolEqualityComparer.Default.Equals(code.Owner.ContainingType?.OriginalDefinition, property.ContainingType.OriginalDefinition));
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>

@@ -23,10 +23,10 @@ internal sealed partial class Evaluator
         S.Rewrite(value => value is TermValue { Kind: TermKind.Member, Data: ISymbol member } term && term.Arguments is [{ } instance] && instance.Equals(Value.This) && IsSetMeanwhile(member)
             ? new UnknownValue(Ids.Of(null, value, "before"))
             : null);
-        foreach (var variable in S.Variables.Where(v => v.Value is ConstantValue { IsNull: true } && v.Key.Member is IFieldSymbol && Value.This.Equals(v.Key.Instance)).ToArray())
+        foreach (var variable in S.Variables.Where(v => v.Value is ConstantValue { IsNull: true } && v.Key.Member is ISymbol { Field: not null } && Value.This.Equals(v.Key.Instance)).ToArray())
         {
             // Who disposes an object for the first time is alone with its guard.
-            if (!IsAsBefore(variable.Key.Instance, (IFieldSymbol)variable.Key.Member!) && IsTestedNext((IFieldSymbol)variable.Key.Member!, at))
+            if (!IsAsBefore(variable.Key.Instance, (ISymbol)variable.Key.Member!) && IsTestedNext((ISymbol)variable.Key.Member!, at))
                 S.Remove(variable.Key);
         }
 
@@ -35,7 +35,7 @@ internal sealed partial class Evaluator
 
     private bool IsSetMeanwhile(ISymbol member) => member switch
     {
-        IFieldSymbol { IsReadOnly: false, Type: { } type } => (IsFlag(type) || (IsNumeric(type) && CountedIn(member) is null)) && Context.Graphs.IsSetInMembers(member),
+        { Field: { IsReadOnly: false, Type: { } type } } => (IsFlag(type) || (IsNumeric(type) && CountedIn(member) is null)) && Context.Graphs.IsSetInMembers(member),
         IPropertySymbol { SetMethod: { IsInitOnly: false }, Type: { } type } => IsFlag(type) && Context.Graphs.IsSetInMembers(member),
         _ => false,
     };
@@ -43,9 +43,9 @@ internal sealed partial class Evaluator
     private static bool IsFlag(ITypeSymbol type) => type.SpecialType == SpecialType.System_Boolean || type.TypeKind == TypeKind.Enum;
 
     /// <summary>The next that the body does with the field is to ask whether it is null.</summary>
-    private static bool IsTestedNext(IFieldSymbol field, SyntaxNode at) => NextUse(field, at) is { } use && IsTested(use);
+    private static bool IsTestedNext(ISymbol field, SyntaxNode at) => NextUse(field, at) is { } use && IsTested(use);
 
-    private static ExpressionSyntax? NextUse(IFieldSymbol field, SyntaxNode at)
+    private static ExpressionSyntax? NextUse(ISymbol field, SyntaxNode at)
     {
         // `_memo = await …` writes at once.
         if (at.Ancestors().OfType<AssignmentExpressionSyntax>().Any(assignment => MemberNames.WrittenIn(assignment.Left) == field.Name))

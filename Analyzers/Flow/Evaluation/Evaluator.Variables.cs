@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -78,7 +79,7 @@ internal sealed partial class Evaluator
 
         // What is asked about a count is asked about the array.
         if (CountedIn(member) is { } array)
-            ReadMember(instance, array, array.Type, at);
+            ReadMember(instance, array, array.HeldType(), at);
         return AsFound(instance, member) is { IsTooDeep: false, Path: <= MaximumPath } term ? term : Unknown(at);
     }
 
@@ -187,7 +188,7 @@ internal sealed partial class Evaluator
         // Evaluating it once more changes nothing.
         static bool IsPlain(IOperation? part) =>
             part is null or IInstanceReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation or IFlowCaptureReferenceOperation or ILiteralOperation or
-                IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation };
+                { Stored.Instance: null or IInstanceReferenceOperation };
     }
 
     /// <summary>A call that returns a <c>ref</c>.</summary>

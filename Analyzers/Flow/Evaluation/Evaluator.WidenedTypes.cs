@@ -41,9 +41,9 @@ internal sealed partial class Evaluator
     private ITypeSymbol StoredType(ISymbol symbol, ITypeSymbol type)
     {
         var shape = Context.Shapes.Of(type);
-        if (symbol is not IFieldSymbol field || (shape.HasCopies && (type.TypeKind != TypeKind.Interface || shape.Kind is not (ShapeKind.Sequence or ShapeKind.Collection))))
+        if (symbol.Field is null || (shape.HasCopies && (type.TypeKind != TypeKind.Interface || shape.Kind is not (ShapeKind.Sequence or ShapeKind.Collection))))
             return type;
-        var kinds = StoredTypes.Of(field, Context.Graphs, Context.CancellationToken);
+        var kinds = StoredTypes.Of(symbol, Context.Graphs, Context.CancellationToken);
         if (kinds.Count == 0 || (shape.HasCopies && kinds.Any(kind => Context.Shapes.Of(kind).Kind != ShapeKind.Copy)))
             return type;
         var one = kinds.Count == 1 ? kinds[0] : _choices.From(() => kinds);

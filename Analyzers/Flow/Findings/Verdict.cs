@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 
@@ -143,7 +144,7 @@ internal sealed class Verdict
     /// <param name="except">Where callers were found to lose something themselves.</param>
     public void ForgetLostContents(bool goesOnAlone, ICollection<Location>? except = null)
     {
-        foreach (var record in _order.Where(site => site.Kind == SiteKind.OwnedField && !(goesOnAlone && site is { IsElement: true, Symbol: IFieldSymbol { IsReadOnly: true } })).Select(site => _records[site]).Where(record => record.Losses.Count > 0))
+        foreach (var record in _order.Where(site => site.Kind == SiteKind.OwnedField && !(goesOnAlone && site is { IsElement: true, Symbol.Field.IsReadOnly: true })).Select(site => _records[site]).Where(record => record.Losses.Count > 0))
         {
             record.Losses.RemoveAll(loss => except?.Contains(PlaceOf(loss)) != true);
             if (record.Losses.Count == 0)

@@ -178,8 +178,7 @@ internal sealed class BodyGraph
             .OfType<IInvocationOperation>()
             .Where(i => contracts.For(i.TargetMethod) is { Bytes: null } contract &&
                         (contract.ReportsReceiver is not null || contract.ReleasesReceiver || contract.Parameters.Any(p => p.Reports is not null || p.Releases)))
-            .Any(i => i.Descendants().Any(d => d is ILocalReferenceOperation l && SymbolEqualityComparer.Default.Equals(l.Local, local) ||
-                                               d is IParameterReferenceOperation p && SymbolEqualityComparer.Default.Equals(p.Parameter, local)));
+            .Any(i => i.Syntax.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == local.Name || name.Meant.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(meant => meant.Identifier.ValueText == local.Name)));
 
     /// <summary>There is a loop in the region.</summary>
     public bool Repeats(ControlFlowRegion region) =>

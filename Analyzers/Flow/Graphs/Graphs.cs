@@ -70,13 +70,17 @@ internal sealed class Graphs(Compilation compilation)
         {
             graph = OfLocalFunction(method, cancellationToken);
         }
-        else if (method.MethodKind != MethodKind.LambdaMethod)
+        else if (method.MethodKind == MethodKind.LambdaMethod)
+        {
+            return null;
+        }
+        else
         {
             var syntax = method.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
             graph = syntax is null ? null : BodyOf(syntax) is { } body ? Of(body, cancellationToken) : null;
         }
 
-        return method.MethodKind == MethodKind.LambdaMethod ? graph : _byFunction.GetOrAdd(method.OriginalDefinition, graph);
+        return _byFunction.GetOrAdd(method.OriginalDefinition, graph);
     }
 
     /// <summary>Remembers where a lambda stands, so that it can be followed when it is invoked.</summary>
@@ -185,19 +189,22 @@ internal sealed class Graphs(Compilation compilation)
         _ => null,
     };
 
+    /// <summary>The graph of the code that declares the function, also of a lambda that has not been come to yet.</summary>
+    private BodyGraph? AroundOf(IMethodSymbol function, CancellationToken cancellationToken)
+    {
+        if (function.ContainingSymbol is not IMethodSymbol container)
+            return null;
+        if (Of(container, cancellationToken) is var known && (known is not null || container.MethodKind != MethodKind.LambdaMethod))
+            return known;
+        var outer = AroundOf(container, cancellationToken)?.Graph;
+        var made = outer?.Blocks.SelectMany(BodyGraph.OperationsOf).SelectMany(operation => operation.DescendantsAndSelf()).OfType<IFlowAnonymousFunctionOperation>()
+            .FirstOrDefault(lambda => SymbolEqualityComparer.Default.Equals(lambda.Symbol, container));
+        return made is null ? null : Register(outer!, made);
+    }
+
     private BodyGraph? OfLocalFunction(IMethodSymbol function, CancellationToken cancellationToken)
     {
-        BodyGraph? parent;
-        if (function.ContainingSymbol is IMethodSymbol container)
-        {
-            parent = Of(container, cancellationToken);
-        }
-        else
-        {
-            return null;
-        }
-
-        if (parent is null)
+        if (AroundOf(function, cancellationToken) is not { } parent)
             return null;
         var definition = function.OriginalDefinition;
         return parent.Graph.LocalFunctions.Contains(definition, SymbolEqualityComparer.Default)

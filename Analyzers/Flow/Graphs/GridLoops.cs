@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 /// <param name="Loops">The outermost first.</param>
 /// <param name="Cells">What the innermost takes by all the counters.</param>
-internal sealed record GridLoops(ImmutableArray<ForStatementSyntax> Loops, ImmutableArray<GridLoops.Cell> Cells)
+internal sealed record GridLoops(ImmutableArray<CountingLoop> Loops, ImmutableArray<GridLoops.Cell> Cells)
 {
     /// <param name="Indexes">The computed ones also where a local has them: <c>var cell = row * width + column;</c></param>
     public readonly record struct Cell(ExpressionSyntax Access, ExpressionSyntax Collection, ImmutableArray<ExpressionSyntax> Indexes)
@@ -21,28 +21,21 @@ internal sealed record GridLoops(ImmutableArray<ForStatementSyntax> Loops, Immut
     }
 
     /// <summary>The loops that the one goes through a grid with; null where it does not.</summary>
-    public static GridLoops? With(ForStatementSyntax loop)
+    public static GridLoops? With(CountingLoop loop)
     {
-        if (CounterOf(loop) is not { } counter)
-            return null;
-        foreach (var cell in CellsIn(loop).Where(cell => cell.Names.Contains(counter)))
+        foreach (var cell in CellsIn(loop).Where(cell => cell.Names.Contains(loop.Counter)))
         {
-            var loops = cell.Access.Ancestors().OfType<ForStatementSyntax>().Where(around => CounterOf(around) is { } its && cell.Names.Contains(its)).Reverse().ToImmutableArray();
-            if (loops.Length > 1 && loops.Contains(loop) && Enumerable.Range(1, loops.Length - 1).All(i => IsRightIn(loops[i], loops[i - 1])))
-                return new(loops, CellsIn(loops[loops.Length - 1]).Where(other => loops.All(around => other.Names.Contains(CounterOf(around)!))).ToImmutableArray());
+            var loops = CountingLoop.Around(cell.Access).Where(around => around is { Step.By: not (null or 0), IsSteady: true } && cell.Names.Contains(around.Counter)).Reverse().ToImmutableArray();
+            if (loops.Length > 1 && loops.Any(one => one.Loop == loop.Loop) && Enumerable.Range(1, loops.Length - 1).All(i => IsRightIn(loops[i].Loop, loops[i - 1].Loop)))
+                return new(loops, CellsIn(loops[loops.Length - 1]).Where(other => loops.All(around => other.Names.Contains(around.Counter))).ToImmutableArray());
         }
 
         return null;
     }
 
-    /// <summary>The name of what a loop counts up or down, each round by the same.</summary>
-    public static string? CounterOf(ForStatementSyntax loop) =>
-        loop is { Declaration.Variables: [{ Initializer: not null, Identifier.ValueText: var counter }], Incrementors: [var step], Condition: BinaryExpressionSyntax { Subject: IdentifierNameSyntax { Identifier.ValueText: var compared } } } &&
-        compared == counter && step.Increment?.By is not (null or 0) && !Writes.In(loop.Statement, counter).Any() ? counter : null;
-
-    private static IEnumerable<Cell> CellsIn(ForStatementSyntax loop)
+    private static IEnumerable<Cell> CellsIn(CountingLoop loop)
     {
-        foreach (var access in loop.Statement.DescendantNodes().OfType<ExpressionSyntax>())
+        foreach (var access in loop.Nodes.OfType<ExpressionSyntax>())
         {
             if (access is ElementAccessExpressionSyntax { ArgumentList.Arguments: var indexes } slot)
                 yield return new(access, slot.Expression, indexes.Select(index => Computed(index.Expression)).ToImmutableArray());
@@ -51,16 +44,9 @@ internal sealed record GridLoops(ImmutableArray<ForStatementSyntax> Loops, Immut
         }
     }
 
-    private static ExpressionSyntax Computed(ExpressionSyntax index)
-    {
-        if (index is not IdentifierNameSyntax { Identifier.ValueText: var name })
-            return index;
-        var computed = index.Ancestors().OfType<BlockSyntax>().SelectMany(block => block.Statements).OfType<LocalDeclarationStatementSyntax>()
-            .SelectMany(local => local.Declaration.Variables).FirstOrDefault(local => local.Identifier.ValueText == name)?.Initializer?.Value;
-        return computed is BinaryExpressionSyntax or TupleExpressionSyntax or InvocationExpressionSyntax ? computed : index;
-    }
+    private static ExpressionSyntax Computed(ExpressionSyntax index) => index.Meant is BinaryExpressionSyntax or TupleExpressionSyntax or InvocationExpressionSyntax ? index.Meant : index;
 
     /// <summary>Nothing between them runs the inner one again.</summary>
-    private static bool IsRightIn(ForStatementSyntax inner, ForStatementSyntax outer) =>
+    private static bool IsRightIn(StatementSyntax inner, StatementSyntax outer) =>
         !inner.Ancestors().TakeWhile(node => node != outer).Any(node => Spellings.Loops.IsLoop(node) || node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
 }

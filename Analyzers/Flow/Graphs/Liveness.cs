@@ -1,5 +1,6 @@
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -240,6 +241,8 @@ internal sealed class Liveness
                 aliased.Add(local.Local);
             else if (place is IParameterReferenceOperation parameter)
                 aliased.Add(parameter.Parameter);
+            else if (place is IInvocationOperation call)
+                call.Arguments.Where(argument => argument.Parameter?.RefKind == RefKind.Ref).ToList().ForEach(argument => Add(argument.Value));
         }
     }
 

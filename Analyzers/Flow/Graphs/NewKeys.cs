@@ -21,7 +21,7 @@ internal readonly struct NewKeys(INamedTypeSymbol? type)
 
     private bool IsNew(ExpressionSyntax key) => IsMadeNew(key) || key switch
     {
-        IdentifierNameSyntax name when MadeBy(name) is { } first => IsMadeNew(first),
+        IdentifierNameSyntax name when Locals.ValueOf(name) is { } first && RoundOf(first) == RoundOf(name) => IsMadeNew(first),
         IdentifierNameSyntax or MemberAccessExpressionSyntax => MemberNames.WrittenIn(key) is { } counter && IsRaisedBeside(key, counter) && OnlyGoesUp(counter),
         _ => false,
     };
@@ -33,18 +33,15 @@ internal readonly struct NewKeys(INamedTypeSymbol? type)
         _ => RaisedBy(key) is { } counter && OnlyGoesUp(counter),
     };
 
-    /// <summary>What a local is made with that never changes, and that each round of a loop has anew.</summary>
-    private static ExpressionSyntax? MadeBy(IdentifierNameSyntax local)
-    {
-        var body = local.FirstAncestorOrSelf<MemberDeclarationSyntax>();
-        var declared = body?.DescendantNodes().OfType<VariableDeclaratorSyntax>().Where(variable => variable.Identifier.ValueText == local.Identifier.ValueText).ToArray();
-        return declared is [{ Initializer.Value: var first } only] && RoundOf(only) == RoundOf(local) && !Writes.In(body!, local.Identifier.ValueText).Any() ? first : null;
-    }
-
     /// <summary><c>_pages[_next] = page; _next++;</c>, or the other way round.</summary>
     private static bool IsRaisedBeside(SyntaxNode key, string counter) =>
         key.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block &&
-        block.Statements.Any(statement => (statement switch { ExpressionStatementSyntax step => step.Expression, ReturnStatementSyntax end => end.Expression, _ => null }) is { } raised && RaisedBy(raised) == counter);
+        block.Parts.Any(statement => (statement switch
+        {
+            ExpressionStatementSyntax step => step.Expression,
+            ReturnStatementSyntax end => end.Expression?.Meant,
+            _ => null,
+        }) is { } raised && RaisedBy(raised) == counter);
 
     private static SyntaxNode? RoundOf(SyntaxNode node) => node.FirstAncestorOrSelf<SyntaxNode>(outer =>
         outer is MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or CommonForEachStatementSyntax or ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax);
@@ -59,6 +56,6 @@ internal readonly struct NewKeys(INamedTypeSymbol? type)
 
     /// <summary>A field that is set, at most, while its object is made, and raised from there.</summary>
     private bool OnlyGoesUp(string counter) =>
-        type?.GetMembers(counter) is [IFieldSymbol] &&
-        Writes.Of(type, counter, CancellationToken.None).Select(write => write.Node).All(write => write is VariableDeclaratorSyntax || write.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null || RaisedBy(write as ExpressionSyntax ?? write.FirstAncestorOrSelf<InvocationExpressionSyntax>()!) == counter);
+        type?.GetMembers(counter) is [{ Field: not null }] &&
+        Writes.Of(type, counter, CancellationToken.None).Select(write => write.Node).All(write => write is VariableDeclaratorSyntax or PropertyDeclarationSyntax || write.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null || RaisedBy(write as ExpressionSyntax ?? write.FirstAncestorOrSelf<InvocationExpressionSyntax>()!) == counter);
 }

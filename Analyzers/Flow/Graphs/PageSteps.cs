@@ -137,9 +137,7 @@ internal readonly struct PageSteps
         number is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Min" }, ArgumentList.Arguments: [{ Expression: var one }, { Expression: var other }] } ? (one, other) : null;
 
     /// <summary>What the round's own local begins with; null of anything else.</summary>
-    private ExpressionSyntax? BeginningOf(ExpressionSyntax name) => name is IdentifierNameSyntax { Identifier.ValueText: var text }
-        ? BodyOf(_loop)?.DescendantNodes().OfType<VariableDeclaratorSyntax>().FirstOrDefault(local => local.Identifier.ValueText == text)?.Initializer?.Value
-        : null;
+    private ExpressionSyntax? BeginningOf(ExpressionSyntax name) => name is IdentifierNameSyntax local && Locals.ValueOf(local) is { } value && _loop.Contains(value) ? value : null;
 
     private bool IsIndex(SyntaxNode node) => node is IdentifierNameSyntax { Identifier.ValueText: var text } && text == _index;
 }

@@ -37,7 +37,7 @@ internal sealed class PassingStates(INamedTypeSymbol type, CancellationToken can
 
     /// <summary>The code goes on to another state, or each look at it does.</summary>
     private bool IsLeft(Stage stage, IFieldSymbol state) =>
-        IsCountedUp(state) || WritesOf(state).Any(write => write.Kind == WriteKind.Assigned && stage.Body.Span.Contains(write.Node.Span) && !write.Value!.IsEquivalentTo(stage.Value));
+        IsCountedUp(state) || WritesOf(state).Any(write => write.Kind == WriteKind.Assigned && stage.Body.Span.Contains(write.Node.Span) && !write.Value!.IsSameAs(stage.Value));
 
     private bool IsCountedUp(IFieldSymbol state) =>
         WritesOf(state).Where(write => write.Kind != WriteKind.Declared).ToArray() is { Length: > 0 } writes && writes.All(write => write.Kind == WriteKind.Raised);
@@ -48,12 +48,12 @@ internal sealed class PassingStates(INamedTypeSymbol type, CancellationToken can
         if (IsCountedUp(state))
             return true;
         var writes = WritesOf(state);
-        if (after.Exists(later => later.IsEquivalentTo(value)) || writes.Any(write => write.Kind is not (WriteKind.Assigned or WriteKind.Declared) || !IsConstant(write.Value!)))
+        if (after.Exists(later => later.IsSameAs(value)) || writes.Any(write => write.Kind is not (WriteKind.Assigned or WriteKind.Declared) || !IsConstant(write.Value!)))
             return false;
         after.Add(value);
         var first = writes.Where(write => write.Kind == WriteKind.Declared).Select(write => write.Value).FirstOrDefault();
-        var isFirst = first is null ? FlagWrites.IsDefault(value, state.Type) : first.IsEquivalentTo(value);
-        return writes.Where(write => write.Kind == WriteKind.Assigned && write.Value!.IsEquivalentTo(value)).ToArray() switch
+        var isFirst = first is null ? FlagWrites.IsDefault(value, state.Type) : first.IsSameAs(value);
+        return writes.Where(write => write.Kind == WriteKind.Assigned && write.Value!.IsSameAs(value)).ToArray() switch
         {
             [] => isFirst,
             [var entry] => !isFirst && StagesOf(entry.Node).Any(before => before.State == (state.AssociatedSymbol ?? state).Name && IsPassedOnce(state, before.Value, after)),
@@ -65,27 +65,18 @@ internal sealed class PassingStates(INamedTypeSymbol type, CancellationToken can
 
     private static IEnumerable<Stage> StagesOf(SyntaxNode node)
     {
-        for (; node.Parent is { } outer and not MemberDeclarationSyntax; node = outer)
+        foreach (var section in node.AncestorsAndSelf().OfType<SwitchSectionSyntax>())
         {
-            if (node is SwitchSectionSyntax { Labels: [CaseSwitchLabelSyntax { Value: var value }] } && outer is SwitchStatementSyntax { Expression: var asked } && NameOf(asked) is { } state)
-                yield return new Stage(state, value, node);
-            else if (outer is IfStatementSyntax chosen && chosen.Statement == node && Compared(chosen.Condition, isEqual: true) is var (inState, equal))
-                yield return new Stage(inState, equal, node);
-            foreach (var guard in outer is BlockSyntax block ? block.Statements.TakeWhile(statement => statement != node).OfType<IfStatementSyntax>() : Enumerable.Empty<IfStatementSyntax>())
-            {
-                if (LeavesMember(guard.Statement) && Compared(guard.Condition, isEqual: false) is var (passing, passed))
-                    yield return new Stage(passing, passed, outer);
-            }
+            if (section is { Labels: [CaseSwitchLabelSyntax { Value: var value }], Parent: SwitchStatementSyntax { Expression: var asked } } && NameOf(asked) is { } state)
+                yield return new Stage(state, value, section);
+        }
+
+        foreach (var (condition, holds, guarded) in PathCondition.Of(node))
+        {
+            if (condition is BinaryExpressionSyntax comparison && comparison.IsKind(holds ? SyntaxKind.EqualsExpression : SyntaxKind.NotEqualsExpression) && NameOf(comparison.Subject) is { } state && IsConstant(comparison.Bound))
+                yield return new Stage(state, comparison.Bound, guarded);
         }
     }
-
-    private static bool LeavesMember(StatementSyntax statement) =>
-        statement is ReturnStatementSyntax or ThrowStatementSyntax || statement is BlockSyntax { Statements: [.., ReturnStatementSyntax or ThrowStatementSyntax] };
-
-    private static (string State, ExpressionSyntax Value)? Compared(ExpressionSyntax condition, bool isEqual) =>
-        condition.Meant is BinaryExpressionSyntax comparison && comparison.IsKind(isEqual ? SyntaxKind.EqualsExpression : SyntaxKind.NotEqualsExpression) && NameOf(comparison.Subject) is { } state && IsConstant(comparison.Bound)
-            ? (state, comparison.Bound)
-            : null;
 
     private static string? NameOf(ExpressionSyntax asked) => MemberNames.WrittenIn(asked is PostfixUnaryExpressionSyntax step ? step.Operand : asked);
 }

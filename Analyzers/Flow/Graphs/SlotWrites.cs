@@ -21,10 +21,10 @@ internal static class SlotWrites
     {
         if (creation.Parent is AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: var rows } } } made && made.FirstAncestorOrSelf<BlockSyntax>() is { } around)
             return Locals.NamesIn(around, rows).Any(row => row.Parent is ElementAccessExpressionSyntax { Parent: ElementAccessExpressionSyntax slot } && IsWrittenByCounter(slot, around));
-        if (creation.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } declarator } || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
+        if (Locals.Given(creation) is not { Identifier.ValueText: var name } declarator || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
             return false;
         var uses = Locals.NamesIn(block, name).ToArray();
-        if (!isOfMany && !uses.Any(IsReplaced))
+        if (!isOfMany && !uses.Any(slots => slots.Parent != creation.Parent && IsReplaced(slots)))
             return false;
         return uses.Any(slots => IsWrittenByCounter(slots, block) || IsFilledByReference(slots) || (slots.Parent is ArgumentSyntax argument && IsFilledBy(argument, block)));
     }
@@ -41,7 +41,7 @@ internal static class SlotWrites
     /// <summary>The new array only counts, <c>counts[kind]++</c>: which slot has which number is not worth a state.</summary>
     public static bool OnlyCount(SyntaxNode creation)
     {
-        if (creation.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } declarator } || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
+        if (Locals.Given(creation) is not { Identifier.ValueText: var name } declarator || declarator.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
             return false;
         var steps = Locals.NamesIn(block, name).Select(slots => slots.Parent).OfType<ElementAccessExpressionSyntax>().Select(slot => slot.Parent)
             .Where(use => use is PostfixUnaryExpressionSyntax or PrefixUnaryExpressionSyntax or AssignmentExpressionSyntax).ToArray();
@@ -112,9 +112,7 @@ internal static class SlotWrites
     }
 
     /// <summary><c>var slot = n % last.Length; last[slot] = …</c></summary>
-    private static bool IsWrappedBefore(ExpressionSyntax index, SyntaxNode loop) =>
-        index is IdentifierNameSyntax { Identifier.ValueText: var name } &&
-        loop.DescendantNodes().OfType<VariableDeclaratorSyntax>().Any(local => local.Identifier.ValueText == name && local.Initializer is { Value: var value } && CounterSteps.IsWrapped(value));
+    private static bool IsWrappedBefore(ExpressionSyntax index, SyntaxNode loop) => loop.Contains(index.Meant) && CounterSteps.IsWrapped(index.Meant);
 
     /// <summary>The loop around the call also puts something into the collection that the call asks.</summary>
     public static bool GrowsAround(SyntaxNode call) =>

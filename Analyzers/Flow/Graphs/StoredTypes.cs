@@ -14,7 +14,7 @@ internal static class StoredTypes
     private const int MostKinds = 3;
 
     /// <returns>The types; none where there are many, or code stores there that is not seen.</returns>
-    public static IReadOnlyList<ITypeSymbol> Of(IFieldSymbol field, Graphs graphs, CancellationToken cancellationToken)
+    public static IReadOnlyList<ITypeSymbol> Of(ISymbol field, Graphs graphs, CancellationToken cancellationToken)
     {
         var kinds = new List<ITypeSymbol>();
         if (field.DeclaredAccessibility != Accessibility.Private)

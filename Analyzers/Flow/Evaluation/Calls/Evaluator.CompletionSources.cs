@@ -54,7 +54,7 @@ internal sealed partial class Evaluator
     {
         if (declaration is not VariableDeclaratorSyntax { Identifier.ValueText: var name } || declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
             return false;
-        var uses = member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(identifier => identifier.Identifier.ValueText == name)
+        var uses = member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(identifier => identifier.Identifier.ValueText == name && identifier.Parent is not AssignmentExpressionSyntax { Right: BaseObjectCreationExpressionSyntax })
             .Select(identifier => identifier.Parent is MemberAccessExpressionSyntax access && access.Expression == identifier ? access : null).ToArray();
         return uses.All(use => use is not null) &&
                uses.Where(use => use!.Name.Identifier.ValueText.Contains("Set")).Select(use => FunctionOf(use!)).Distinct().Count() == 1;

@@ -30,7 +30,7 @@ internal sealed partial class Evaluator
         ArgumentSyntax argument => argument.RefKindKeyword.IsKind(SyntaxKind.None) || argument.Parent?.Parent is InvocationExpressionSyntax call && IsVolatileRead(call),
         PostfixUnaryExpressionSyntax postfix => postfix.IsKind(SyntaxKind.SuppressNullableWarningExpression),
         PrefixUnaryExpressionSyntax prefix => !(prefix.IsKind(SyntaxKind.PreIncrementExpression) || prefix.IsKind(SyntaxKind.PreDecrementExpression)),
-        SimpleLambdaExpressionSyntax { Result: not null } => true,
+        LambdaExpressionSyntax { Result: not null } => true,
         AssignmentExpressionSyntax or AnonymousFunctionExpressionSyntax or AwaitExpressionSyntax or BaseObjectCreationExpressionSyntax => false,
         _ => true,
     };

@@ -61,8 +61,8 @@ internal sealed partial class Evaluator
 
     /// <summary><c>ids.OrderBy(id => id)</c></summary>
     private static bool IsElementItself(Value closure) =>
-        closure is TermValue { Data: IMethodSymbol function } && function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is SimpleLambdaExpressionSyntax { Result: IdentifierNameSyntax named } lambda &&
-        named.Identifier.ValueText == lambda.Parameter.Identifier.ValueText;
+        closure is TermValue { Data: IMethodSymbol function } && function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is LambdaExpressionSyntax { Result: IdentifierNameSyntax named } && function.Parameters is [var element] &&
+        named.Identifier.ValueText == element.Name;
 
     /// <summary><c>text.All(char.IsDigit)</c></summary>
     private static TermValue? OfFramework(Value closure) =>

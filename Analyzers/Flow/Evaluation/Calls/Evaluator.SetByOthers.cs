@@ -100,7 +100,7 @@ internal sealed partial class Evaluator
     {
         if (SyntaxOf(method, Context.CancellationToken) is BaseMethodDeclarationSyntax source && (source.Body ?? (SyntaxNode?)source.ExpressionBody) is { } body)
         {
-            return body.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == parameter.Name).Any(name => name.Parent switch
+            return body.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == parameter.Name).Select(name => name.Used).Any(name => name.Parent switch
             {
                 ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => IsNamedForLater(CalledMembers.NameOf(call.Expression)),
                 ArgumentSyntax => true,

@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using System.Threading.Tasks;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -14,7 +15,7 @@ internal sealed partial class Evaluator
     private Value EvaluateAwait(IAwaitOperation await)
     {
         // What an asynchronous sequence brings is not held while it comes.
-        var isStep = await.Operation is IInvocationOperation { TargetMethod.Name: "MoveNextAsync" };
+        var isStep = AwaitedBy(await) is IInvocationOperation { TargetMethod.Name: "MoveNextAsync" };
         if (isStep)
             NoteSuspension(await, null);
         var isMadeThere = MadeBy(await);
@@ -32,7 +33,7 @@ internal sealed partial class Evaluator
         LetOthersSet(await);
 
         // What a call here starts throws as the call does; private code that has been followed to its end does not fail.
-        if (await.Operation is ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation &&
+        if (AwaitedBy(await) is ILocalReferenceOperation or IParameterReferenceOperation or { Stored: not null } &&
             (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0))
         {
             MayFail(task, await);

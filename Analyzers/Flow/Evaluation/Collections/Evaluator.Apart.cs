@@ -103,7 +103,7 @@ internal sealed partial class Evaluator
     /// <summary>Where the loop has kept what it began with, <c>var best = 0;</c>, that is the index of one element, whichever, as in all other ways through it.</summary>
     private void EndRemembering(int loop, Value source, IOperation at)
     {
-        if (S.Object<ContainerObject>(source) is not { IsExact: false } || LoopAround(at) is not ForStatementSyntax { Incrementors: [var step] } around || IndexesRememberedIn(around, step) is not { Length: > 0 } names)
+        if (S.Object<ContainerObject>(source) is not { IsExact: false } || LoopAround(at) is not { } around || CountingLoop.StepOf(around) is not { } step || IndexesRememberedIn(around, step) is not { Length: > 0 } names)
             return;
         var kept = KeptIndex(loop);
         foreach (var (variable, first) in S.Variables.Where(v => v.Value is ConstantValue { Content: long and >= 0 } && v.Key.Owner is ILocalSymbol local && names.Contains(local.Name)).Select(v => (v.Key, v.Value)).ToArray())
@@ -116,11 +116,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The variables that the loop sets to its counter, and that elements are taken by.</summary>
-    private string[] IndexesRememberedIn(SyntaxNode loop, ExpressionSyntax step)
+    private string[] IndexesRememberedIn(SyntaxNode loop, Increment step)
     {
         if (!_remembered.TryGetValue(loop, out var names))
         {
-            var counter = step.Increment?.Target.Text;
+            var counter = step.Target.Text;
             names = loop.DescendantNodes().OfType<AssignmentExpressionSyntax>()
                 .Where(set => set is { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: IdentifierNameSyntax, Right: IdentifierNameSyntax { Identifier.ValueText: var value } } && value == counter)
                 .Select(set => ((IdentifierNameSyntax)set.Left).Identifier.ValueText).Distinct().ToArray();

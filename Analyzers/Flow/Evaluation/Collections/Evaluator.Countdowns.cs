@@ -11,7 +11,7 @@ internal sealed partial class Evaluator
     /// <returns>Null where the condition is no such one, or the field counts nothing that is owned.</returns>
     private Value? CountDown(IBinaryOperation binary)
     {
-        if (binary is not { Subject: IIncrementOrDecrementOperation { Target: IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } counter } step } ||
+        if (binary is not { Subject: IIncrementOrDecrementOperation { Target.Stored: { Instance: null or IInstanceReferenceOperation } counter } step } ||
             !IsAskedFirst(step) || Evaluate(counter) is not { } count || CountedBy(count) is not { } array)
         {
             return null;

@@ -3,6 +3,8 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -11,7 +13,7 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Fields that count the filled slots of an owned array: raised they follow what is stored, lowered they let the last go, set to zero all.</summary>
 internal sealed partial class Evaluator
 {
-    private readonly Dictionary<ISymbol, IFieldSymbol?> _counted = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, ISymbol?> _counted = new(SymbolEqualityComparer.Default);
 
     /// <summary>The counter of an owned array, as the member finds it.</summary>
     private Value? FillCountOf(Value? instance, ISymbol array) =>
@@ -22,14 +24,14 @@ internal sealed partial class Evaluator
         instance is null ? new TermValue(TermKind.Member, member) : new TermValue(TermKind.Member, member.OriginalDefinition, instance);
 
     /// <summary>The owned array whose slots the field counts.</summary>
-    private IFieldSymbol? CountedIn(ISymbol counter)
+    private ISymbol? CountedIn(ISymbol counter)
     {
         if (counter is IFieldSymbol { IsConst: true } || !RingCounters.MayCount(counter))
             return null;
         if (!_counted.TryGetValue(counter, out var array))
         {
-            array = counter.ContainingType.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(a =>
-                a.Type is IArrayTypeSymbol && Contracts.For(a).Owns is not null && SymbolEqualityComparer.Default.Equals(Contracts.FillFields.CounterOf(a), counter));
+            array = counter.ContainingType.Stores.FirstOrDefault(a =>
+                a.HeldType() is IArrayTypeSymbol && Contracts.For(a).Owns is not null && SymbolEqualityComparer.Default.Equals(Contracts.FillFields.CounterOf(a), counter));
             _counted.Add(counter, array);
         }
 
@@ -88,7 +90,7 @@ internal sealed partial class Evaluator
     private void Recount(Value? instance, ISymbol counter, Value value, IOperation at)
     {
         if (CountedIn(counter) is { } counted)
-            ReadMember(instance, counted, counted.Type, at);
+            ReadMember(instance, counted, counted.HeldType(), at);
         var count = S.Get(Variable.Of(instance, counter)) ?? AsFound(instance, counter);
         if (CountedBy(count) is not { } array || count.Equals(value))
             return;

@@ -23,7 +23,7 @@ internal sealed partial class Evaluator
     private Value? MoveByIndex(IBinaryOperation condition)
     {
         if (EachLoopAt(condition) is null ||
-            condition is not { Subject: ILocalReferenceOperation { Local: var counter }, Bound: IPropertyReferenceOperation { Instance: (ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation) and var sequence } } ||
+            condition is not { Subject: ILocalReferenceOperation { Local: var counter }, Bound: IPropertyReferenceOperation { Instance: (ILocalReferenceOperation or IParameterReferenceOperation or { Stored: not null }) and var sequence } } ||
             !(sequence.Type is IArrayTypeSymbol || (sequence.Type is INamedTypeSymbol type && !IsByKey(type) && TypeShapes.SequenceElement(type) is not null)))
         {
             return null;
@@ -32,7 +32,7 @@ internal sealed partial class Evaluator
         var (id, index) = (Ids.Of(Frame, condition.Syntax, "iteration"), Variable.Of(counter));
         if (Value.Zero.Equals(S.Get(index)))
         {
-            if (Evaluate(sequence) is not ((UnknownValue or TermValue { Kind: TermKind.Member, IsView: false } or ReferenceValue) and var source) || S.Object<ContainerObject>(source) is { Acquires: not null })
+            if (Evaluate(sequence) is not ((UnknownValue or TermValue { Kind: TermKind.Member, IsView: false } or ReferenceValue) and var source) || S.Object<ContainerObject>(source) is { Acquires: not null } || HasEntries(source))
                 return null;
             BeginEnumeration(source, condition);
         }

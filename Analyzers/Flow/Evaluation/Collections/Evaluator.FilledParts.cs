@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -13,11 +14,11 @@ internal sealed partial class Evaluator
     /// <summary>The array whose only part in use the loop goes through.</summary>
     private Value? PartFilledBy(IOperation at)
     {
-        if (at.Syntax.Parent is not ForStatementSyntax loop || loop.Condition != at.Syntax)
+        if (at.Syntax.Parent is not { } loop || Loops.ConditionOf(loop) != at.Syntax)
             return null;
         var model = Context.Graphs.ModelOf(loop.SyntaxTree);
         if (!_filledParts.TryGetValue(loop, out var array))
-            _filledParts.Add(loop, array = FilledParts.UsedBy(loop, model, Context.CancellationToken));
+            _filledParts.Add(loop, array = CountingLoop.Of(loop) is { } counting ? FilledParts.UsedBy(counting, Context.Graphs, Context.CancellationToken) : null);
         return array is not null && Indexed(array, model) is { } slots && S.Object<ContainerObject>(slots) is { Acquires: null } container && !IteratesExactly(container) ? slots : null;
     }
 

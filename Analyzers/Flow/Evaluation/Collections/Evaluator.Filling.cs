@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -66,7 +67,7 @@ internal sealed partial class Evaluator
     {
         if (parameter.Type is not (IArrayTypeSymbol or { Name: "Span" or "Memory" or "ArraySegment" or "IList" or "Array" }) || !MayChangeInside(parameter))
             return;
-        foreach (var named in MeantBy(passed).DescendantsAndSelf().Where(o => o is ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation }))
+        foreach (var named in passed.DescendantsAndSelf().Concat(MeantBy(passed).DescendantsAndSelf()).Where(o => o is ILocalReferenceOperation or IParameterReferenceOperation or { Stored.Instance: null or IInstanceReferenceOperation }))
             ForgetNumbersIn(PlaceOf(named) is { } place ? S.Get(place) : null, passed);
     }
 

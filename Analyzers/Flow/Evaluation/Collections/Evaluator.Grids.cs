@@ -26,14 +26,16 @@ internal sealed partial class Evaluator
 
     private Value? AdvanceInGrid(Value counted, IOperation at)
     {
-        if (at.Syntax.Parent is not ForStatementSyntax loop || loop.Condition != at.Syntax)
+        if (at.Syntax.Parent is not { } loop || Loops.ConditionOf(loop) != at.Syntax)
             return null;
         if (!_gridLoops.TryGetValue(loop, out var grid))
-            _gridLoops.Add(loop, grid = GridLoops.With(loop));
-        if (grid is null || CounterIn(loop) is not { } counter)
+            _gridLoops.Add(loop, grid = CountingLoop.Of(loop) is { } counting ? GridLoops.With(counting) : null);
+        if (grid is null)
             return null;
-        var id = Ids.Of(Frame, grid.Loops[0], "grid");
-        var place = grid.Loops.IndexOf(loop);
+        var id = Ids.Of(Frame, grid.Loops[0].Loop, "grid");
+        var place = grid.Loops.TakeWhile(outer => outer.Loop != loop).Count();
+        if (CounterIn(grid.Loops[place]) is not { } counter)
+            return null;
         if (place == 0 && !IsRunning(id, CounterOf(grid, 0, id), counted) && !BeginGrid(id, grid, counter, at))
             return null;
         return S.Object(id) is IterationObject iteration ? StepInGrid(iteration, grid, place, counter, at) : null;
@@ -157,14 +159,11 @@ internal sealed partial class Evaluator
     private static bool IsRow(Value start) => start is TermValue { Kind: TermKind.Multiply };
 
     /// <param name="begun">Where a loop that has begun already began.</param>
-    private Value? NumbersIn(ForStatementSyntax loop, Value? begun, SemanticModel model)
+    private Value? NumbersIn(CountingLoop loop, Value? begun, SemanticModel model)
     {
-        if (loop is not { Declaration.Variables: [{ Initializer.Value: var start }], Condition: BinaryExpressionSyntax { Bound: var limit } condition, Incrementors: [var step] } ||
-            (begun ?? ValueOf(start, model)) is not { } first || ValueOf(limit, model) is not { } last || step.Increment?.By is not { } width || model.GetOperation(condition) is not { } at)
-        {
+        var condition = loop.Condition;
+        if ((begun ?? ValueOf(loop.Start, model)) is not { } first || ValueOf(condition.Bound, model) is not { } last || loop.Step.By is not { } width || model.GetOperation(condition) is not { } at)
             return null;
-        }
-
         var isInclusive = condition.RawKind is (int)SyntaxKind.LessThanOrEqualExpression or (int)SyntaxKind.GreaterThanOrEqualExpression;
         if (width < 0)
             (first, last) = (isInclusive ? last : Above(last), Above(first));
@@ -192,8 +191,8 @@ internal sealed partial class Evaluator
     private static Value CounterOf(GridLoops grid, int place, int id) =>
         new TermValue(TermKind.Operator, Counter, new ConstantValue((long)place), new TermValue(place == grid.Loops.Length - 1 ? TermKind.Index : TermKind.Enumerator, id));
 
-    private Variable? CounterIn(ForStatementSyntax loop) =>
-        Context.Graphs.ModelOf(loop.SyntaxTree).GetDeclaredSymbol(loop.Declaration!.Variables[0], Context.CancellationToken) is { } counter ? Variable.Of(counter) : null;
+    private Variable? CounterIn(CountingLoop loop) =>
+        Context.Graphs.ModelOf(loop.Loop.SyntaxTree).GetDeclaredSymbol(loop.Declaration, Context.CancellationToken) is { } counter ? Variable.Of(counter) : null;
 
     /// <summary>The places are all that the grid has.</summary>
     private bool IsWhole(Value places, ContainerObject grid)

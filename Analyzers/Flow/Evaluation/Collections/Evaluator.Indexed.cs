@@ -59,7 +59,7 @@ internal sealed partial class Evaluator
     private Value? Indexed(ExpressionSyntax collection, SemanticModel model) => model.GetSymbolInfo(collection).Symbol switch
     {
         { Kind: SymbolKind.Local or SymbolKind.Parameter } symbol => S.Get(Variable.Of(symbol)),
-        IFieldSymbol when model.GetOperation(collection) is IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } field => Evaluate(field),
+        { Field: not null } when model.GetOperation(collection) is IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation } field => Evaluate(field),
 
         // `rows[row][column]`
         _ when collection is ElementAccessExpressionSyntax { Expression: IdentifierNameSyntax, ArgumentList.Arguments: [{ Expression: IdentifierNameSyntax }] } && model.GetOperation(collection) is { } row => Evaluate(row),

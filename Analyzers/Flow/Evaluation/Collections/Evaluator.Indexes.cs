@@ -374,7 +374,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The loop counts by more than one, <c>i += 2</c>: over a few known elements the index is a number each round.</summary>
     private static bool IsWide(IOperation at) =>
-        at.Syntax.Parent is ForStatementSyntax { Incrementors: [{ Increment.By: > 1 }] };
+        CountingLoop.StepOf(at.Syntax.Parent)?.By > 1;
 
     private static bool IsLoopCondition(IOperation at) => (at.Syntax.Parent is { } loop && Loops.ConditionOf(loop) == at.Syntax) || Loops.LeftAtStartBy(at.Syntax) is not null;
 

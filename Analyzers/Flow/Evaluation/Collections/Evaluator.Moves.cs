@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -51,7 +52,7 @@ internal sealed partial class Evaluator
     private ILocalSymbol? CounterOfMoves(SyntaxNode loop)
     {
         if (!_movesCountedBy.TryGetValue(loop, out var name))
-            _movesCountedBy.Add(loop, name = loop is ForStatementSyntax { Declaration.Variables: [{ Identifier.ValueText: var index }] } ? Find(index) : null);
+            _movesCountedBy.Add(loop, name = CountingLoop.Of(loop) is { Counter: var index } ? Find(index) : null);
         return name is null ? null : S.Variables.Select(v => v.Key.Owner).OfType<ILocalSymbol>().FirstOrDefault(local => local.Name == name);
 
         string? Find(string index)
@@ -64,12 +65,8 @@ internal sealed partial class Evaluator
         }
 
         // `pages[i]`, or a local that was declared as that.
-        bool IsOwnElement(ExpressionSyntax value, ElementAccessExpressionSyntax slot, string index) => value switch
-        {
-            ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: IdentifierNameSyntax { Identifier.ValueText: var at } }] } own => at == index && own.Expression.IsEquivalentTo(slot.Expression),
-            IdentifierNameSyntax { Identifier.ValueText: var local } => loop.DescendantNodes().OfType<VariableDeclaratorSyntax>().Any(declared => declared.Identifier.ValueText == local && declared.Initializer is { Value: ElementAccessExpressionSyntax from } && IsOwnElement(from, slot, index)),
-            _ => false,
-        };
+        bool IsOwnElement(ExpressionSyntax value, ElementAccessExpressionSyntax slot, string index) =>
+            value.Meant is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var at] } own && at.Expression.Text == index && own.Expression.IsSameAs(slot.Expression);
     }
 
     /// <summary>
@@ -89,7 +86,7 @@ internal sealed partial class Evaluator
             IPropertyReferenceOperation indexer => indexer.Instance,
             _ => null,
         };
-        return collection is ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation && S.Object<ContainerObject>(Evaluate(collection)) is { Acquires: null, IsExact: false } container &&
+        return collection is ILocalReferenceOperation or IParameterReferenceOperation or { Stored: not null } && S.Object<ContainerObject>(Evaluate(collection)) is { Acquires: null, IsExact: false } container &&
                !container.AllItems.OfType<ReferenceValue>().Any(item => S.Variables.Any(v => v.Key.Owner is ILocalSymbol && IsAbout(v.Value, item.Id)));
     }
 

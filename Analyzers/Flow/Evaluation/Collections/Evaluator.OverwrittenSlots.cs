@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -28,8 +30,8 @@ internal sealed partial class Evaluator
 
     private static ITypeSymbol? ElementOf(IInvocationOperation call, Value? receiver) =>
         receiver is not null ? call.TargetMethod.ContainingType.TypeArguments.FirstOrDefault()
-        : call.Arguments[0].Value is { } array && (array as IConversionOperation)?.Operand.Type is IArrayTypeSymbol converted ? converted.ElementType
-        : (call.Arguments[0].Value.Type as IArrayTypeSymbol)?.ElementType;
+        : call.Arguments.First(argument => argument.Parameter?.Ordinal == 0).Value is var array && ((array as IConversionOperation)?.Operand.Type ?? array.Type) is IArrayTypeSymbol slots ? slots.ElementType
+        : null;
 
     /// <summary>Every slot has the value now, or, where only a part is written, perhaps.</summary>
     private void WriteOverAll(ContainerObject slots, Value written, bool isPart, IOperation at)
@@ -43,14 +45,11 @@ internal sealed partial class Evaluator
     /// <summary>The span, a part of an array, is written by its index, here or by the name that it gets.</summary>
     private static bool IsWrittenByIndex(SyntaxNode span) => span.Parent switch
     {
-        ElementAccessExpressionSyntax slot => slot.Expression == span && IsWritten(slot),
-        EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } declarator } =>
-            declarator.FirstAncestorOrSelf<BlockSyntax>()?.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Any(slot => slot.Expression is IdentifierNameSyntax named && named.Identifier.ValueText == name && IsWritten(slot)) == true,
+        ElementAccessExpressionSyntax slot => slot.Expression == span && Writes.IsTarget(slot),
+        _ when Locals.Given(span) is { Identifier.ValueText: var name } declarator =>
+            declarator.FirstAncestorOrSelf<BlockSyntax>()?.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Any(slot => slot.Expression is IdentifierNameSyntax named && named.Identifier.ValueText == name && Writes.IsTarget(slot)) == true,
         _ => false,
     };
-
-    private static bool IsWritten(ElementAccessExpressionSyntax slot) =>
-        slot.Parent is AssignmentExpressionSyntax write && write.Left == slot || slot.Parent?.Kind() is SyntaxKind.PostIncrementExpression or SyntaxKind.PreIncrementExpression or SyntaxKind.PostDecrementExpression or SyntaxKind.PreDecrementExpression;
 
     /// <summary>What is written in a part is written in the array.</summary>
     private void WriteInPart(Value source, IOperation at)

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -129,9 +130,9 @@ internal sealed partial class Evaluator
         return null;
     }
 
-    private IFieldReferenceOperation? SlotTakenBy(IMethodSymbol method, string index) =>
+    private IMemberReferenceOperation? SlotTakenBy(IMethodSymbol method, string index) =>
         method.DeclaringSyntaxReferences.Select(reference => reference.GetSyntax(Context.CancellationToken)).SelectMany(body => body.DescendantNodes()).OfType<ElementAccessExpressionSyntax>()
             .Where(slot => slot.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax place }] && place.Identifier.ValueText == index)
-            .Select(slot => Context.Graphs.ModelOf(slot.SyntaxTree).GetOperation(slot.Expression, Context.CancellationToken)).OfType<IFieldReferenceOperation>()
-            .FirstOrDefault(field => field.Instance is IInstanceReferenceOperation && Contracts.For(Storing(field.Field)).Owns is not null);
+            .Select(slot => Context.Graphs.ModelOf(slot.SyntaxTree).GetOperation(slot.Expression, Context.CancellationToken)?.Stored).OfType<IMemberReferenceOperation>()
+            .FirstOrDefault(field => field.Instance is IInstanceReferenceOperation && Contracts.For(field.Member).Owns is not null);
 }

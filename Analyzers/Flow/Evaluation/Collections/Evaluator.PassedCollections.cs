@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -21,7 +22,7 @@ internal sealed partial class Evaluator
         if (method.Name == "Clear")
         {
             // Who empties a field here, and asks for it later, expects others to have filled it again.
-            if (Frame.Caller is null && at is IInvocationOperation { Instance: IFieldReferenceOperation })
+            if (Frame.Caller is null && at is IInvocationOperation { Instance.Stored: not null })
                 return;
             S.Learn(AsFound(collection, length), Fact.Nothing with { Minimum = 0, Maximum = 0 });
             return;

@@ -14,12 +14,12 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    private readonly Dictionary<ISymbol, IFieldSymbol?> _slotsInUse = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, ISymbol?> _slotsInUse = new(SymbolEqualityComparer.Default);
 
     /// <returns>The answer; null where no such number is compared with zero.</returns>
     private Value? AskSlotsInUse(IBinaryOperation question)
     {
-        if (question is not { Bound.ConstantValue: { HasValue: true, Value: 0 }, Subject: IMemberReferenceOperation { Instance: IInstanceReferenceOperation or ILocalReferenceOperation or IFieldReferenceOperation } count } ||
+        if (question is not { Bound.ConstantValue: { HasValue: true, Value: 0 }, Subject: IMemberReferenceOperation { Instance: IInstanceReferenceOperation or ILocalReferenceOperation or { Stored: not null } } count } ||
             question.Relation is not (BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals or BinaryOperatorKind.GreaterThan or BinaryOperatorKind.LessThanOrEqual) ||
             !IsPrivate(count.Member.ContainingType) || SlotsCountedBy(count.Member) is not { } slots || S.Object<ContainerObject>(S.Get(Variable.Of(Evaluate(count.Instance), slots))) is not { Owner: null } array)
         {
@@ -43,21 +43,21 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The array whose slots in use the member counts, <c>Count => _count</c> as well, if code that lowers it takes an element out.</summary>
-    private IFieldSymbol? SlotsCountedBy(ISymbol member)
+    private ISymbol? SlotsCountedBy(ISymbol member)
     {
         if (_slotsInUse.TryGetValue(member, out var slots))
             return slots;
         var type = member.ContainingType;
         var shown = SyntaxOf(member, Context.CancellationToken) is PropertyDeclarationSyntax { Result: var expression } ? MemberNames.WrittenIn(expression) : null;
         var counter = shown is null ? member : type.GetMembers(shown).FirstOrDefault();
-        slots = counter is null ? null : type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(array => array.Type is IArrayTypeSymbol && Contracts.For(array).Owns is null && Counts(array) && TakesOutWhereLowered(array));
+        slots = counter is null ? null : type.Stores.FirstOrDefault(array => array.HeldType() is IArrayTypeSymbol && Contracts.For(array).Owns is null && Counts(array) && TakesOutWhereLowered(array));
         _slotsInUse.Add(member, slots);
         return slots;
 
-        bool Counts(IFieldSymbol array) =>
+        bool Counts(ISymbol array) =>
             SymbolEqualityComparer.Default.Equals(Contracts.FillFields.RingCounterOf(array), counter) || SymbolEqualityComparer.Default.Equals(Contracts.FillFields.CounterOf(array), counter);
 
-        bool TakesOutWhereLowered(IFieldSymbol array) =>
+        bool TakesOutWhereLowered(ISymbol array) =>
             Writes.Of(type, counter!.Name, Context.CancellationToken).Where(write => write.Kind is not (WriteKind.Raised or WriteKind.Declared)).All(write => write.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } code && IsEmptiedIn(code, array.Name));
     }
 

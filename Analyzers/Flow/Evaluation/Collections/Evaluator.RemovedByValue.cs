@@ -31,12 +31,12 @@ internal sealed partial class Evaluator
         ISymbol? from = value switch
         {
             IParameterReferenceOperation { Parameter: var parameter } => parameter,
-            IFieldReferenceOperation { Instance: IInstanceReferenceOperation, Field: var field } => field,
+            { Stored: { Instance: IInstanceReferenceOperation, Member: var field } } => field,
             _ => null,
         };
         if (from is null || Contracts.For(from) != MemberContract.None || call.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
             return false;
-        if (from is IFieldSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
+        if (from is not IParameterSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
             return false;
         var model = Context.Graphs.ModelOf(call.Syntax.SyntaxTree);
         return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Qualified.Used.Span)).Select(name => name.Qualified).All(IsQuestion);

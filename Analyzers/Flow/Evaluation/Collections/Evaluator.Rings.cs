@@ -35,7 +35,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The index raises the counter, or another member made room: what was asked of the counter is forgotten by now, but nothing here has moved the ring.</summary>
     private static bool IsAskedBefore(TermValue end, SyntaxNode at) =>
-        end[0] is TermValue { Kind: TermKind.Member } && end[1] is TermValue { Kind: TermKind.Member, Data: IFieldSymbol counter } && FieldQuestions.IsAskedBefore(at, counter);
+        end[0] is TermValue { Kind: TermKind.Member } && end[1] is TermValue { Kind: TermKind.Member, Data: ISymbol { Field: not null } counter } && FieldQuestions.IsAskedBefore(at, counter);
 
     /// <summary><c>_ring[_head++ &amp; 63] = null</c>: what no array needs where nothing was stored.</summary>
     private static bool EmptiesSlot(IOperation at, Value value) => value is ConstantValue { IsNull: true } && at is IAssignmentOperation { Target: IArrayElementReferenceOperation };
@@ -84,7 +84,7 @@ internal sealed partial class Evaluator
             if (slot.ArgumentList.Arguments is not [{ Expression: var place }])
                 continue;
             var isByHead = IsMovedOn(place, loop);
-            if ((isByHead || GoesRound(place, counter, loop)) && model.GetOperation(slot.Expression) is IFieldReferenceOperation { Instance: IInstanceReferenceOperation } field && isMeant(field.Field, isByHead))
+            if ((isByHead || GoesRound(place, counter, loop)) && model.GetOperation(slot.Expression)?.Stored is { Instance: IInstanceReferenceOperation } field && isMeant(field.Member, isByHead))
                 return Evaluate(field);
         }
 
@@ -104,7 +104,7 @@ internal sealed partial class Evaluator
     {
         if (MemberNames.WrittenIn(place) == counter)
             return Writes.In(loop, counter).Any(step => step.Node is AssignmentExpressionSyntax moved && CounterSteps.Wraps(moved));
-        var made = LocalValues.MadeBy(place);
+        var made = place.Meant;
         return CounterSteps.IsWrapped(made) && made.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == counter);
     }
 
@@ -119,7 +119,7 @@ internal sealed partial class Evaluator
             return isThere;
         var head = loop.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Where(slot => MemberNames.WrittenIn(slot.Expression) == symbol.Name)
             .Select(slot => slot.ArgumentList.Arguments[0].Expression).FirstOrDefault(place => IsMovedOn(place, loop));
-        if (head is not null && symbol.ContainingType.GetMembers(MemberNames.WrittenIn(head)!).OfType<IFieldSymbol>().FirstOrDefault() is { } field)
+        if (head is not null && symbol.ContainingType.GetMembers(MemberNames.WrittenIn(head)!).FirstOrDefault() is { } field)
             S.Set(Variable.Of(Value.This, field), isThere.Equals(Value.True) ? new TermValue(TermKind.Index, Ids.Of(Frame, at.Syntax, "iteration")) : Unknown(at, "head"));
         return isThere;
     }

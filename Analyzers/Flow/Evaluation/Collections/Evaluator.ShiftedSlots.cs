@@ -17,8 +17,8 @@ internal sealed partial class Evaluator
     /// <summary>The loop does nothing but that: it is over once its elements have moved. Null for any other.</summary>
     private Value? MoveDown(BinaryOperatorKind kind, Value left, Value right, IOperation at)
     {
-        if (kind != BinaryOperatorKind.LessThan || at.Syntax.Parent is not ForStatementSyntax { Incrementors: [var step] } loop || loop.Condition != at.Syntax || left is not ConstantValue { Content: long } and not UnknownValue ||
-            step.Increment?.By != 1 || MovedBy(loop) is not var (slots, isFromNext) || Indexed(slots, Context.Graphs.ModelOf(loop.SyntaxTree)) is not { } moved ||
+        if (kind != BinaryOperatorKind.LessThan || CountingLoop.AskedBy(at.Syntax) is not { Step.By: 1 } loop || left is not ConstantValue { Content: long } and not UnknownValue ||
+            MovedBy(loop) is not var (slots, isFromNext) || Indexed(slots, Context.Graphs.ModelOf(at.Syntax.SyntaxTree)) is not { } moved ||
             S.Object<ContainerObject>(moved) is not { Acquires: null } container)
         {
             return null;
@@ -29,10 +29,9 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The collection, and whether it is <c>pages[i] = pages[i + 1]</c> that the loop does.</summary>
-    private static (ExpressionSyntax Slots, bool IsFromNext)? MovedBy(ForStatementSyntax loop)
+    private static (ExpressionSyntax Slots, bool IsFromNext)? MovedBy(CountingLoop loop)
     {
-        if (loop.Declaration?.Variables is not [{ Identifier.ValueText: var index }] ||
-            loop.Statement.Parts is not [ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax to, Right: ElementAccessExpressionSyntax from } }] || !to.Expression.IsEquivalentTo(from.Expression))
+        if (loop.Body is not [ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Left: ElementAccessExpressionSyntax to, Right: ElementAccessExpressionSyntax from } }] || !to.Expression.IsEquivalentTo(from.Expression))
         {
             return null;
         }
@@ -41,8 +40,8 @@ internal sealed partial class Evaluator
 
         int? Distance(ElementAccessExpressionSyntax slot) => slot.ArgumentList.Arguments is not [{ Expression: var place }] ? null : place switch
         {
-            IdentifierNameSyntax name when name.Identifier.ValueText == index => 0,
-            BinaryExpressionSyntax { Left: IdentifierNameSyntax name, Right: LiteralExpressionSyntax { Token.Value: 1 }, RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } beside when name.Identifier.ValueText == index =>
+            IdentifierNameSyntax name when name.Identifier.ValueText == loop.Counter => 0,
+            BinaryExpressionSyntax { Left: IdentifierNameSyntax name, Right: LiteralExpressionSyntax { Token.Value: 1 }, RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } beside when name.Identifier.ValueText == loop.Counter =>
                 beside.IsKind(SyntaxKind.AddExpression) ? 1 : -1,
             _ => null,
         };

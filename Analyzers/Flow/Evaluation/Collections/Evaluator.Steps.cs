@@ -44,8 +44,8 @@ internal sealed partial class Evaluator
 
     /// <summary>The loop looks at no other element beside its own: not at <c>pages[i + 1]</c>.</summary>
     private static bool TakesEverySecond(Variable index, IOperation at) =>
-        index.Owner is ILocalSymbol { Name: var name } && at.Syntax.Parent is ForStatementSyntax { Incrementors: [{ Increment.By: 2 }] } loop &&
-        !loop.Statement.DescendantNodes().OfType<IdentifierNameSyntax>().Any(used => used.Identifier.ValueText == name &&
+        index.Owner is ILocalSymbol { Name: var name } && CountingLoop.StepOf(at.Syntax.Parent) is { By: 2 } step && PageSteps.BodyOf((StatementSyntax)at.Syntax.Parent!) is { } body &&
+        !Locals.NamesIn(body, name).Any(used => !step.Target.Parent!.Contains(used) &&
             (used.Parent is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } or PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax or AssignmentExpressionSyntax || IsStartAt(used)));
 
     /// <summary>

@@ -91,7 +91,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>GroupBy(…).ToDictionary(group => group.Key, …)</c></summary>
     private static bool IsKeyedByGroup(IInvocationOperation call) =>
-        call.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary", Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: SimpleLambdaExpressionSyntax { Result: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Key" } } }, ..] } };
+        call.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary", Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: LambdaExpressionSyntax { Result: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Key" } } }, ..] } };
 
     /// <param name="selector">What is kept of each element; null where that is the element.</param>
     private Value? DictionaryOf(IInvocationOperation call, Value source, Value? selector)

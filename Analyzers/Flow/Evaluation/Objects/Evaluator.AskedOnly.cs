@@ -108,7 +108,7 @@ internal sealed partial class Evaluator
     {
         if (member is IPropertySymbol { SetMethod: null, IsIndexer: false } computed && !IsAutoProperty(computed))
             return IsComputedFromState(computed, at);
-        if (!IsSettable(member) || member.ContainingType is not { } type || Context.Shapes.Of(member.HeldType()).HasCopies || (IsNumeric(member.HeldType()) && member is IFieldSymbol counter && CountedIn(counter) is not null))
+        if (!IsSettable(member) || member.ContainingType is not { } type || Context.Shapes.Of(member.HeldType()).HasCopies || (IsNumeric(member.HeldType()) && member.Field is not null && CountedIn(member) is not null))
             return false;
         if ((member is IPropertySymbol { SetMethod: { } setter } ? setter : member).DeclaredAccessibility is Accessibility.Public or Accessibility.Internal or Accessibility.ProtectedOrInternal)
             return true;

@@ -101,7 +101,7 @@ internal sealed partial class Evaluator
             : null);
         foreach (var variable in S.Variables.ToArray())
         {
-            if (variable.Key.Member is IFieldSymbol { IsReadOnly: false } field && receiver.Equals(variable.Key.Instance) && variable.Value is ConstantValue { IsNull: false } or UnknownValue)
+            if (variable.Key.Member is ISymbol { Field.IsReadOnly: false } && receiver.Equals(variable.Key.Instance) && variable.Value is ConstantValue { IsNull: false } or UnknownValue)
                 S.Set(variable.Key, new UnknownValue(Ids.Of(null, variable.Key, "changed")));
         }
     }

@@ -1,5 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -30,8 +31,8 @@ internal sealed partial class Evaluator
 
     /// <summary>A local has the object, and the body does nothing with it but use its members, replace it and return it: nobody else sets them.</summary>
     private static bool IsForItself(SyntaxNode creation) =>
-        creation.Parent is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax local } && local.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } member &&
-        member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == local.Identifier.ValueText).All(use => use.Parent switch
+        Locals.Given(creation) is { } local && local.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } member &&
+        member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == local.Identifier.ValueText).All(use => use.Used.Parent switch
         {
             MemberAccessExpressionSyntax access => access.Expression != use || !use.Ancestors().TakeWhile(around => around != member).Any(around => around is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax),
             AssignmentExpressionSyntax write => write.Left == use,

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -11,16 +12,16 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Flags that say whether an owned field is filled: <c>if (_hasPage) return; _page = cache.Take(); _hasPage = true;</c>.</summary>
 internal sealed partial class Evaluator
 {
-    private readonly Dictionary<ISymbol, (IFieldSymbol Owned, FilledFlag Flag)[]> _filled = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, (ISymbol Owned, FilledFlag Flag)[]> _filled = new(SymbolEqualityComparer.Default);
 
     /// <summary>The owned fields that the flag speaks of.</summary>
-    private (IFieldSymbol Owned, FilledFlag Flag)[] FilledBy(ISymbol? member)
+    private (ISymbol Owned, FilledFlag Flag)[] FilledBy(ISymbol? member)
     {
         if (member is not (IFieldSymbol { IsStatic: false, IsReadOnly: false } or IPropertySymbol { IsStatic: false, IsIndexer: false, SetMethod: not null }))
-            return Array.Empty<(IFieldSymbol, FilledFlag)>();
+            return Array.Empty<(ISymbol, FilledFlag)>();
         if (!_filled.TryGetValue(member, out var filled))
         {
-            filled = FieldsOf(member.ContainingType).Where(field => Contracts.For(field).Owns is not null).SelectMany(field => Contracts.FillFields.FlagsOf(field).Select(flag => (Owned: field, Flag: flag)))
+            filled = FieldsOf(member.ContainingType).Select(Storing).Where(field => Contracts.For(field).Owns is not null).SelectMany(field => Contracts.FillFields.FlagsOf(field).Select(flag => (Owned: field, Flag: flag)))
                 .Where(found => SymbolEqualityComparer.Default.Equals(Storing(found.Flag.Field), member)).ToArray();
             _filled.Add(member, filled);
         }
@@ -40,7 +41,7 @@ internal sealed partial class Evaluator
         {
             if (isFilled)
             {
-                ReadMember(instance, owned, owned.Type, at);
+                ReadMember(instance, owned, owned.HeldType(), at);
                 continue;
             }
 
@@ -57,7 +58,7 @@ internal sealed partial class Evaluator
     private Value? HeldBefore(Value? instance, ISymbol member, IOperation at)
     {
         var held = S.Get(Variable.Of(instance, member));
-        if (!Value.This.Equals(instance) || member is not IFieldSymbol field || held is not null && !IsOwnedAsFound(held, field) || !new PassingStates(field.ContainingType, Context.CancellationToken).FillOnce(field, at.Syntax))
+        if (!Value.This.Equals(instance) || member.Field is null || held is not null && !IsOwnedAsFound(held, member) || !new PassingStates(member.ContainingType, Context.CancellationToken).FillOnce(member, at.Syntax))
             return held;
         foreach (var left in CopiesIn(held))
             S.Put(left.With(MemoryPortion.All, _ => PortionStates.None) with { Release = ReleaseStates.None });
@@ -65,16 +66,16 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The member has only looked at what the field held when it began.</summary>
-    private bool IsOwnedAsFound(Value held, IFieldSymbol field) => CopiesIn(held) is { Count: > 0 } copies && copies.All(copy =>
+    private bool IsOwnedAsFound(Value held, ISymbol field) => CopiesIn(held) is { Count: > 0 } copies && copies.All(copy =>
         copy is { IsPending: false, IsDischarged: false, Site: { Kind: SiteKind.OwnedField, Symbol: { } symbol } site } && copy.HasReport == (site.Portion == MemoryPortion.None) &&
-        SymbolEqualityComparer.Default.Equals(symbol, Storing(field)));
+        SymbolEqualityComparer.Default.Equals(symbol, field));
 
     /// <summary>What the flag is where it is set: the constant, or whatever is not its beginning.</summary>
     private Value SetValueOf(Value? instance, FilledFlag flag, IOperation at)
     {
-        if (Contracts.For(flag.Field).Owns is { } owns)
+        if (Contracts.For(Storing(flag.Field)).Owns is { } owns)
         {
-            var content = OwnedContent(instance, flag.Field, flag.Field.Type, owns, at);
+            var content = OwnedContent(instance, Storing(flag.Field), flag.Field.Type, owns, at);
             MarkNotNull(content);
             return content;
         }

@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -267,7 +268,7 @@ internal sealed partial class Evaluator
         var value = Make(shape, source, "owned" + Ids.Of(null, instance ?? Value.Null, "instance"), isMany: false);
         Frame = frame;
         if (isCollection && S.Object<ContainerObject>(value) is { } container)
-            S.Put(container with { IsNotNull = symbol is IFieldSymbol { IsReadOnly: true }, Owner = place, Filled = FillCountOf(instance, symbol), Length = OwnedLengthOf(instance, symbol, type, at) });
+            S.Put(container with { IsNotNull = symbol.Field is { IsReadOnly: true }, Owner = place, Filled = FillCountOf(instance, symbol), Length = OwnedLengthOf(instance, symbol, type, at) });
         if (!ReferenceEquals(type, declared) && IsHolding(value))
             S.Learn(new TermValue(TermKind.IsType, type, value), Fact.Nothing with { Truth = true });
         return AsFoundThere(value, type);

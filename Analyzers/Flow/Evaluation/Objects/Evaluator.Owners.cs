@@ -223,7 +223,7 @@ internal sealed partial class Evaluator
     private bool IsFlagged(Value? owner) => owner is not null && S.Variables.Any(v => owner.Equals(v.Key.Instance) && v.Key.Member switch
     {
         IFieldSymbol { Type.SpecialType: SpecialType.System_Boolean } flag => (v.Value.Equals(Value.True) || IsSetting(flag, v.Value)) && FilledBy(flag).Length == 0,
-        IFieldSymbol { Type.Name: "Task" } task when v.Value is not ConstantValue => IsOfOnce(task),
+        ISymbol { Field.Type.Name: "Task" } task when v.Value is not ConstantValue => IsOfOnce(task),
         IFieldSymbol or IPropertySymbol => (v.Value is ConstantValue { Content: true or long and not 0 } || IsTurned((ISymbol)v.Key.Member, v.Value)) && IsAskedByDisposal((ISymbol)v.Key.Member) && FilledBy((ISymbol)v.Key.Member).Length == 0,
         _ => false,
     });
@@ -246,7 +246,7 @@ internal sealed partial class Evaluator
     private bool IsSetting(IFieldSymbol flag, Value value) => flag.IsReadOnly && value is not ConstantValue && Assumptions.Decide(S, value) is not null && IsAskedByDisposal(flag);
 
     /// <summary>The task of what is done once is kept, and whoever asks again gets it, the disposal too: <c>public Task CloseAsync() => _closing ??= ReportAsync();</c></summary>
-    private bool IsOfOnce(IFieldSymbol task) =>
+    private bool IsOfOnce(ISymbol task) =>
         Contracts.For(task).Owns is null && IsAskedByDisposal(task) && Writes.Of(task.ContainingType, task.Name, Context.CancellationToken)
             .All(write => write.Node is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } || FieldQuestions.IsAskedBefore(write.Node, task));
 

@@ -12,26 +12,26 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Numbers that an owner keeps beside what it owns: <c>_batches.Add(batch); _bytes += batch.TotalBytes;</c>.</summary>
 internal sealed partial class Evaluator
 {
-    private readonly Dictionary<ISymbol, IFieldSymbol?> _totals = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, ISymbol?> _totals = new(SymbolEqualityComparer.Default);
 
     /// <summary>The bytes of what an owned field holds, where the member always is their sum.</summary>
     private Value? TotalIn(Value? instance, ISymbol member, IOperation at)
     {
-        if (!Value.This.Equals(instance) || member is not IFieldSymbol { IsStatic: false } number || !IsNumeric(number.Type))
+        if (!Value.This.Equals(instance) || member is not { Field: { IsStatic: false } field } number || !IsNumeric(field.Type))
             return null;
         if (!_totals.TryGetValue(number, out var counted))
         {
-            counted = OwnedFieldsOf(number.ContainingType).FirstOrDefault(owned => !owned.IsStatic && IsTotalOf(number, owned));
+            counted = OwnedFieldsOf(number.ContainingType).Select(Storing).FirstOrDefault(owned => !owned.IsStatic && IsTotalOf(number, owned));
             _totals.Add(number, counted);
         }
 
-        return counted is not null && ReadMember(instance, counted, counted.Type, at) is ReferenceValue held && MeasureOf(held) is { } bytes ? BytesOf(held, MemoryPortion.All, bytes, at) : null;
+        return counted is not null && ReadMember(instance, counted, counted.HeldType(), at) is ReferenceValue held && MeasureOf(held) is { } bytes ? BytesOf(held, MemoryPortion.All, bytes, at) : null;
 
         ISymbol? MeasureOf(Value value) => CopiesIn(value).FirstOrDefault()?.Site.Type.GetMembers().FirstOrDefault(m => Contracts.For(m).Bytes == MemoryPortion.All);
     }
 
     /// <summary>Where the field gets something its bytes are added, and nothing else is.</summary>
-    private bool IsTotalOf(IFieldSymbol number, IFieldSymbol owned)
+    private bool IsTotalOf(ISymbol number, ISymbol owned)
     {
         var additions = new List<SyntaxNode>();
         foreach (var write in Writes.Of(number.ContainingType, number.Name, Context.CancellationToken).Where(write => write.Kind == WriteKind.Assigned))
@@ -53,7 +53,7 @@ internal sealed partial class Evaluator
     }
 
     private static bool IsStoredBeside(SyntaxNode write, string copy, string owned) =>
-        write.FirstAncestorOrSelf<BlockSyntax>()?.DescendantNodes().Any(node => MemberNames.WrittenIn(StoredIn(node, owned)) == copy) == true;
+        write.FirstAncestorOrSelf<BlockSyntax>()?.DescendantNodes().Any(node => StoredIn(node, owned) is { } stored && (MemberNames.WrittenIn(stored) == copy || (stored is IdentifierNameSyntax name && MemberNames.WrittenIn(Locals.ValueOf(name)) == copy))) == true;
 
     /// <summary>What the code puts into the field, or into the collection there.</summary>
     private static ExpressionSyntax? StoredIn(SyntaxNode node, string owned) => node switch

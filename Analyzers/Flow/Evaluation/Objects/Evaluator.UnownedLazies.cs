@@ -11,7 +11,7 @@ internal sealed partial class Evaluator
 {
     private void MakeUnowned(ISymbol member, Value value, IOperation at)
     {
-        if (member is IFieldSymbol { DeclaredAccessibility: Accessibility.Private, Type.MetadataName: "Lazy`1", ContainingType: { } type } && !IsPrivate(type) &&
+        if (member is { DeclaredAccessibility: Accessibility.Private, Field.Type.MetadataName: "Lazy`1", ContainingType: { } type } && !IsPrivate(type) &&
             S.Object<ContainerObject>(value) is { Items: [TermValue { Kind: TermKind.Closure }] } lazy && IsOnlyRead(member))
         {
             ForceLazy(lazy, at);

@@ -1,0 +1,34 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Spellings;
+
+/// <summary>Reads a property that only stores, <c>Batch? Current { get; private set; }</c>, as the field that it is.</summary>
+internal static class Fields
+{
+    extension(ISymbol member)
+    {
+        /// <summary>The field itself, or the one behind such a property, which tells its type and whether it is read-only, but has another name. Null of any other member.</summary>
+        public IFieldSymbol? Field => member switch
+        {
+            IFieldSymbol itself => itself,
+            IPropertySymbol { IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var declaration] } property
+                when declaration.GetSyntax() is PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } && accessors.All(static accessor => accessor is { Body: null, ExpressionBody: null }) =>
+                property.ContainingType.GetMembers($"<{property.Name}>k__BackingField").OfType<IFieldSymbol>().FirstOrDefault(),
+            _ => null,
+        };
+    }
+
+    extension(INamedTypeSymbol type)
+    {
+        /// <summary>Its fields and such properties, as its source names them.</summary>
+        public IEnumerable<ISymbol> Stores => type.GetMembers().Where(static member => member is { IsImplicitlyDeclared: false, Field: not null });
+    }
+
+    extension(IOperation operation)
+    {
+        /// <summary>The operation itself where it refers to a field or to such a property; else null.</summary>
+        public IMemberReferenceOperation? Stored => operation is IMemberReferenceOperation { Member.Field: not null } stored ? stored : null;
+    }
+}
