@@ -29,7 +29,7 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
         !_methods.Any(method => method.MethodKind == MethodKind.Constructor && Mentions(method, flag.Name)) &&
         (flag.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken) as VariableDeclaratorSyntax)?.Initializer is null &&
         _methods.Any(method => method is { MethodKind: MethodKind.Ordinary, DeclaredAccessibility: not Accessibility.Private } &&
-                               (NodesOf(method).Any(IsFilled) && !Mentions(method, flag.Name) || TakesBack(method, flag.Name) && !Mentions(method, owned.Name)));
+                               (CalledMembers.Reached([method], type, cancellationToken).SelectMany(source => source.DescendantNodes()).Any(IsFilled) && !Mentions(method, flag.Name) || TakesBack(method, flag.Name) && !Mentions(method, owned.Name)));
 
     /// <summary>An object that can be completed once remembers that it was: <c>if (!_closed.TrySetResult()) return;</c>, where nothing else completes it.</summary>
     public bool IsSecondTime(State left)

@@ -15,6 +15,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     private const int FewStates = 8;
 
     private readonly LeftToCallers _left = new(context);
+    private readonly LostForCallers _lost = new(context);
 
     /// <summary>All findings of the member; none where its analysis would cost too much.</summary>
     public ImmutableArray<Finding> Analyze(BodyGraph body, IMethodSymbol? method, ISymbol owner)
@@ -61,12 +62,12 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         return findings.ToImmutable();
     });
 
-    /// <summary>Whether the finding at a call is said in the private code that is called.</summary>
-    public bool IsShownInCallee(Finding finding) => _left.IsShownInCallee(finding);
+    /// <summary>Whether the finding at a call is said in the private code that is called, or one in private code is seen by none of its callers.</summary>
+    public bool IsDropped(Finding finding) => _left.IsShownInCallee(finding) || _lost.IsRefuted(finding);
 
     private Evaluator AnalyzeRoot(Frame frame, ImmutableArray<Finding>.Builder findings)
     {
-        if (frame.Method is { } method && Evaluator.IsPrivate(method) && Evaluator.TakesDelegate(method) && IsCalled(method))
+        if (Evaluator.TakersOf(frame).Any(taker => Evaluator.IsPrivate(taker) && IsCalled(taker)))
             return new Evaluator(context, new Verdict(), new Identities());
         foreach (var states in new[] { context.Options.MaxStates, Math.Min(FewStates, context.Options.MaxStates) })
         {
@@ -79,9 +80,12 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                     return evaluator;
                 var callers = new PassedConstants(context);
                 Follow(evaluator, frame, callers.Entries(frame.Method, entry), verdict);
+                if (evaluator.IsWorthACloserLook && states == context.Options.MaxStates && LookCloser(frame) is { } closer)
+                    (evaluator, verdict) = closer;
                 if (verdict.LosesContents && frame.Method is { } callee && callers.AreAllFollowed(callee))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
                 var found = new FindingWriter(context, frame).Write(verdict).ToImmutableArray();
+                _lost.Note(frame, verdict, found);
                 if (verdict.IsLeftToCallers)
                 {
                     _left.Add(frame, found);
@@ -95,12 +99,14 @@ internal sealed class MemberAnalysis(AnalysisContext context)
             catch (WorkExceededException) when (!evaluator.OnlyBorrows)
             {
                 _left.NoteFollowed(frame, frame.Body.Callees);
+                _lost.NoteGivenUp(frame, verdict);
 
                 // Too much to follow: with fewer states kept apart it may be little enough; else nothing is said rather than something doubtful.
             }
             catch (Exception stopped) when (stopped is WorkExceededException or InsufficientExecutionStackException)
             {
                 // Nothing of its own to lose, and much to follow; or nested too deep.
+                _lost.NoteGivenUp(frame, verdict);
                 _left.NoteFollowed(frame, frame.Body.Callees);
                 return evaluator;
             }
@@ -111,6 +117,22 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         }
 
         return new Evaluator(context, new Verdict(), new Identities());
+    }
+
+    /// <summary>The root once more, with as many states kept apart in its callees as in itself; null where that is too much.</summary>
+    private (Evaluator, Verdict)? LookCloser(Frame frame)
+    {
+        var verdict = new Verdict();
+        var evaluator = new Evaluator(context with { Options = context.Options with { MaxStatesOfCallee = context.Options.MaxStates } }, verdict, new Identities());
+        try
+        {
+            Follow(evaluator, frame, new PassedConstants(context).Entries(frame.Method, evaluator.Enter(frame)), verdict);
+            return (evaluator, verdict);
+        }
+        catch (WorkExceededException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Follows the root from each entry. What owned fields hold is not lost by a finalizer.</summary>

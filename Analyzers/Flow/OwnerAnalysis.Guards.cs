@@ -58,27 +58,16 @@ internal sealed partial class OwnerAnalysis
     /// <summary>Another member sets the flag without having to do with the field, or leaves the field as it is.</summary>
     private bool IsSetElsewhere(INamedTypeSymbol type, IMethodSymbol method, ISymbol flag, ISymbol member, ConstantValue set)
     {
-        foreach (var other in type.GetMembers().OfType<IMethodSymbol>())
-        {
-            if (SymbolEqualityComparer.Default.Equals(other, method) || other.MethodKind == MethodKind.Constructor)
-                continue;
-            if (SourceOf(other) is not { } source || IsCalledFrom(method, other))
-                continue;
-            var isLost = Mentions(source, member)
-                ? (Sets(source, flag) || SetsByHelper(type, other, flag, member)) && IsLeftUndone(type, other, flag, member, set)
-                : Sets(source, flag) && !IsHelperOfWhoHas(type, other, member);
-            if (isLost)
-                return true;
-        }
+        var ofDisposal = CalledMembers.From([method], type, context.CancellationToken);
+        var methods = type.GetMembers().OfType<IMethodSymbol>().ToArray();
+        var called = CalledMembers.From(methods, type, context.CancellationToken);
 
-        return false;
+        // Private code that is called does what it does for its callers.
+        return methods.Any(other => !SymbolEqualityComparer.Default.Equals(other, method) && other.MethodKind != MethodKind.Constructor && !ofDisposal.Contains(other.Name) &&
+            !(other.DeclaredAccessibility == Accessibility.Private && called.Contains(other.Name)) &&
+            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.Any(source => Sets(source, flag)) &&
+            (sources.Any(source => Mentions(source, member)) ? IsLeftUndone(type, other, flag, member, set) : !IsHelperOfWhoHas(type, other, member)));
     }
-
-    /// <summary>Private code that has nothing to do with the field sets the flag for the member: <c>void MarkClosed() => _closed = true;</c></summary>
-    private bool SetsByHelper(INamedTypeSymbol type, IMethodSymbol member, ISymbol flag, ISymbol owned) =>
-        type.GetMembers().OfType<IMethodSymbol>().Any(helper => helper is { DeclaredAccessibility: Accessibility.Private, MethodKind: MethodKind.Ordinary } && SourceOf(helper) is { } source && Sets(source, flag) && !Mentions(source, owned) && IsCalledFrom(member, helper));
-
-    private SyntaxNode? SourceOf(IMethodSymbol method) => method.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken);
 
     private static bool Mentions(SyntaxNode source, ISymbol member) => source.DescendantTokens().Any(token => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == member.Name);
 
@@ -129,7 +118,4 @@ internal sealed partial class OwnerAnalysis
     private bool IsHelperOfWhoHas(INamedTypeSymbol type, IMethodSymbol helper, ISymbol member) =>
         helper.DeclaredAccessibility == Accessibility.Private && type.GetMembers().OfType<IMethodSymbol>().Any(caller =>
             caller.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken).DescendantTokens().Select(t => t.ValueText).ToArray() is { } names && names.Contains(helper.Name) && (caller.MethodKind == MethodKind.Constructor || names.Contains(member.Name)));
-
-    private bool IsCalledFrom(IMethodSymbol caller, IMethodSymbol callee) =>
-        caller.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken).DescendantTokens().Any(t => t.ValueText == callee.Name) == true;
 }

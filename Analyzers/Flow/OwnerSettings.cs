@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -124,7 +125,7 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
             var mentions = CalledMembers.Reached(new[] { method }, type, context.CancellationToken).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == owned.Name).ToArray();
             if (mentions.Length == 0 || Evaluator.IsPrivate(method) && callers.AreAllFollowed(method))
                 continue;
-            if (mentions.Any(IsInFunction) || method.DeclaringSyntaxReferences is not [var declared] || Graphs.BodyOf(declared.GetSyntax(context.CancellationToken)) is not { } body || !Add(method, method, body))
+            if (mentions.Any(name => IsInFunction(name) && (isCollection || Writes.IsTarget(name.Qualified))) || method.DeclaringSyntaxReferences is not [var declared] || Graphs.BodyOf(declared.GetSyntax(context.CancellationToken)) is not { } body || !Add(method, method, body))
                 return null;
         }
 

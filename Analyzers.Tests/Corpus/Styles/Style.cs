@@ -55,6 +55,21 @@ internal sealed record Style(string Name, Func<SemanticModel, SyntaxNode> Apply)
             new("ForsAsWhiles", LoopStyles.ForsAsWhiles),
             new("StatementsLogged", StatementStyles.StatementsLogged),
         ],
+        [
+            new("Locked", BodyStyles.Locked),
+            new("LoggedAtEnd", BodyStyles.LoggedAtEnd),
+            new("InLambdas", BodyStyles.InLambdas),
+            new("InLocalFunctions", BodyStyles.InLocalFunctions),
+            new("InHelpers", BodyStyles.InHelpers),
+        ],
+        [
+            new("CopiesByHelpers", HelperStyles.CopiesByHelpers),
+            new("ReportsByHelpers", HelperStyles.ReportsByHelpers),
+        ],
+        [
+            new("LoopsInHelpers", HelperStyles.LoopsInHelpers),
+            new("LoopsInLocalFunctions", HelperStyles.LoopsInLocalFunctions),
+        ],
     ];
 
     public static IEnumerable<Style> All => Lists.SelectMany(list => list);

@@ -11,7 +11,7 @@ internal static class StyleCheck
     public static async Task<IReadOnlyList<CorpusVerdict>?> MovedAsync(CorpusCase @case, IReadOnlyList<Style> styles, CancellationToken cancellationToken)
     {
         // Where any call may throw, another call is another path.
-        styles = [.. styles.Where(style => style.Apply != StatementStyles.StatementsLogged || @case.Directives.Options.Count == 0)];
+        styles = [.. styles.Where(style => style.Name is not ("StatementsLogged" or "LoggedAtEnd") || @case.Directives.Options.Count == 0)];
         var styled = InStyles(@case, styles);
         if (styled.Source == @case.Source)
             return null;

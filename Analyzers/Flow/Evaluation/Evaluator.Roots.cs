@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -95,7 +96,22 @@ internal sealed partial class Evaluator
                 S.Set(ArgumentOf(frame, parameter.Ordinal), value);
         }
 
+        if (method.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction)
+            EnterCaptured(frame, method);
         return S;
+    }
+
+    /// <summary>What a function finds in the variables around it is one value from its start on, as that of a parameter is, wherever it is looked at first.</summary>
+    private void EnterCaptured(Frame frame, IMethodSymbol function)
+    {
+        foreach (var symbol in UsedBy(function).Where(symbol => symbol.ContainingSymbol is not IMethodSymbol { MethodKind: MethodKind.Constructor }))
+        {
+            if (symbol.HeldType() is not { MetadataName: not "TaskCompletionSource`1" } type || SyntaxOf(symbol, Context.CancellationToken) is not { } place)
+                continue;
+            var value = Context.Shapes.Of(type).HasCopies ? Borrow(type, symbol, place, frame.Graph.OriginalOperation) : new UnknownValue(Ids.Of(frame, symbol, "captured"));
+            NoteOfCaller(value, symbol);
+            S.Set(Variable.Of(symbol), value);
+        }
     }
 
     /// <summary>Whether something that the root was passed may be reported: else there is nothing that its analysis could show.</summary>
@@ -336,7 +352,7 @@ internal sealed partial class Evaluator
             LoseConstructed(state, thrown);
         if (isPrivate && frame.Method is { } callee)
         {
-            foreach (var copy in callee.Parameters.SelectMany(p => CopiesIn(state.Get(ArgumentOf(frame, p.Ordinal)))).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedParameter).ToArray())
+            foreach (var copy in callee.Parameters.SelectMany(p => CopiesWithin(state.Get(ArgumentOf(frame, p.Ordinal)))).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedParameter).ToArray())
                 state.Put(copy.With(MemoryPortion.All, _ => PortionStates.None));
         }
 
@@ -353,7 +369,7 @@ internal sealed partial class Evaluator
 
         // What fields or captured variables still hold, or captured numbers count: a private member's callers see it there.
         var held = new HashSet<int>(isPrivate && (thrown is null || isFilled)
-            ? state.Variables.Where(v => (thrown is null && !frame.HasNoCallers) || v.Key.Owner is ILocalSymbol or IParameterSymbol).SelectMany(v => CopiesIn(v.Value)).Select(c => c.Id).Concat(state.Variables.Where(v => v.Key.Owner is ILocalSymbol or IParameterSymbol).SelectMany(v => CountedIn(v.Value)))
+            ? state.Variables.Where(v => (thrown is null && !frame.HasNoCallers) || v.Key.Owner is ILocalSymbol or IParameterSymbol).SelectMany(v => v.Key.Owner is ILocalSymbol or IParameterSymbol ? CopiesWithin(v.Value) : CopiesIn(v.Value)).Select(c => c.Id).Concat(state.Variables.Where(v => v.Key.Owner is ILocalSymbol or IParameterSymbol).SelectMany(v => CountedIn(v.Value)))
             : Enumerable.Empty<int>());
         foreach (var copy in state.Copies.ToArray())
         {

@@ -438,7 +438,7 @@ internal sealed partial class Evaluator
             if (IsClosure(value) && !IsPrivate(member))
                 GiveAway(value);
             Recount(instance, member, value, at);
-            LeaveNumber(instance, value);
+            LeaveToCallers(instance, value);
             S.Forget(key => key.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol data } && SymbolEqualityComparer.Default.Equals(data.OriginalDefinition, member.OriginalDefinition)) && !IsOfGuard(key, value));
             ForgetPerhapsWritten(variable, value);
             S.Set(variable, value);

@@ -2,7 +2,9 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -17,6 +19,7 @@ internal sealed partial class Evaluator
     private IOperation? _currentOperation;
     private Walk? _walk;
     private int _work;
+    private bool _hasJoinedInCallee;
     public bool OnlyBorrows { get; private set; }
 
     /// <summary>Lambdas met on the way; those that nobody here invoked are roots of their own.</summary>
@@ -52,6 +55,9 @@ internal sealed partial class Evaluator
 
         public bool Contains(int block) => block >= First && block <= Last;
     }
+
+    /// <summary>Paths of a callee were joined, which may hide a fault, and there is work to spare for keeping more of them apart.</summary>
+    public bool IsWorthACloserLook => _hasJoinedInCallee && !OnlyBorrows && _work < Context.Options.MaxWork / 4;
 
     private void Spend()
     {
@@ -97,6 +103,7 @@ internal sealed partial class Evaluator
 
         if (disjuncts.Add(state))
             walk.Pending.Add(block);
+        _hasJoinedInCallee |= disjuncts.HasJoined && walk.Frame.Caller is not null;
     }
 
     /// <summary>Long bodies keep fewer states apart, and so do callees, so that the work stays in proportion.</summary>
@@ -105,7 +112,7 @@ internal sealed partial class Evaluator
         var most = OnlyBorrows ? Math.Min(MaximumStatesOfBorrower, Context.Options.MaxStates) : Context.Options.MaxStates;
         return frame.Graph.Blocks.Length switch
         {
-            _ when frame.Caller is not null => Math.Min(MaximumStatesOfCallee, most),
+            _ when frame.Caller is not null => Math.Min(Context.Options.MaxStatesOfCallee, most),
             <= 120 => most,
             <= 500 => Math.Max(1, most / 6),
             _ => Math.Max(1, most / 20),
@@ -165,6 +172,7 @@ internal sealed partial class Evaluator
     {
         if (states.Count <= bound)
             return states;
+        _hasJoinedInCallee = true;
         var disjuncts = new Disjuncts(bound, variable => new UnknownValue(Ids.Of(frame, variable, place, "merged")));
         foreach (var state in states)
             disjuncts.Add(state);
@@ -327,7 +335,7 @@ internal sealed partial class Evaluator
 
         if (walk.Frame.Body.IsLoopHead(block))
             Within(state, () => ForgetKeys(local => walk.Frame.Body.IsSteady(block, local)));
-        if (walk.Frame.Body.IsLoopHead(block) && block <= walk.Frame.Block && walk.Frame.Body.NeverLeaves(block) && walk.Blocks.TryGetValue(block, out var before))
+        if (walk.Frame.Body.IsLoopHead(block) && block <= walk.Frame.Block && IsTrap(walk.Frame.Body, block) && walk.Blocks.TryGetValue(block, out var before))
             JudgeTrapped(state, before);
         Enqueue(WalkOf(walk, block), block, state);
     }
@@ -338,6 +346,15 @@ internal sealed partial class Evaluator
             walk = outer;
         return walk;
     }
+
+    /// <summary>A <c>finally</c> that has nothing to do with copies makes no way out of an endless loop.</summary>
+    private bool IsTrap(BodyGraph body, int block) => body.NeverLeaves(block) ||
+        (body.NeverReturns(block) && !body.Graph.OriginalOperation.Syntax.DescendantNodes().OfType<FinallyClauseSyntax>().Any(MayDischarge));
+
+    /// <summary>It names something that matters, or calls a function or delegate of the code around it.</summary>
+    private bool MayDischarge(FinallyClauseSyntax clause) =>
+        clause.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member || Contracts.MentionsIn(member).Any(clause.Span.Contains) ||
+        clause.DescendantNodes().Any(node => node is InvocationExpressionSyntax { Expression: SimpleNameSyntax } or IdentifierNameSyntax { Identifier.ValueText: "Invoke" });
 
     /// <summary>A loop that is never left holds what it came with for ever.</summary>
     private void JudgeTrapped(State state, Disjuncts before)

@@ -28,6 +28,9 @@ internal sealed class Frame(IMethodSymbol? method, ISymbol owner, BodyGraph body
 
     public Frame Root => Caller?.Root ?? this;
 
+    /// <summary>The place in this frame, and the calls that have led here.</summary>
+    public IEnumerable<SyntaxNode> PlacesLeadingTo(SyntaxNode place) => Call is null || Caller is null ? [place] : Caller.PlacesLeadingTo(Call.Syntax).Prepend(place);
+
     /// <summary>The block of the caller in which the call stands, for what is live after it.</summary>
     public int CallerBlock { get; set; }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
 
@@ -42,6 +43,9 @@ internal sealed record Finding(
     ImmutableArray<PathStep> Path,
     ImmutableDictionary<string, string?> Properties)
 {
+    /// <summary>The copy's life ends with something left to do.</summary>
+    public bool IsLoss => Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath or FindingKind.PartlyReported or FindingKind.NotReleasedOnEveryPath;
+
     /// <summary>The subject is a field or collection, and what is meant is a copy that it held.</summary>
     public bool IsContent { get; init; }
 

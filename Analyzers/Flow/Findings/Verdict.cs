@@ -127,6 +127,9 @@ internal sealed class Verdict
     /// <summary>The private code that was followed.</summary>
     public HashSet<IMethodSymbol> Followed { get; } = new(SymbolEqualityComparer.Default);
 
+    /// <summary>Where that code acquires what it loses before it returns.</summary>
+    public HashSet<Location> LostInCallees { get; } = [];
+
     /// <summary>Fields keep something that the callers of private code may discharge.</summary>
     public bool IsLeftToCallers { get; set; }
 

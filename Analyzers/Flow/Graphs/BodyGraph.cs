@@ -18,6 +18,7 @@ internal sealed class BodyGraph
     private readonly bool[] _isLoopHead;
     private readonly Lazy<bool[]> _endsProcess;
     private readonly bool[] _neverLeaves;
+    private readonly Lazy<bool[]> _neverReturns;
     private readonly Dictionary<ControlFlowRegion, bool> _handWritten = new();
     private readonly Lazy<VariableUses> _uses;
     private readonly Lazy<ImmutableArray<YieldPoint>> _yields;
@@ -41,7 +42,8 @@ internal sealed class BodyGraph
             token.IsKind(SyntaxKind.ThrowKeyword) || (token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText.StartsWith("ThrowIf", StringComparison.Ordinal))));
         IsFatal = FindEnds(graph, EndsProcess)[0];
         _endsProcess = new Lazy<bool[]>(() => FindEnds(graph, method => EndsProcess(method) || isFatal(method)));
-        _neverLeaves = FindTraps(graph);
+        _neverLeaves = FindTraps(graph, byFinally: true);
+        _neverReturns = new Lazy<bool[]>(() => FindTraps(graph, byFinally: false));
         foreach (var block in graph.Blocks)
         {
             _observesExceptions[block.Ordinal] = ObserversOf(block).Any();
@@ -199,6 +201,9 @@ internal sealed class BodyGraph
     /// <summary>The body cannot be left any more from the block on.</summary>
     public bool NeverLeaves(int block) => _neverLeaves[block];
 
+    /// <summary>From the block on the body is left, if at all, by an exception that no <c>catch</c> of its own takes.</summary>
+    public bool NeverReturns(int block) => _observesExceptions[block] && _neverReturns.Value[block];
+
     /// <summary>The branches that can be taken: of <c>while (true)</c> only the one into the loop.</summary>
     private static ControlFlowBranch?[] TakenFrom(BasicBlock block)
     {
@@ -208,10 +213,10 @@ internal sealed class BodyGraph
     }
 
     /// <summary>A loop that has no other end is left by an exception where somebody waits for one: <c>try { while (true) await Step(); } catch (OperationCanceledException) { }</c>.</summary>
-    private bool[] FindTraps(ControlFlowGraph graph)
+    private bool[] FindTraps(ControlFlowGraph graph, bool byFinally)
     {
         var leaves = new bool[graph.Blocks.Length];
-        for (var end = graph.Blocks[graph.Blocks.Length - 1]; end is not null; end = graph.Blocks.FirstOrDefault(b => !leaves[b.Ordinal] && ObserversOf(b).Any(observer => leaves[observer]) && MayThrow(b)))
+        for (var end = graph.Blocks[graph.Blocks.Length - 1]; end is not null; end = graph.Blocks.FirstOrDefault(b => !leaves[b.Ordinal] && ObserversOf(b).Any(observer => leaves[observer] && (byFinally || observer != graph.Blocks.Length - 1)) && MayThrow(b)))
         {
             leaves[end.Ordinal] = true;
             for (var changed = true; changed;)

@@ -58,7 +58,7 @@ internal sealed class LeftToCallers(AnalysisContext context)
     /// <summary>The root leaves nothing: what it loses it loses itself.</summary>
     public void NoteLost(Frame root, ImmutableArray<Finding> findings)
     {
-        if (IsLeftBy(root.Method, context.Contracts) && findings.Any(IsLoss))
+        if (IsLeftBy(root.Method, context.Contracts) && findings.Any(finding => finding.IsLoss))
             _losing.Add(root.Method!.OriginalDefinition);
     }
 
@@ -84,7 +84,7 @@ internal sealed class LeftToCallers(AnalysisContext context)
             {
                 if (finding.KeptBy is not { } callee || !JudgeAlone(callee.OriginalDefinition))
                     findings.Add(finding);
-                _alone[method] |= IsLoss(finding);
+                _alone[method] |= finding.IsLoss;
             }
 
             return _alone[method];
@@ -94,8 +94,6 @@ internal sealed class LeftToCallers(AnalysisContext context)
     /// <summary>What a caller loses is shown where it was taken.</summary>
     public bool IsShownInCallee(Finding finding) =>
         finding.KeptBy is { } callee && (_alone.TryGetValue(callee.OriginalDefinition, out var isLosing) ? isLosing && !_left[callee.OriginalDefinition].Root.Holds(finding.Location) : _losing.Contains(callee.OriginalDefinition));
-
-    private static bool IsLoss(Finding finding) => finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath or FindingKind.PartlyReported or FindingKind.NotReleasedOnEveryPath;
 
     private SyntaxNode MemberAround(Location location)
     {

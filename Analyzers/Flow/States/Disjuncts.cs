@@ -40,12 +40,14 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     private readonly Dictionary<Variable, long> _floors = new();
     private Agreement _agreement = Agreement.AllButConditions;
 
+    public bool HasJoined => _joined.Count > 0;
+
     /// <summary>Adds a state; false when it is covered already.</summary>
     public bool Add(State state)
     {
         if (isSteady is not null)
             Widen(state);
-        if (_joined.Count > 0)
+        if (HasJoined)
             return Join(state);
         if (!_seen.Add(state))
             return false;

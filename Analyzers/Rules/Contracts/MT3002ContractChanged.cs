@@ -19,7 +19,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             symbol =>
             {
                 var type = (INamedTypeSymbol)symbol.Symbol;
-                foreach (var member in type.GetMembers())
+                foreach (var member in type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty))
                 {
                     if (Check(contracts, member) is { } changed)
                         symbol.ReportDiagnostic(changed);

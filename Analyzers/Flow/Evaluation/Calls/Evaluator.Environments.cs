@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Flow;
@@ -120,7 +121,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The variables of the code around it that a lambda or local function mentions, or the local functions that it leads to.</summary>
     private HashSet<ISymbol> UsedBy(IMethodSymbol function) =>
-        new(BodiesFrom(function).SelectMany(part => part.Body.Variables.Where(symbol => !IsIn(symbol, part.Function))), SymbolEqualityComparer.Default);
+        new(BodiesFrom(function).SelectMany(part => part.Body.Variables.Where(symbol => !IsIn(symbol, part.Function) && !IsIn(symbol, function))), SymbolEqualityComparer.Default);
 
     private static bool IsIn(ISymbol variable, IMethodSymbol function)
     {

@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -13,11 +14,8 @@ internal sealed partial class Evaluator
 {
     private const int MaximumDepth = 48;
 
-    /// <summary>How many states a block of a callee keeps apart.</summary>
-    private const int MaximumStatesOfCallee = 32;
-
     /// <summary>How many exits of a callee are kept apart.</summary>
-    private const int MaximumExits = 16;
+    private int MaximumExits => Context.Options.MaxStatesOfCallee / 2;
 
     private sealed record Exit(State State, Value Value);
 

@@ -40,7 +40,7 @@ internal sealed partial class Evaluator
             return ReadCompleted(TaskStatus.RanToCompletion, task[0], property);
         if (CopiesIn(task) is not { Count: > 0 } results || results.Any(copy => copy.IsMany || copy.IsOwned || copy.IsBorrowed))
             return null;
-        var hasEnded = HasEnded(task) || HasAwaitedAll(at.Syntax);
+        var hasEnded = HasEnded(task) || Frame.PlacesLeadingTo(at.Syntax).Any(HasAwaitedAll);
         if (property == "Status")
             return ReadStatus(task, hasEnded, at);
         if (property == "IsCompletedSuccessfully" && !hasEnded)

@@ -178,6 +178,9 @@ internal sealed partial class Evaluator
     /// <summary>Whatever waits to be reported here waits as long as the suspension takes; of a loop, the element of the round and not those to come.</summary>
     private void NoteSuspension(IOperation at, Value? except, Func<CopyObject, bool>? isMadeThere = null)
     {
+        // What waits on the way of an exception alone, while an `await foreach` is wound up, is a matter of the rules for exceptions.
+        if (S.Unwinding is { IsExplicit: false })
+            return;
         var own = new HashSet<int>(CopiesIn(except)
             .Concat(except is null ? new() : CopiesOfDelegates(except))
             .Concat(OfferedTo(except))

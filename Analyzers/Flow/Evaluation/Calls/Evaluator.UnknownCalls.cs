@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
             Use(argument.Value, argument.Operation);
             NoteRunLater(argument.Value, argument.Operation, method);
             if (IsSystem(method.ContainingType) && TypeShapes.SequenceElement(method.ContainingType) is not null)
-                LeaveNumber(receiver, argument.Value);
+                LeaveToCallers(receiver, argument.Value);
             if (question is null && argument.Operation is IArgumentOperation passed && MayChange(passed.Parameter))
                 ForgetAnswersOf(argument.Value);
 

@@ -184,7 +184,7 @@ internal sealed partial class Evaluator
         if (S.Object<ContainerObject>(collection) is not { } container)
         {
             ForgetAnswersOf(collection);
-            LeaveNumber(collection, value);
+            LeaveToCallers(collection, value);
             PutNumber(collection, keys, value);
             if (keys is [var place])
                 PutStruct(collection, place, value, at);

@@ -38,15 +38,5 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The code behind the call, here or in the callers, asks some collection how many it has, or whether something is in it.</summary>
-    private bool IsSizeAskedAfter(IOperation at)
-    {
-        var place = at.Syntax;
-        for (var frame = Frame; frame is not null; (place, frame) = (frame.Call?.Syntax, frame.Caller))
-        {
-            if (place is not null && NamesAfter(place).Overlaps(s_contentQuestions))
-                return true;
-        }
-
-        return false;
-    }
+    private bool IsSizeAskedAfter(IOperation at) => Frame.PlacesLeadingTo(at.Syntax).Any(place => NamesAfter(place).Overlaps(s_contentQuestions));
 }

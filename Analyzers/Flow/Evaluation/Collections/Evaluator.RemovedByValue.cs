@@ -16,11 +16,17 @@ internal sealed partial class Evaluator
 {
     private void RemoveByValue(ContainerObject container, IInvocationOperation call)
     {
-        if (container.Owner is null || Frame is not { Caller: null, Method: { } method } || IsPrivate(method) || call.Arguments is not [{ Value: var passed }] || !IsOnlyRemoved(passed, call) || !_choices.Either())
+        if (container.Owner is null || Frame.Root.Method is not { } method || IsPrivate(method) || call.Arguments is not [{ Value: var passed }] || !IsOnlyRemovedUpTo(Frame, passed, call) || !_choices.Either())
             return;
         if (SomeItem(container, null, call) is { } removed && !S.IsDead && S.Object(container.Id) is ContainerObject now)
             RemoveItem(now, item => item.Equals(removed), call);
     }
+
+    /// <summary>So it is in the member, and in each that has called it on the way from the root.</summary>
+    private bool IsOnlyRemovedUpTo(Frame frame, IOperation value, IInvocationOperation call) => IsOnlyRemoved(value, call) && (frame.Caller is null ||
+        (frame.Call is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Ordinary, Instance: IInstanceReferenceOperation } called &&
+            (MeantBy(value) is IParameterReferenceOperation { Parameter.Ordinal: var place } ? called.Arguments.FirstOrDefault(argument => argument.Parameter?.Ordinal == place)?.Value : value) is { } passed &&
+            IsOnlyRemovedUpTo(frame.Caller, passed, called)));
 
     /// <summary>The value is a parameter, or in a field of the object, that owes nothing; beside the removal the member only asks it something.</summary>
     private bool IsOnlyRemoved(IOperation value, IInvocationOperation call)
@@ -36,7 +42,7 @@ internal sealed partial class Evaluator
         };
         if (from is null || Contracts.For(from) != MemberContract.None || call.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
             return false;
-        if (from is not IParameterSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
+        if (from is not IParameterSymbol && member.DescendantNodes().OfType<InvocationExpressionSyntax>().Any(other => other != call.Syntax && other.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }))
             return false;
         var model = Context.Graphs.ModelOf(call.Syntax.SyntaxTree);
         return member.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == from.Name && !call.Syntax.Span.Contains(name.Qualified.Used.Span)).Select(name => name.Qualified).All(IsQuestion);

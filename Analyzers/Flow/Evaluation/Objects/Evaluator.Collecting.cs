@@ -213,7 +213,16 @@ internal sealed partial class Evaluator
     /// Copies of the root are judged; of private code that is followed only those of methods that take delegates, since what these do
     /// is known only from the call.
     /// </summary>
-    public static bool IsJudged(AcquisitionSite site) => site.Frame.Caller is null || site.IsKnownToCaller || TakesDelegate(site.Frame.Method);
+    public static bool IsJudged(AcquisitionSite site) => site.Frame.Caller is null || site.IsKnownToCaller || TakersOf(site.Frame).Any();
+
+    /// <summary>The frame's method where it takes a delegate; of a function, the private methods around it whose delegates it calls.</summary>
+    public static IEnumerable<IMethodSymbol> TakersOf(Frame frame) => frame.Method switch
+    {
+        { MethodKind: MethodKind.LambdaMethod or MethodKind.LocalFunction } => frame.Body.Variables.OfType<IParameterSymbol>().Where(parameter => parameter.Type.TypeKind == TypeKind.Delegate)
+            .Select(parameter => parameter.ContainingSymbol).OfType<IMethodSymbol>().Where(around => IsPrivate(around) && TakesDelegate(around)),
+        { } method when TakesDelegate(method) => [method],
+        _ => [],
+    };
 
     /// <summary>The method calls what its caller passes, or what whoever made its object gave to that.</summary>
     public static bool TakesDelegate(IMethodSymbol? method) =>
@@ -230,8 +239,15 @@ internal sealed partial class Evaluator
     /// <summary>The end of a copy's life on this path.</summary>
     private void Judge(State state, CopyObject copy, Location? at, Thrown? thrown, Func<int, bool>? isGone = null)
     {
-        if (state.IsDead || copy.IsBorrowed || copy.Whole != 0 || !IsJudged(copy.Site) || EndsProcess)
+        if (state.IsDead || copy.IsBorrowed || copy.Whole != 0 || EndsProcess)
             return;
+        if (!IsJudged(copy.Site))
+        {
+            if (copy.IsPending || copy.NeedsRelease)
+                Verdict.LostInCallees.Add(copy.Site.Location);
+            return;
+        }
+
         var missing = copy.Missing;
         var needsRelease = copy.NeedsRelease;
         if (copy.IsImprecise)

@@ -1,0 +1,79 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
+
+namespace MemTrace.Analyzers.Tests.Corpus.Styles;
+
+/// <summary>Styles that take pieces of a body out into private code, which needs no attribute.</summary>
+internal static class HelperStyles
+{
+    /// <summary><c>Helper(cache)</c> for <c>cache.Take()</c>.</summary>
+    public static SyntaxNode CopiesByHelpers(SemanticModel model) => CallsByHelpers(model, called => Has(called, "TracksMemoryAttribute"));
+
+    /// <summary><c>Helper(trace, batch)</c> for <c>trace.Report(batch)</c>, and so for hand-overs and releases.</summary>
+    public static SyntaxNode ReportsByHelpers(SemanticModel model) =>
+        CallsByHelpers(model, called => called.Parameters.Append<ISymbol>(called).Any(part => Has(part, "ReportsMemoryAttribute") || Has(part, "OwnsMemoryAttribute") || Has(part, "ReleasesMemoryAttribute")));
+
+    /// <summary>Each outermost loop that writes no variable from outside is a method of its own.</summary>
+    public static SyntaxNode LoopsInHelpers(SemanticModel model) => Extracted<StatementSyntax>(model, (loop, name) =>
+    {
+        if (FlowOf(model, loop) is not { } flow || flow.WrittenInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default).Any())
+            return null;
+        var passed = flow.ReadInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default)
+            .Where(variable => variable is not IParameterSymbol { IsThis: true } && (variable is ILocalSymbol || variable.ContainingSymbol.DeclaringSyntaxReferences[0].GetSyntax() is not TypeDeclarationSyntax))
+            .Select(variable => (Name: variable!.Name, Type: (variable as ILocalSymbol)?.Type ?? ((IParameterSymbol)variable).Type)).ToArray();
+        var modifier = model.GetEnclosingSymbol(loop.SpanStart) is { IsStatic: true } ? "static " : "";
+        return passed.Any(variable => variable.Type is { TypeKind: TypeKind.Struct, SpecialType: SpecialType.None })
+            ? null
+            : (ParseStatement($"{name}({string.Join(", ", passed.Select(variable => variable.Name))});"), $"private {modifier}void {name}({ParametersOf(passed)}) {{ {loop} }}");
+    });
+
+    /// <summary><c>{ Loop(); void Loop() { … } }</c> for each outermost loop.</summary>
+    public static SyntaxNode LoopsInLocalFunctions(SemanticModel model) => model.Replace<StatementSyntax>((known, loop) =>
+        FlowOf(model, known) is null ? null : ParseStatement($"{{ Loop{known.SpanStart}(); void Loop{known.SpanStart}() {{ {loop} }} }}", options: CorpusCompiler.ParseOptions));
+
+    private static bool Has(ISymbol symbol, string attribute) => symbol.GetAttributes().Any(mark => mark.AttributeClass?.Name == attribute);
+
+    private static SyntaxNode CallsByHelpers(SemanticModel model, Func<IMethodSymbol, bool> isMeant) => Extracted<InvocationExpressionSyntax>(model, (call, name) =>
+    {
+        if (call.Expression is not MemberAccessExpressionSyntax { Expression: var receiver and (IdentifierNameSyntax or MemberAccessExpressionSyntax) } || call.Ancestors().OfType<ConditionalAccessExpressionSyntax>().Any() ||
+            model.GetSymbolInfo(call).Symbol is not IMethodSymbol { MethodKind: MethodKind.Ordinary, IsStatic: false, IsGenericMethod: false, IsConditional: false, ContainingType.IsReferenceType: true } called || !isMeant(called) ||
+            called.Parameters.Any(parameter => parameter is not { RefKind: RefKind.None, IsParams: false, IsOptional: false }))
+        {
+            return null;
+        }
+
+        var result = called.ReturnType.ToDisplayString();
+        var parameters = called.Parameters.Select(parameter => (parameter.Name, parameter.Type)).Prepend(("theOne", model.GetTypeInfo(receiver).Type!));
+        return (ParseExpression($"{name}({string.Join(", ", call.ArgumentList.Arguments.Prepend<SyntaxNode>(receiver))})"),
+            $"private static {result} {name}({ParametersOf(parameters)}) => theOne.{called.Name}({string.Join(", ", called.Parameters.Select(parameter => parameter.Name))});");
+    });
+
+    /// <summary>Null of anything but an outermost loop that is left at its end alone, and awaits nothing.</summary>
+    private static DataFlowAnalysis? FlowOf(SemanticModel model, StatementSyntax loop) =>
+        IsLoop(loop) && !loop.Ancestors().Any(IsLoop) && !loop.DescendantTokens().Any(token => token.Kind() is SyntaxKind.AwaitKeyword or SyntaxKind.YieldKeyword) &&
+        model.AnalyzeControlFlow(loop) is { Succeeded: true, ExitPoints: [], EntryPoints: [], EndPointIsReachable: true }
+            ? model.AnalyzeDataFlow(loop)
+            : null;
+
+    private static bool IsLoop(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
+
+    private static string ParametersOf(IEnumerable<(string Name, ITypeSymbol Type)> parameters) => string.Join(", ", parameters.Select(parameter => $"{parameter.Type.ToDisplayString()} {parameter.Name}"));
+
+    /// <param name="model">The program.</param>
+    /// <param name="extract">Is given a piece and a name; gives what takes its place, and the member of that name that its class gets. Null leaves the piece.</param>
+    private static SyntaxNode Extracted<T>(SemanticModel model, Func<T, string, (SyntaxNode Use, string Helper)?> extract)
+        where T : SyntaxNode
+    {
+        var found = new Dictionary<SyntaxNode, (SyntaxNode Use, string Helper)>();
+        foreach (var piece in model.SyntaxTree.GetRoot().DescendantNodes().OfType<T>().Where(piece => piece.FirstAncestorOrSelf<TypeDeclarationSyntax>() is ClassDeclarationSyntax))
+        {
+            if (!piece.Ancestors().Any(found.ContainsKey) && extract(piece, $"Helper{piece.SpanStart}x{piece.Span.Length}") is { } taken)
+                found.Add(piece, taken);
+        }
+
+        return model.Replace<SyntaxNode>((known, node) => found.TryGetValue(known, out var taken) ? taken.Use
+            : (node as ClassDeclarationSyntax)?.AddMembers([.. found.Where(one => one.Key.FirstAncestorOrSelf<TypeDeclarationSyntax>() == known).Select(one => ParseMemberDeclaration($" {one.Value.Helper} ", options: CorpusCompiler.ParseOptions)!)]));
+    }
+}
