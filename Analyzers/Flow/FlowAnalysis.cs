@@ -49,7 +49,7 @@ internal static class FlowAnalysis
         findings.AddRange(Guarded(members.JudgeLeft));
         findings.AddRange(Guarded(() => [.. new OwnerAnalysis(context).Analyze(group)]));
         findings.AddRange(Guarded(() => [.. group.Files.SelectMany(new PrimaryConstructorAnalysis(context).Analyze)]));
-        return findings.Where(f => !members.IsDropped(f) && !findings.Any(other => IsShownWithin(f, other)))
+        return findings.Where(f => !members.IsDropped(f, findings) && !findings.Any(other => IsShownWithin(f, other)))
             .GroupBy(f => (f.Kind, f.Location))
             .Select(g => g.First())
             .ToImmutableArray();

@@ -63,7 +63,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     });
 
     /// <summary>Whether the finding at a call is said in the private code that is called, or one in private code is seen by none of its callers.</summary>
-    public bool IsDropped(Finding finding) => _left.IsShownInCallee(finding) || _lost.IsRefuted(finding);
+    public bool IsDropped(Finding finding, List<Finding> all) => _left.IsShownInCallee(finding) || _lost.IsRefuted(finding) || all.Exists(other => _lost.IsToldBetter(finding, other));
 
     private Evaluator AnalyzeRoot(Frame frame, ImmutableArray<Finding>.Builder findings)
     {
@@ -80,7 +80,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                     return evaluator;
                 var callers = new PassedConstants(context);
                 Follow(evaluator, frame, callers.Entries(frame.Method, entry), verdict);
-                if (evaluator.IsWorthACloserLook && states == context.Options.MaxStates && LookCloser(frame) is { } closer)
+                if (evaluator.IsWorthACloserLook && states == context.Options.MaxStates && !verdict.Records.Any(static one => one.Site.KeptBy is not null) && LookCloser(frame, verdict) is { } closer)
                     (evaluator, verdict) = closer;
                 if (verdict.LosesContents && frame.Method is { } callee && callers.AreAllFollowed(callee))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
@@ -119,15 +119,15 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         return new Evaluator(context, new Verdict(), new Identities());
     }
 
-    /// <summary>The root once more, with as many states kept apart in its callees as in itself; null where that is too much.</summary>
-    private (Evaluator, Verdict)? LookCloser(Frame frame)
+    /// <summary>The root once more, with as many states kept apart in its callees as in itself; null where that is too much, or shows no more.</summary>
+    private (Evaluator, Verdict)? LookCloser(Frame frame, Verdict first)
     {
         var verdict = new Verdict();
         var evaluator = new Evaluator(context with { Options = context.Options with { MaxStatesOfCallee = context.Options.MaxStates } }, verdict, new Identities());
         try
         {
             Follow(evaluator, frame, new PassedConstants(context).Entries(frame.Method, evaluator.Enter(frame)), verdict);
-            return (evaluator, verdict);
+            return new FindingWriter(context, frame).Write(verdict).Count() > new FindingWriter(context, frame).Write(first).Count() ? (evaluator, verdict) : null;
         }
         catch (WorkExceededException)
         {

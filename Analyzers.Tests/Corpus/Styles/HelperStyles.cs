@@ -16,22 +16,32 @@ internal static class HelperStyles
         CallsByHelpers(model, called => called.Parameters.Append<ISymbol>(called).Any(part => Has(part, "ReportsMemoryAttribute") || Has(part, "OwnsMemoryAttribute") || Has(part, "ReleasesMemoryAttribute")));
 
     /// <summary>Each outermost loop that writes no variable from outside is a method of its own.</summary>
-    public static SyntaxNode LoopsInHelpers(SemanticModel model) => Extracted<StatementSyntax>(model, (loop, name) =>
+    public static SyntaxNode LoopsInHelpers(SemanticModel model) => InHelpers(model, IsLoop);
+
+    /// <summary>The same of each outermost <c>if</c>, <c>switch</c>, <c>try</c> and <c>using</c>.</summary>
+    public static SyntaxNode BranchesInHelpers(SemanticModel model) => InHelpers(model, IsBranch);
+
+    /// <summary><c>{ Part(); void Part() { … } }</c> for each outermost part.</summary>
+    public static SyntaxNode LoopsInLocalFunctions(SemanticModel model) => InLocalFunctions(model, IsLoop);
+
+    /// <summary>The same of each outermost <c>if</c>, <c>switch</c>, <c>try</c> and <c>using</c>.</summary>
+    public static SyntaxNode BranchesInLocalFunctions(SemanticModel model) => InLocalFunctions(model, IsBranch);
+
+    private static SyntaxNode InHelpers(SemanticModel model, Func<SyntaxNode, bool> isMeant) => Extracted<StatementSyntax>(model, (part, name) =>
     {
-        if (FlowOf(model, loop) is not { } flow || flow.WrittenInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default).Any())
+        if (FlowOf(model, part, isMeant) is not { } flow || flow.WrittenInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default).Any())
             return null;
         var passed = flow.ReadInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default)
             .Where(variable => variable is not IParameterSymbol { IsThis: true } && (variable is ILocalSymbol || variable.ContainingSymbol.DeclaringSyntaxReferences[0].GetSyntax() is not TypeDeclarationSyntax))
             .Select(variable => (Name: variable!.Name, Type: (variable as ILocalSymbol)?.Type ?? ((IParameterSymbol)variable).Type)).ToArray();
-        var modifier = model.GetEnclosingSymbol(loop.SpanStart) is { IsStatic: true } ? "static " : "";
+        var modifier = model.GetEnclosingSymbol(part.SpanStart) is { IsStatic: true } ? "static " : "";
         return passed.Any(variable => variable.Type is { TypeKind: TypeKind.Struct, SpecialType: SpecialType.None })
             ? null
-            : (ParseStatement($"{name}({string.Join(", ", passed.Select(variable => variable.Name))});"), $"private {modifier}void {name}({ParametersOf(passed)}) {{ {loop} }}");
+            : (ParseStatement($"{name}({string.Join(", ", passed.Select(variable => variable.Name))});"), $"private {modifier}void {name}({ParametersOf(passed)}) {{ {part} }}");
     });
 
-    /// <summary><c>{ Loop(); void Loop() { … } }</c> for each outermost loop.</summary>
-    public static SyntaxNode LoopsInLocalFunctions(SemanticModel model) => model.Replace<StatementSyntax>((known, loop) =>
-        FlowOf(model, known) is null ? null : ParseStatement($"{{ Loop{known.SpanStart}(); void Loop{known.SpanStart}() {{ {loop} }} }}", options: CorpusCompiler.ParseOptions));
+    private static SyntaxNode InLocalFunctions(SemanticModel model, Func<SyntaxNode, bool> isMeant) => model.Replace<StatementSyntax>((known, part) =>
+        FlowOf(model, known, isMeant) is null ? null : ParseStatement($"{{ Part{known.SpanStart}(); void Part{known.SpanStart}() {{ {part} }} }}", options: CorpusCompiler.ParseOptions));
 
     private static bool Has(ISymbol symbol, string attribute) => symbol.GetAttributes().Any(mark => mark.AttributeClass?.Name == attribute);
 
@@ -50,14 +60,16 @@ internal static class HelperStyles
             $"private static {result} {name}({ParametersOf(parameters)}) => theOne.{called.Name}({string.Join(", ", called.Parameters.Select(parameter => parameter.Name))});");
     });
 
-    /// <summary>Null of anything but an outermost loop that is left at its end alone, and awaits nothing.</summary>
-    private static DataFlowAnalysis? FlowOf(SemanticModel model, StatementSyntax loop) =>
-        IsLoop(loop) && !loop.Ancestors().Any(IsLoop) && !loop.DescendantTokens().Any(token => token.Kind() is SyntaxKind.AwaitKeyword or SyntaxKind.YieldKeyword) &&
-        model.AnalyzeControlFlow(loop) is { Succeeded: true, ExitPoints: [], EntryPoints: [], EndPointIsReachable: true }
-            ? model.AnalyzeDataFlow(loop)
+    /// <summary>Null of anything but an outermost statement of those that are meant that is left at its end alone, and awaits nothing.</summary>
+    private static DataFlowAnalysis? FlowOf(SemanticModel model, StatementSyntax part, Func<SyntaxNode, bool> isMeant) =>
+        isMeant(part) && !part.Ancestors().Any(isMeant) && !part.DescendantTokens().Any(token => token.Kind() is SyntaxKind.AwaitKeyword or SyntaxKind.YieldKeyword) &&
+        model.AnalyzeControlFlow(part) is { Succeeded: true, ExitPoints: [], EntryPoints: [], EndPointIsReachable: true }
+            ? model.AnalyzeDataFlow(part)
             : null;
 
     private static bool IsLoop(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
+
+    private static bool IsBranch(SyntaxNode node) => node is IfStatementSyntax or SwitchStatementSyntax or TryStatementSyntax or UsingStatementSyntax;
 
     private static string ParametersOf(IEnumerable<(string Name, ITypeSymbol Type)> parameters) => string.Join(", ", parameters.Select(parameter => $"{parameter.Type.ToDisplayString()} {parameter.Name}"));
 

@@ -353,7 +353,10 @@ internal sealed partial class Evaluator
         if (isPrivate && frame.Method is { } callee)
         {
             foreach (var copy in callee.Parameters.SelectMany(p => CopiesWithin(state.Get(ArgumentOf(frame, p.Ordinal)))).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedParameter).ToArray())
+            {
+                Verdict.Of(copy.Site).AnyMove |= copy.IsPending;
                 state.Put(copy.With(MemoryPortion.All, _ => PortionStates.None));
+            }
         }
 
         NoteStillHeld(state, frame, thrown);

@@ -389,7 +389,7 @@ internal sealed partial class Evaluator
     {
         var moved = Ids.Moved(new AcquisitionSite(
             site.Kind, argument ?? (stays ? site.Location : frame.PlaceInReceiver.GetLocation()), stays ? site.Origin : MemberWords.Of(frame.Made?.By ?? frame.Method!),
-            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
+            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, IsElement = site.IsElement, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
         var inner = Verdict.Of(site);
         inner.AnyMove |= !stays;
         Verdict.Of(moved).Reported |= inner.Reported;

@@ -124,7 +124,7 @@ internal sealed partial class Evaluator
     {
         if (S.IsDead)
             return;
-        var number = at is IArgumentOperation argument ? argument.Value.Syntax : at.Syntax;
+        var number = FirstWritten(at, site: null).Number;
         var call = at is IArgumentOperation { Parent: { } parent } ? parent : at;
         if (value is not AmountValue amount)
         {
@@ -139,7 +139,7 @@ internal sealed partial class Evaluator
                     WrongAmount(whole.Site, at, whole.Site.Portion, "it is not a number of its bytes");
             }
 
-            NoteReportedCount(FirstWritten(at, site: null).Number);
+            NoteReportedCount(number);
             NoteConstant(value, at);
             NoteTotalOfCall(number);
             if (value is UnknownValue or TermValue && _parameterOrigins.TryGetValue(value, out var parameter))
