@@ -78,7 +78,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     private static bool IsEmptiedWith(SyntaxNode reset, IFieldSymbol flag, string owned) =>
         flag.Type.IsReferenceType
             ? IsSurelyEmptiedWith(reset, owned)
-            : MemberOf(reset)?.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == owned) == true;
+            : MemberOf(reset) is { } member && CalledMembers.Reached(member, flag.ContainingType).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == owned);
 
     /// <summary>Another case of the switch that fills the field takes the flag back without a look at the field.</summary>
     private static bool IsInOtherCase(SyntaxNode reset, SyntaxNode fill, string owned) =>

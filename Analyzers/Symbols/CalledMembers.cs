@@ -38,6 +38,10 @@ internal static class CalledMembers
         }
     }
 
+    /// <summary>The source itself, and that of the members that it leads to.</summary>
+    public static IEnumerable<SyntaxNode> Reached(SyntaxNode source, INamedTypeSymbol type) =>
+        Reached(CallsIn(source).Where(IsOnThis).Select(NameOf).OfType<string>().SelectMany(name => type.GetMembers(name)).OfType<IMethodSymbol>(), type, CancellationToken.None).Prepend(source);
+
     private static IEnumerable<ExpressionSyntax> CallsIn(SyntaxNode source) => source.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(call => call.Expression);
 
     private static bool IsOnThis(ExpressionSyntax called) => called is SimpleNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax or BaseExpressionSyntax };

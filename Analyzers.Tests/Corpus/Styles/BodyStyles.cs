@@ -5,20 +5,25 @@ using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 
 namespace MemTrace.Analyzers.Tests.Corpus.Styles;
 
-/// <summary>Styles of where a method does its work. They change the methods that give no result.</summary>
+/// <summary>Styles of where a method does its work. But for one, they change the methods that give no result.</summary>
 internal static class BodyStyles
 {
     /// <summary><c>void M(int n) => MCore(n); private void MCore(int n) { … }</c></summary>
-    public static SyntaxNode InHelpers(SemanticModel model) => model.Replace<TypeDeclarationSyntax>((known, type) => type.WithMembers([.. type.Members.SelectMany((member, place) =>
+    public static SyntaxNode InHelpers(SemanticModel model) => InHelpers(model, hasResult: false);
+
+    /// <summary>The same of the methods that give a result.</summary>
+    public static SyntaxNode ResultsByHelpers(SemanticModel model) => InHelpers(model, hasResult: true);
+
+    private static SyntaxNode InHelpers(SemanticModel model, bool hasResult) => model.Replace<TypeDeclarationSyntax>((known, type) => type.WithMembers([.. type.Members.SelectMany((member, place) =>
     {
-        if (member is not MethodDeclarationSyntax method || !IsPlain(model, known.Members[place]))
+        if (member is not MethodDeclarationSyntax method || !IsPlain(model, known.Members[place], hasResult))
             return [member];
         var name = $"{method.Identifier}Core{place}";
         var modifiers = string.Concat(method.Modifiers.Where(modifier => modifier.Kind() is SyntaxKind.StaticKeyword or SyntaxKind.AsyncKeyword).Select(modifier => $"{modifier} "));
         var call = $"{name}{method.TypeParameterList}({string.Join(", ", method.ParameterList.Parameters.Select(parameter => parameter.Identifier))})";
         return new[]
         {
-            Doing(method, $"{Await(method)}{call};"),
+            Doing(method, $"{(hasResult ? "return " : "")}{Await(method)}{call};"),
             ParseMemberDeclaration($" private {modifiers}{method.ReturnType} {name}{method.TypeParameterList}{method.ParameterList} {method.ConstraintClauses} {method.Body}")!,
         };
     })]));
@@ -42,10 +47,10 @@ internal static class BodyStyles
 
     private static MethodDeclarationSyntax Doing(MethodDeclarationSyntax method, string statements) => method.WithBody((BlockSyntax)ParseStatement($"{{ {statements} }}", options: CorpusCompiler.ParseOptions));
 
-    /// <summary>It has a block, and neither a result nor a parameter that is passed by reference.</summary>
-    private static bool IsPlain(SemanticModel model, MemberDeclarationSyntax member) =>
+    /// <summary>It has a block, and no parameter that is passed by reference.</summary>
+    private static bool IsPlain(SemanticModel model, MemberDeclarationSyntax member, bool hasResult = false) =>
         member is MethodDeclarationSyntax { Body: not null } method && model.GetDeclaredSymbol(method) is { ContainingType.TypeKind: TypeKind.Class } symbol &&
-        (symbol.IsAsync ? method.ReturnType is IdentifierNameSyntax { Identifier.ValueText: "Task" } : symbol.ReturnsVoid) &&
+        hasResult != (symbol.IsAsync ? method.ReturnType is IdentifierNameSyntax { Identifier.ValueText: "Task" } : symbol.ReturnsVoid) &&
         method.ParameterList.Parameters.All(parameter => parameter is { Modifiers: [], AttributeLists: [] });
 
     private static string Async(MethodDeclarationSyntax method) => method.Modifiers.Any(SyntaxKind.AsyncKeyword) ? "async " : "";

@@ -21,24 +21,43 @@ internal static class HelperStyles
     /// <summary>The same of each outermost <c>if</c>, <c>switch</c>, <c>try</c> and <c>using</c>.</summary>
     public static SyntaxNode BranchesInHelpers(SemanticModel model) => InHelpers(model, IsBranch);
 
-    /// <summary><c>{ Part(); void Part() { … } }</c> for each outermost part.</summary>
+    /// <summary><c>{ Part(); void Part() { … } }</c> for each outermost loop.</summary>
     public static SyntaxNode LoopsInLocalFunctions(SemanticModel model) => InLocalFunctions(model, IsLoop);
 
     /// <summary>The same of each outermost <c>if</c>, <c>switch</c>, <c>try</c> and <c>using</c>.</summary>
     public static SyntaxNode BranchesInLocalFunctions(SemanticModel model) => InLocalFunctions(model, IsBranch);
 
+    /// <summary><c>if (Helper(a, b))</c> for <c>if (a &lt; b)</c>.</summary>
+    public static SyntaxNode ConditionsByHelpers(SemanticModel model) => ValuesByHelpers(model, value => value.Parent is IfStatementSyntax);
+
+    /// <summary>The same of each computed number that a call is passed or a local begins with.</summary>
+    public static SyntaxNode NumbersByHelpers(SemanticModel model) => ValuesByHelpers(model, value =>
+        value.Parent is ArgumentSyntax or EqualsValueClauseSyntax && value is not (IdentifierNameSyntax or LiteralExpressionSyntax) && model.GetTypeInfo(value).Type?.SpecialType == SpecialType.System_Int64);
+
+    private static SyntaxNode ValuesByHelpers(SemanticModel model, Func<ExpressionSyntax, bool> isMeant) => Extracted<ExpressionSyntax>(model, (value, name) =>
+        isMeant(value) && value.Ancestors().OfType<BlockSyntax>().Any() && !model.GetConstantValue(value).HasValue && model.AnalyzeDataFlow(value) is { Succeeded: true } flow &&
+        !value.DescendantNodesAndSelf().Any(part => part is AwaitExpressionSyntax or SingleVariableDesignationSyntax) && HelperFor(model, value, flow, name) is var (call, head)
+            ? (ParseExpression(call), $"{head(model.GetTypeInfo(value).Type?.ToDisplayString())} => {value};")
+            : null);
+
     private static SyntaxNode InHelpers(SemanticModel model, Func<SyntaxNode, bool> isMeant) => Extracted<StatementSyntax>(model, (part, name) =>
+        FlowOf(model, part, isMeant) is { } flow && HelperFor(model, part, flow, name) is var (call, head) ? (ParseStatement($"{call};"), $"{head("void")} {{ {part} }}") : null);
+
+    /// <summary>The call of a method that is passed what the piece reads, and its head for a type of result; null where the piece writes a variable from outside, or reads a struct or a reference.</summary>
+    private static (string Call, Func<string?, string> Head)? HelperFor(SemanticModel model, SyntaxNode piece, DataFlowAnalysis flow, string name)
     {
-        if (FlowOf(model, part, isMeant) is not { } flow || flow.WrittenInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default).Any())
-            return null;
         var passed = flow.ReadInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default)
-            .Where(variable => variable is not IParameterSymbol { IsThis: true } && (variable is ILocalSymbol || variable.ContainingSymbol.DeclaringSyntaxReferences[0].GetSyntax() is not TypeDeclarationSyntax))
-            .Select(variable => (Name: variable!.Name, Type: (variable as ILocalSymbol)?.Type ?? ((IParameterSymbol)variable).Type)).ToArray();
-        var modifier = model.GetEnclosingSymbol(part.SpanStart) is { IsStatic: true } ? "static " : "";
-        return passed.Any(variable => variable.Type is { TypeKind: TypeKind.Struct, SpecialType: SpecialType.None })
-            ? null
-            : (ParseStatement($"{name}({string.Join(", ", passed.Select(variable => variable.Name))});"), $"private {modifier}void {name}({ParametersOf(passed)}) {{ {part} }}");
-    });
+            .Where(variable => variable is ILocalSymbol || (variable is IParameterSymbol { IsThis: false } && variable.ContainingSymbol.DeclaringSyntaxReferences is [var owner] && owner.GetSyntax() is not TypeDeclarationSyntax))
+            .Select(variable => (variable!.Name, Type: (variable as ILocalSymbol)?.Type ?? ((IParameterSymbol)variable).Type)).ToArray();
+        if (flow.WrittenInside.Except(flow.VariablesDeclared, SymbolEqualityComparer.Default).Any() || flow.ReadInside.Any(variable => variable is ILocalSymbol { IsRef: true } or IRangeVariableSymbol) ||
+            passed.Any(variable => variable.Type is { TypeKind: TypeKind.Struct, SpecialType: SpecialType.None, IsReadOnly: false }))
+        {
+            return null;
+        }
+
+        var modifier = piece.FirstAncestorOrSelf<MemberDeclarationSyntax>()!.Modifiers.Any(SyntaxKind.StaticKeyword) ? "static " : "";
+        return ($"{name}({string.Join(", ", passed.Select(variable => variable.Name))})", result => $"private {modifier}{result} {name}({ParametersOf(passed)})");
+    }
 
     private static SyntaxNode InLocalFunctions(SemanticModel model, Func<SyntaxNode, bool> isMeant) => model.Replace<StatementSyntax>((known, part) =>
         FlowOf(model, known, isMeant) is null ? null : ParseStatement($"{{ Part{known.SpanStart}(); void Part{known.SpanStart}() {{ {part} }} }}", options: CorpusCompiler.ParseOptions));

@@ -70,6 +70,15 @@ internal sealed record Style(string Name, Func<SemanticModel, SyntaxNode> Apply)
             new("LoopsInHelpers", HelperStyles.LoopsInHelpers),
             new("LoopsInLocalFunctions", HelperStyles.LoopsInLocalFunctions),
         ],
+        [
+            new("BranchesInHelpers", HelperStyles.BranchesInHelpers),
+            new("BranchesInLocalFunctions", HelperStyles.BranchesInLocalFunctions),
+            new("ResultsByHelpers", BodyStyles.ResultsByHelpers),
+        ],
+        [
+            new("ConditionsByHelpers", HelperStyles.ConditionsByHelpers),
+            new("NumbersByHelpers", HelperStyles.NumbersByHelpers),
+        ],
     ];
 
     public static IEnumerable<Style> All => Lists.SelectMany(list => list);

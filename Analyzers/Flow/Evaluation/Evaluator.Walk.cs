@@ -394,9 +394,13 @@ internal sealed partial class Evaluator
         {
             state.Forget(key => key is TermValue { Kind: TermKind.Member, Data: ISymbol member } &&
                                 SymbolEqualityComparer.Default.Equals(member.ContainingSymbol, frame.Method?.ContainingType) &&
-                                !liveness.IsRead(block, member.OriginalDefinition) && !frame.FollowsDisposal && !state.Variables.Values.Any(held => held.Contains(key.Equals)));
+                                !frame.FollowsDisposal && !IsReadLater(frame.Body, block, member.OriginalDefinition) && !state.Variables.Values.Any(held => held.Contains(key.Equals)));
         }
     }
+
+    /// <summary>By the body itself, or by private code that it is still to call.</summary>
+    private bool IsReadLater(BodyGraph body, int block, ISymbol member) => body.Liveness.IsRead(block, member) ||
+        body.Callees.Any(callee => callee.MethodKind == MethodKind.Ordinary && IsPrivate(callee) && body.Liveness.IsRead(block, callee) && Context.Graphs.NamesReachedFrom(callee).Contains(member.Name));
 
     private List<State> RunRegion(ControlFlowRegion region, List<State> states)
     {

@@ -27,6 +27,7 @@ internal sealed class Graphs(Compilation compilation)
     private readonly ConcurrentDictionary<ISymbol, bool> _setInMembers = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<SyntaxTree, HashSet<string>> _askedForNull = new();
     private readonly ConcurrentDictionary<SyntaxTree, bool> _asksForTypes = new();
+    private readonly ConcurrentDictionary<ISymbol, HashSet<string>> _namesReached = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _fatal = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _throwing = new(SymbolEqualityComparer.Default);
 
@@ -148,6 +149,10 @@ internal sealed class Graphs(Compilation compilation)
             seen.Add(called.OriginalDefinition) && Of(called, cancellationToken) is { } body &&
             (body.Throws || body.Callees.Any(next => Evaluator.IsPrivate(next) && Throws(next, seen)));
     }
+
+    /// <summary>The names in the method, and in the members of its type that it leads to.</summary>
+    public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ =>
+        [.. CalledMembers.Reached([method], method.ContainingType, CancellationToken.None).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText)]);
 
     /// <summary>The type sets its field or property not only while an instance is made.</summary>
     public bool IsSetInMembers(ISymbol member) =>

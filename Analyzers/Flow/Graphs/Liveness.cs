@@ -43,8 +43,8 @@ internal sealed class Liveness
         _ => true,
     };
 
-    /// <summary>A field or property that may be read from the block's start on.</summary>
-    public bool IsRead(int block, ISymbol member) => IsLiveIn(block, member);
+    /// <summary>A field or property that may be read, or a method that may be called, from the block's start on; by a function within the body at any time.</summary>
+    public bool IsRead(int block, ISymbol member) => IsLiveIn(block, member) || _always.Contains(member);
 
     /// <summary>A question that may be asked from the block's start on.</summary>
     public bool IsAsked(int block, Question question) => new[] { question, question.Equals(Question.Element) ? Question.ContainsKey : question, Question.OfPrivateCode }.Any(asked => _always.Contains(asked) || IsLiveIn(block, asked));
@@ -180,6 +180,9 @@ internal sealed class Liveness
                 case IPropertyReferenceOperation property:
                     reads.Add(property.Property.OriginalDefinition);
                     break;
+                case IInvocationOperation { TargetMethod.DeclaredAccessibility: Accessibility.Private } call:
+                    reads.Add(call.TargetMethod.OriginalDefinition);
+                    break;
                 case ISimpleAssignmentOperation { IsRef: true } reference:
                     references.Add(reference);
                     break;
@@ -214,6 +217,8 @@ internal sealed class Liveness
                 always.Add(parameter.Parameter);
             else if (Question.AskedBy(operation) is { } question)
                 always.Add(question);
+            if (((operation as IMemberReferenceOperation)?.Member ?? (operation as IInvocationOperation)?.TargetMethod) is { DeclaringSyntaxReferences.IsEmpty: false } member)
+                always.Add(member.OriginalDefinition);
         }
     }
 

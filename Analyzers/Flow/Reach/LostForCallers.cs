@@ -33,7 +33,8 @@ internal sealed class LostForCallers(AnalysisContext context)
 
     /// <summary>A caller finds that the same copy is reported in part: that says more than that the private code leaves some of it out.</summary>
     public bool IsToldBetter(Finding finding, Finding other) =>
-        finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath && other.Kind == FindingKind.PartlyReported && other.Location == finding.Location && _doubtful.ContainsKey(finding);
+        finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath && other.Kind == FindingKind.PartlyReported &&
+        _doubtful.TryGetValue(finding, out var method) && (other.Location == finding.Location || (method is not null && other.Origin == MemberWords.Of(method)));
 
     private bool AreAllFollowed(IMethodSymbol? method) => LeftToCallers.IsLeftBy(method, context.Contracts) && new PassedConstants(context).AreAllFollowed(method!);
 
