@@ -163,7 +163,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     }
 
     private static IEnumerable<IFlowAnonymousFunctionOperation> LambdasOf(ControlFlowGraph graph) =>
-        graph.Blocks.SelectMany(BodyGraph.OperationsOf)
+        graph.Blocks.Where(block => block.IsReachable).SelectMany(BodyGraph.OperationsOf)
             .SelectMany(o => o.DescendantsAndSelf())
             .OfType<IFlowAnonymousFunctionOperation>();
 }

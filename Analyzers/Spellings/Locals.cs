@@ -10,6 +10,7 @@ namespace MemTrace.Analyzers.Spellings;
 internal static class Locals
 {
     private static readonly ConditionalWeakTable<SyntaxNode, ILookup<string, IdentifierNameSyntax>> s_names = new();
+    private static readonly ConditionalWeakTable<SyntaxNode, ILookup<string, VariableDeclaratorSyntax>> s_declared = new();
 
     /// <summary>What the local that is named is set to; null where the name is something else.</summary>
     public static ExpressionSyntax? ValueOf(IdentifierNameSyntax name) => DeclarationOf(name) is { } local && ValueOf(local) is { } value && value.Span.End <= name.SpanStart ? value : null;
@@ -38,19 +39,15 @@ internal static class Locals
     {
         for (var scope = IsOfMember(name) ? null : name.Parent; scope is not null; scope = scope.Parent)
         {
-            IEnumerable<StatementSyntax> statements = scope switch
-            {
-                BlockSyntax block => block.Statements,
-                SwitchSectionSyntax section => section.Statements,
-                GlobalStatementSyntax { Parent: CompilationUnitSyntax unit } => unit.Members.OfType<GlobalStatementSyntax>().Select(static top => top.Statement),
-                _ => [],
-            };
-            if (statements.OfType<LocalDeclarationStatementSyntax>().SelectMany(static declared => declared.Declaration.Variables).FirstOrDefault(local => local.Identifier.ValueText == name.Identifier.ValueText) is { } found)
+            if (scope is BlockSyntax or SwitchSectionSyntax or GlobalStatementSyntax && s_declared.GetValue(scope is GlobalStatementSyntax ? scope.Parent! : scope, DeclaredIn)[name.Identifier.ValueText].FirstOrDefault() is { } found)
                 return found;
         }
 
         return null;
     }
+
+    private static ILookup<string, VariableDeclaratorSyntax> DeclaredIn(SyntaxNode scope) => scope.ChildNodes().Select(static child => (child as GlobalStatementSyntax)?.Statement ?? child)
+        .OfType<LocalDeclarationStatementSyntax>().SelectMany(static declared => declared.Declaration.Variables).ToLookup(static local => local.Identifier.ValueText);
 
     private static ExpressionSyntax? ValueOf(VariableDeclaratorSyntax local) => (local.Initializer?.Value, Writes.In(ScopeOf(local), local.Identifier.ValueText).Take(2).ToArray()) switch
     {

@@ -355,6 +355,7 @@ internal sealed partial class Evaluator
                 Assign(place, ordered[1].Value, call);
                 return Value.Null;
             case "Increment" or "Decrement":
+                _hasCountedAtomically = true;
                 var next = Arithmetic(method.Name == "Increment" ? BinaryOperatorKind.Add : BinaryOperatorKind.Subtract, old, Value.One, call);
                 Assign(place, next, call);
                 return next;

@@ -19,7 +19,7 @@ internal sealed partial class Evaluator
     /// <summary>Of how many conditions the answers keep elements apart: each may double their groups.</summary>
     private const int MaximumTold = 6;
 
-    private readonly Dictionary<SyntaxNode, HashSet<string>> _namesAfter = new();
+    private readonly Dictionary<SyntaxNode, Dictionary<string, int>> _lastNames = new();
     private readonly Dictionary<Location, SyntaxNode?> _loops = new();
 
     /// <summary>The duties of an element as part of the identity of those done: what differs in them is kept apart.</summary>
@@ -86,25 +86,14 @@ internal sealed partial class Evaluator
 
     private static readonly string[] s_sizes = { "Count", "Length", "IsEmpty" };
 
-    /// <summary>What is named behind the statement, and in the functions that are called there: <c>if (!IsOld(page))</c> asks what <c>IsOld</c> asks.</summary>
-    private HashSet<string> NamesAfter(SyntaxNode place)
+    /// <summary>What is named behind the statement.</summary>
+    private LaterNames NamesAfter(SyntaxNode place)
     {
-        var loop = place.FirstAncestorOrSelf<StatementSyntax>() ?? place;
-        if (_namesAfter.TryGetValue(loop, out var names))
-            return names;
-        names = new HashSet<string>();
-        if (loop.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } member)
-        {
-            names.UnionWith(NamesIn(member.DescendantTokens(new Microsoft.CodeAnalysis.Text.TextSpan(loop.Span.End, int.MaxValue - loop.Span.End))));
-            var functions = member.DescendantNodes().OfType<LocalFunctionStatementSyntax>().Where(function => names.Contains(function.Identifier.ValueText))
-                .Concat<SyntaxNode>(Declarations.Of(Frame.Owner.ContainingType).SelectMany(type => type.Members).OfType<MethodDeclarationSyntax>().Where(method => names.Contains(method.Identifier.ValueText)));
-            foreach (var function in functions.ToArray())
-                names.UnionWith(NamesIn(function.DescendantTokens()));
-        }
-
-        return _namesAfter[loop] = names;
-
-        static IEnumerable<string> NamesIn(IEnumerable<SyntaxToken> tokens) => tokens.Where(token => token.IsKind(SyntaxKind.IdentifierToken)).Select(token => token.ValueText);
+        if (place.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
+            return new([], 0);
+        if (!_lastNames.TryGetValue(member, out var last))
+            _lastNames.Add(member, last = LaterNames.LastIn(member, Declarations.Of(Frame.Owner.ContainingType).SelectMany(type => type.Members).OfType<MethodDeclarationSyntax>()));
+        return new(last, (place.FirstAncestorOrSelf<StatementSyntax>() ?? place).Span.End);
     }
 
     /// <summary>

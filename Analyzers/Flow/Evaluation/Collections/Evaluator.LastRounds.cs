@@ -54,10 +54,10 @@ internal sealed partial class Evaluator
     /// <summary>The names of what the member lowers by one somewhere, be it in a delegate.</summary>
     private HashSet<string> CountdownsAround(StatementSyntax loop)
     {
-        if (_countdowns.TryGetValue(loop, out var names))
-            return names;
         var member = loop.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? (SyntaxNode)loop;
-        return _countdowns[loop] = new(member.DescendantNodes().Select(Lowered).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText));
+        if (_countdowns.TryGetValue(member, out var names))
+            return names;
+        return _countdowns[member] = new(member.DescendantNodes().Select(Lowered).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText));
 
         static ExpressionSyntax? Lowered(SyntaxNode node) => node switch
         {

@@ -12,6 +12,9 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>What reports and hand-overs do to the copies of a state, and what they show to be wrong.</summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>Before that no path has to be searched for the last of several (<see cref="LastOut"/>).</summary>
+    private bool _hasCountedAtomically;
+
     /// <summary>The copies that a value is, or holds.</summary>
     private List<CopyObject> CopiesIn(Value? value)
     {
@@ -419,7 +422,7 @@ internal sealed partial class Evaluator
     private void NoteFinally(SiteRecord record, CopyObject copy)
     {
         record.IsDischargedHere = true;
-        record.IsLeftToLast |= LastOut.IsLeftTo(S.Path, copy.Site);
+        record.IsLeftToLast |= _hasCountedAtomically && LastOut.IsLeftTo(S.Path, copy.Site);
         if (_finallies.IsEmpty)
             return;
         var isOneOfMany = !copy.IsMany && S.Objects.Values.OfType<IterationObject>().Any(i => i.Current is { } current && CopiesIn(current).Any(c => c.Id == copy.Id));
