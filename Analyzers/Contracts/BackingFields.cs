@@ -11,20 +11,20 @@ namespace MemTrace.Analyzers.Contracts;
 /// </summary>
 internal static class BackingFields
 {
-    public static IEnumerable<IFieldSymbol> Of(IPropertySymbol property)
+    public static IEnumerable<ISymbol> Of(IPropertySymbol property)
     {
         if (property.GetMethod?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is not { } getter || getter.Result is not { } returned)
-            return Enumerable.Empty<IFieldSymbol>();
+            return [];
         var kept = returned is ConditionalExpressionSyntax either && property.IsIndexer ? new[] { either.WhenTrue, either.WhenFalse } : new[] { returned };
-        return kept.Select(value => Kept(property, value)).OfType<IFieldSymbol>();
+        return kept.Select(value => Kept(property, value)).OfType<ISymbol>();
     }
 
     /// <summary>The field itself, or of an indexer, <c>get => _pages[i];</c>, the collection that it looks into.</summary>
-    private static IFieldSymbol? Kept(IPropertySymbol property, ExpressionSyntax value)
+    private static ISymbol? Kept(IPropertySymbol property, ExpressionSyntax value)
     {
         var slot = property.IsIndexer ? value as ElementAccessExpressionSyntax : null;
         return MemberNames.WrittenIn(slot?.Expression ?? value) is { } name
-            ? property.ContainingType.GetMembers(name).OfType<IFieldSymbol>().FirstOrDefault(field => field.DeclaredAccessibility == Accessibility.Private && SymbolEqualityComparer.Default.Equals(slot is null ? field.Type : ElementOf(field.Type), property.Type))
+            ? property.ContainingType.GetMembers(name).FirstOrDefault(member => member is { DeclaredAccessibility: Accessibility.Private, Field: { } field } && SymbolEqualityComparer.Default.Equals(slot is null ? field.Type : ElementOf(field.Type), property.Type))
             : null;
     }
 

@@ -102,8 +102,10 @@ internal sealed class ContractReader(AnnotationTable annotations)
         return marks;
     }
 
+    private MemoryMarks MarksOf(IPropertySymbol property) => AsBacking(property, DeclaredMarksOf(property));
+
     /// <summary>A property speaks for its accessors, and they for it.</summary>
-    private MemoryMarks MarksOf(IPropertySymbol property)
+    private MemoryMarks DeclaredMarksOf(IPropertySymbol property)
     {
         var marks = OwnMarksOf(property);
         if (property.GetMethod is { } getter)
@@ -118,13 +120,19 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var marks = MemoryMarks.Read(field.GetAttributes()).Or(annotations.For(field, -1));
         if (field.AssociatedSymbol is IPropertySymbol property)
             return marks.Or(MemoryMarks.None with { Owns = MarksOf(property).Owns });
-        if (field.DeclaredAccessibility != Accessibility.Private)
+        return AsBacking(field, marks);
+    }
+
+    /// <summary>What an owned property keeps its value in is owned as well.</summary>
+    private MemoryMarks AsBacking(ISymbol store, MemoryMarks marks)
+    {
+        if (store.DeclaredAccessibility != Accessibility.Private)
             return marks;
 
         // Few properties are marked, and their getters are looked at only then.
-        foreach (var kept in field.ContainingType.GetMembers().OfType<IPropertySymbol>())
+        foreach (var kept in store.ContainingType.GetMembers().OfType<IPropertySymbol>())
         {
-            if (MarksOf(kept).Owns is { } owns && BackingFields.Of(kept).Contains(field, SymbolEqualityComparer.Default))
+            if (DeclaredMarksOf(kept).Owns is { } owns && BackingFields.Of(kept).Contains(store, SymbolEqualityComparer.Default))
                 marks = marks.Or(MemoryMarks.None with { Owns = owns });
         }
 

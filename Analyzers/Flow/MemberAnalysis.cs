@@ -16,6 +16,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
 
     private readonly LeftToCallers _left = new(context);
     private readonly LostForCallers _lost = new(context);
+    private readonly LambdaSurroundings _surroundings = new();
 
     /// <summary>All findings of the member; none where its analysis would cost too much.</summary>
     public ImmutableArray<Finding> Analyze(BodyGraph body, IMethodSymbol? method, ISymbol owner)
@@ -75,13 +76,15 @@ internal sealed class MemberAnalysis(AnalysisContext context)
             var evaluator = new Evaluator(context with { Options = context.Options with { MaxStates = states } }, verdict, new Identities());
             try
             {
-                var entry = evaluator.Enter(frame);
+                var entry = _surroundings.Narrow(frame.Method, evaluator.Enter(frame));
                 if (evaluator.OnlyBorrows && !evaluator.PassesOn(frame))
                     return evaluator;
                 var callers = new PassedConstants(context);
-                Follow(evaluator, frame, callers.Entries(frame.Method, entry), verdict);
-                if (evaluator.IsWorthACloserLook && states == context.Options.MaxStates && !verdict.Records.Any(static one => one.Site.KeptBy is not null) && LookCloser(frame, verdict) is { } closer)
-                    (evaluator, verdict) = closer;
+                var entries = callers.Entries(frame.Method, entry);
+                Follow(evaluator, frame, [.. entries.Select(state => state.Clone())], verdict);
+                _surroundings.Add(evaluator.Surroundings);
+                if (evaluator is { HasBlurred: true, OnlyBorrows: false })
+                    FollowSamples(evaluator, frame, entries, verdict);
                 if (verdict.LosesContents && frame.Method is { } callee && callers.AreAllFollowed(callee))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
                 var found = new FindingWriter(context, frame).Write(verdict).ToImmutableArray();
@@ -119,19 +122,17 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         return new Evaluator(context, new Verdict(), new Identities());
     }
 
-    /// <summary>The root once more, with as many states kept apart in its callees as in itself; null where that is too much, or shows no more.</summary>
-    private (Evaluator, Verdict)? LookCloser(Frame frame, Verdict first)
+    /// <summary>Follows some paths of the root once more, each by itself: a fault that they show is added to what the joined paths have shown.</summary>
+    private static void FollowSamples(Evaluator evaluator, Frame frame, IReadOnlyList<State> entries, Verdict verdict)
     {
-        var verdict = new Verdict();
-        var evaluator = new Evaluator(context with { Options = context.Options with { MaxStatesOfCallee = context.Options.MaxStates } }, verdict, new Identities());
         try
         {
-            Follow(evaluator, frame, new PassedConstants(context).Entries(frame.Method, evaluator.Enter(frame)), verdict);
-            return new FindingWriter(context, frame).Write(verdict).Count() > new FindingWriter(context, frame).Write(first).Count() ? (evaluator, verdict) : null;
+            evaluator.TakeSamples();
+            Follow(evaluator, frame, entries, verdict);
         }
         catch (WorkExceededException)
         {
-            return null;
+            // What was seen until then is so all the same.
         }
     }
 

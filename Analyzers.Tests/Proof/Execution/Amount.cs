@@ -26,6 +26,7 @@ internal static class Amount
     {
         foreach (var copy in Ledger.Current.Copies)
         {
+            copy.IsCountedAsNumber |= (bytes & ((1 << (2 * BitsPerDigit)) - 1)) != 0;
             for (var times = bytes & 7; times > 0; times--)
                 copy.Report(MemoryPortion.Dangling);
             for (var times = (bytes >> BitsPerDigit) & 7; times > 0; times--)

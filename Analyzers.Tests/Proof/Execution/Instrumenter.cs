@@ -70,15 +70,21 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
         if (node.ParameterList.Parameters is [{ AttributeLists: [{ Attributes: [{ Name: IdentifierNameSyntax { Identifier.ValueText: "OwnsMemory" } }] }] } owned])
             return node.WithBody(Block(ParseStatement($"{Target}HandOver({owned.Identifier.ValueText});")));
         var visited = (MethodDeclarationSyntax)base.VisitMethodDeclaration(node)!;
-        return visited.Body is { } body ? visited.WithBody(Bounded(body)) : visited;
+        return (visited.Body ?? AsBlock(visited.ExpressionBody, node.ReturnType, node.Modifiers)) is { } body ? visited.WithExpressionBody(null).WithSemicolonToken(default).WithBody(Bounded(body)) : visited;
     }
 
     /// <inheritdoc/>
     public override SyntaxNode? VisitLocalFunctionStatement(LocalFunctionStatementSyntax node)
     {
         var visited = (LocalFunctionStatementSyntax)base.VisitLocalFunctionStatement(node)!;
-        return visited.Body is { } body ? visited.WithBody(Bounded(body)) : visited;
+        return (visited.Body ?? AsBlock(visited.ExpressionBody, node.ReturnType, node.Modifiers)) is { } body ? visited.WithExpressionBody(null).WithSemicolonToken(default).WithBody(Bounded(body)) : visited;
     }
+
+    /// <inheritdoc/>
+    public override SyntaxNode? VisitSimpleLambdaExpression(SimpleLambdaExpressionSyntax node) => Bounded((LambdaExpressionSyntax)base.VisitSimpleLambdaExpression(node)!);
+
+    /// <inheritdoc/>
+    public override SyntaxNode? VisitParenthesizedLambdaExpression(ParenthesizedLambdaExpressionSyntax node) => Bounded((LambdaExpressionSyntax)base.VisitParenthesizedLambdaExpression(node)!);
 
     /// <inheritdoc/>
     public override SyntaxNode? VisitTryStatement(TryStatementSyntax node)
@@ -129,9 +135,9 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
         var statements = new List<StatementSyntax>();
         foreach (var statement in node.Statements)
         {
-            if (HeadOf(statement).Any(HasUnknownCall))
-                statements.Add(ParseStatement(Target + "MayThrow();"));
-            statements.Add((StatementSyntax)Visit(statement)!);
+            var visited = (StatementSyntax)Visit(statement)!;
+            var guard = ParseStatement(Target + "MayThrow();");
+            statements.AddRange(!HeadOf(statement).Any(HasUnknownCall) ? [visited] : WaitsForAll(statement) ? [visited, guard] : [guard, visited]);
         }
 
         return node.WithStatements(List(statements));
@@ -145,6 +151,10 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
             ? Block(ParseStatement(Target + "MayThrow();"), (StatementSyntax)visited!)
             : visited;
     }
+
+    /// <summary><c>await Task.WhenAll(…);</c> throws once all of them have ended.</summary>
+    private static bool WaitsForAll(StatementSyntax statement) =>
+        statement is ExpressionStatementSyntax { Expression: AwaitExpressionSyntax { Expression: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "WhenAll" } } } };
 
     /// <summary>What a statement evaluates before, or instead of, other statements in it.</summary>
     private static IEnumerable<SyntaxNode> HeadOf(StatementSyntax statement) => statement switch
@@ -188,6 +198,11 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
 
     // A method that calls itself must end as well.
     private static BlockSyntax Bounded(BlockSyntax body) => body.WithStatements(body.Statements.Insert(0, ParseStatement(Target + "Turn();")));
+
+    private static LambdaExpressionSyntax Bounded(LambdaExpressionSyntax lambda) => lambda.Block is { } body ? lambda.WithBlock(Bounded(body)) : lambda;
+
+    private static BlockSyntax? AsBlock(ArrowExpressionClauseSyntax? arrow, TypeSyntax result, SyntaxTokenList modifiers) => arrow is null ? null : Block(ParseStatement(
+        arrow.Expression is ThrowExpressionSyntax || result.ToString() == "void" || (modifiers.Any(SyntaxKind.AsyncKeyword) && result is not GenericNameSyntax) ? $"{arrow.Expression};" : $"return {arrow.Expression};"));
 
     private static BlockSyntax Within(string scope, BlockSyntax block) => Block(UsingStatement(null, ParseExpression(scope), block));
 

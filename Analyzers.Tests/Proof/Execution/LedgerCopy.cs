@@ -27,6 +27,9 @@ public class LedgerCopy
     /// <summary>It was released while no portion of it was reported.</summary>
     public bool IsReleasedUnreported { get; private set; }
 
+    /// <summary>Bytes of it were reported as a number, and no number has given them back.</summary>
+    public bool IsCountedAsNumber { get; internal set; }
+
     /// <summary>It was used after its release.</summary>
     public bool IsUsedAfterRelease { get; private set; }
 
@@ -77,6 +80,7 @@ public class LedgerCopy
     {
         IsReleasedUnreported |= Dangling == 0 && NonDangling == 0;
         _isReleased |= !asNumber;
+        IsCountedAsNumber &= !asNumber;
         Releases++;
         Ledger.Current.Touch(this);
     }

@@ -23,6 +23,7 @@ internal static class ProgramExecution
         var sites = new Dictionary<int, SiteTruth>();
         var outcomes = new List<CopyOutcome>();
         var touched = new HashSet<(int, int)>();
+        var cutShort = new List<LedgerCopy>();
         var runs = 0;
         var hasVoidRuns = false;
         var isComplete = true;
@@ -47,6 +48,7 @@ internal static class ProgramExecution
                 else if (ledger.IsVoid || Ledger.IsUnmeant(ending))
                 {
                     hasVoidRuns = true;
+                    cutShort.AddRange(ledger.Copies);
                 }
                 else
                 {
@@ -65,6 +67,8 @@ internal static class ProgramExecution
         var idle = discharging.Except(touched.Select(pair => pair.Item1)).ToHashSet();
         foreach (var outcome in outcomes)
             SiteOf(outcome.Copy).Add(outcome, touched, idle);
+        foreach (var copy in cutShort)
+            sites.GetValueOrDefault(copy.Site)?.AddCutShort(copy);
         return new ProgramTruth(sites, runs, hasVoidRuns, isComplete);
 
         SiteTruth SiteOf(LedgerCopy copy)

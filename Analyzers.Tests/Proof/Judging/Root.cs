@@ -25,7 +25,7 @@ internal sealed class Root
 
     /// <summary>The method as a root, or null if it cannot be called from here.</summary>
     public static Root? Of(Type type, MethodInfo method) =>
-        method.ContainsGenericParameters || type.IsAbstract || type.GetConstructor(Type.EmptyTypes) is null || !method.GetParameters().All(parameter => CanMake(parameter.ParameterType))
+        method.ContainsGenericParameters || type.IsAbstract || ConstructorOf(type) is null || !method.GetParameters().All(parameter => CanMake(parameter.ParameterType))
             ? null
             : new Root(type, method);
 
@@ -36,7 +36,8 @@ internal sealed class Root
         using var turns = new OneAtATime();
         try
         {
-            var instance = Activator.CreateInstance(_type);
+            var constructor = ConstructorOf(_type)!;
+            var instance = constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, [.. constructor.GetParameters().Select(parameter => Argument(parameter.ParameterType, false, ledger.Choices))], null);
             var arguments = _parameters.Select(parameter => Argument(parameter.Type, parameter.IsNullable, ledger.Choices)).ToArray();
             var result = _method.Invoke(_method.IsStatic ? null : instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
             turns.Finish(result as Task ?? Task.CompletedTask);
@@ -62,8 +63,12 @@ internal sealed class Root
         }
     }
 
+    private static ConstructorInfo? ConstructorOf(Type type) => type.GetConstructors().FirstOrDefault(constructor => constructor.GetParameters().All(parameter => CanMake(parameter.ParameterType)));
+
+    private static bool IsOfNumbers(Type type) => type == typeof(int[]) || (type != typeof(object) && type.IsAssignableFrom(typeof(List<int>)));
+
     private static bool CanMake(Type type) =>
-        type == typeof(string) || type.IsValueType || (type.IsArray && type.GetArrayRank() == 1) ||
+        type == typeof(string) || IsOfNumbers(type) || type.IsValueType || (type.IsArray && type.GetArrayRank() == 1) ||
         (!type.IsAbstract && !type.IsByRef && !typeof(Delegate).IsAssignableFrom(type) && type.GetConstructor(Type.EmptyTypes) is not null);
 
     private static object? Argument(Type type, bool isNullable, ChoicePath choices)
@@ -76,6 +81,8 @@ internal sealed class Root
             return choices.Next(4) is var answer and < 3 ? answer : -1;
         if (type == typeof(string))
             return "name";
+        if (IsOfNumbers(type) && Enumerable.Range(1, choices.Next(4)) is var numbers)
+            return type.IsArray ? numbers.ToArray() : numbers.ToList();
         return type.IsArray ? Array.CreateInstance(type.GetElementType()!, 0) : Activator.CreateInstance(type);
     }
 }

@@ -11,6 +11,7 @@ internal sealed class SiteTruth
     private bool _isPartlyReported;
     private bool _isEverReported;
     private bool _isEmptyReported;
+    private bool _isTouchedInVain;
     private int _most;
 
     /// <summary>The rules that must name the site's copies, with the answers of a run that shows it.</summary>
@@ -27,6 +28,8 @@ internal sealed class SiteTruth
         id == Missing ||
         // A copy that is reported only where it has no bytes: reported on some path, or never.
         (Missing == "MT1001" && _isEmptyReported && id == "MT1002") ||
+        // Only runs that are cut short come to a report.
+        (Missing == "MT1001" && _isTouchedInVain) ||
         // Of many copies that one call makes, some reported and others not: some paths, or a part of all there is.
         (Missing == "MT1002" && _most > 1 && id == "MT1003");
 
@@ -69,6 +72,16 @@ internal sealed class SiteTruth
             AddRelease(outcome, dangling, nonDangling, counts, mayCount);
     }
 
+    /// <summary>Adds a copy of a run that the runtime has cut short. That is no path: what is left undone on it need not be named, but may.</summary>
+    public void AddCutShort(LedgerCopy copy)
+    {
+        if (!copy.IsReported)
+            _arguable.UnionWith(["MT1001", "MT1002", "MT1003"]);
+        if (copy is { HasReleaseHalf: true, IsTouched: true, Releases: 0 })
+            _arguable.Add("MT2001");
+        _isTouchedInVain |= copy.IsTouched;
+    }
+
     private void AddRelease(CopyOutcome outcome, bool dangling, bool nonDangling, bool counts, bool mayCount)
     {
         var copy = outcome.Copy;
@@ -76,6 +89,8 @@ internal sealed class SiteTruth
         var isNamed = !(dangling && nonDangling);
         if (mayCount && copy.Releases == 0 && (dangling || nonDangling))
             Add("MT2001", isNamed || !counts);
+        if (mayCount && copy.IsCountedAsNumber)
+            Add("MT2001", isArguable: true);
         if (counts && copy.Releases > 1)
             Add("MT2003", false);
         if (counts && copy.IsReleasedUnreported)

@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Proof.Mutation;
 
-/// <summary>What is done to a report, a release or a hand-over.</summary>
+/// <summary>What is done to a report, a release or a hand-over, or to the way there.</summary>
 internal enum MutantKind
 {
     /// <summary>It is left out.</summary>
@@ -14,4 +14,7 @@ internal enum MutantKind
 
     /// <summary>It changes places with a neighbour, or is done at the other end of its block.</summary>
     Moved,
+
+    /// <summary>The code around it has a slip: a condition, a bound, a jump or an assignment is another, or missing.</summary>
+    Slipped,
 }

@@ -37,6 +37,13 @@ internal static class Mutator
         foreach (var declaration in root.DescendantNodes().OfType<LocalDeclarationStatementSyntax>().Where(declaration => declaration.UsingKeyword != default))
             yield return Of(MutantKind.Deleted, root.ReplaceNode(declaration, declaration.WithUsingKeyword(default).WithAwaitKeyword(default)));
 
+        // A slip in code that waits may make it wait for ever.
+        foreach (var node in program.Source.Contains("Task", StringComparison.Ordinal) ? [] : root.DescendantNodes())
+        {
+            foreach (var slip in Slips.Of(node))
+                yield return Of(MutantKind.Slipped, root.ReplaceNode(node, slip));
+        }
+
         Mutant Of(MutantKind kind, SyntaxNode changed) => new(kind, new ProofProgram($"{program.Name}, {kind} {++number}", changed.NormalizeWhitespace().ToFullString()));
     }
 

@@ -7,19 +7,19 @@ using MemTrace.Analyzers.Tests.Proof.Programs;
 using MemTrace.Analyzers.Tests.Robustness;
 
 // Usage: [--count N] [--seed S] [--shrink N] [--rejected N] [--print SEED] [--judge FILE]
-// Judges the programs of N seeds from S on, and shrinks up to N disagreements of each kind. Exit code 1 if there is a disagreement.
+// Judges the programs of N seeds from S on, and shrinks up to N disagreements of each kind; --whole lists them as they are. Exit code 1 if there is a disagreement.
 // --only judges the seeds that follow, those that disagreed in an earlier run. --log FILE keeps which seeds are judged and which disagree, and goes on where it was stopped. --threads N judges on N threads.
-// --recall judges the mutants of the corpus' correct programs, and of N seeds, instead; up to --shrink of those that are not found are listed. --generated: of the seeds alone.
+// --recall judges the mutants of the corpus' correct programs, and of N seeds, instead; up to --shrink of those that are not found are listed. --generated: of the seeds alone. --every N: of one in N of the corpus.
 // --constructed judges the mutants that are wrong by construction: of the corpus' programs without a finding, or of the files without one in the folders that follow.
 // --real analyses all source in the folders that follow, with common members of the framework marked, and says what crashed.
 // --rewrite compares what is found in the programs of N seeds with what is found in them rewritten, in all ways or those that are named.
-// --wide takes the seeds of the wider grammar.
+// --wide takes the seeds of the wider grammar, --chains those of the chains of collections and queries.
 // --rejected lists programs that do not compile or run, with the reason.
 var count = Option("--count", 1000);
 var seed = Option("--seed", 1);
 var shrink = Option("--shrink", 5);
 
-Func<int, ProofProgram> generate = args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
+Func<int, ProofProgram> generate = args.Contains("--chains") ? ChainGenerator.Generate : args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
 
 if (args.Contains("--print"))
 {
@@ -64,7 +64,7 @@ if (args.Contains("--recall"))
 {
     var recall = new Recall();
     var generated = Enumerable.Range(seed, count).Select(one => args.Contains("--wide") ? ProgramGenerator.GenerateWideCorrect(one) : ProgramGenerator.GenerateCorrect(one));
-    var correct = args.Contains("--generated") ? generated : CorpusPrograms.All().Concat(generated);
+    var correct = args.Contains("--generated") ? generated : CorpusPrograms.All().Where((_, place) => place % Option("--every", 1) == seed % Option("--every", 1)).Concat(generated);
     await Parallel.ForEachAsync(correct.Chunk(50), async (some, cancellation) => await recall.AddAsync(some, cancellation).ConfigureAwait(false)).ConfigureAwait(false);
     Console.WriteLine(recall);
     foreach (var missed in recall.Missed.OrderBy(missed => missed.Program.Source.Length).Take(shrink))
@@ -119,7 +119,7 @@ foreach (var group in found.SelectMany(judgement => judgement.Disagreements.Sele
 {
     Console.WriteLine($"=== {group.Key}: {group.Count()}");
     foreach (var (judgement, kind) in group.OrderBy(pair => pair.judgement.Program.Source.Length).Take(shrink))
-        Console.WriteLine(Listing.Of(await Shrinker.ShrinkAsync(judgement, kind).ConfigureAwait(false)));
+        Console.WriteLine(Listing.Of(args.Contains("--whole") ? judgement : await Shrinker.ShrinkAsync(judgement, kind).ConfigureAwait(false)));
 }
 
 return found.IsEmpty ? 0 : 1;

@@ -14,7 +14,7 @@ internal static class ImplicitUses
         "GetEnumerator" or "GetAsyncEnumerator" or "MoveNext" or "MoveNextAsync" or "Current" => ["foreach", "["],
         "GetAwaiter" or "GetResult" => ["await"],
         "Dispose" or "DisposeAsync" => ["using"],
-        "Select" or "SelectMany" or "Where" or "OrderBy" or "GroupBy" or "Join" or "Cast" => ["from"],
+        "Select" or "SelectMany" or "Where" or "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending" or "GroupBy" or "Join" or "GroupJoin" or "Cast" => ["from"],
         "Deconstruct" => [Everywhere],
         _ => memberName.StartsWith("op_", StringComparison.Ordinal) ? [Everywhere] : [],
     };

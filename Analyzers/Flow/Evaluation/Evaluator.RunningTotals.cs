@@ -38,9 +38,16 @@ internal sealed partial class Evaluator
         BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum => TotalsWrittenIn(sum.Left).Concat(TotalsWrittenIn(sum.Right)),
         { Increment: { IsUp: true } addition } => TotalsWrittenIn(addition.Target),
         InvocationExpressionSyntax call when IsAtomicAddition(call) => TotalsWrittenIn(call.ArgumentList.Arguments[0].Expression),
+        InvocationExpressionSyntax { Expression: IdentifierNameSyntax helper } when ResultOf(helper)?.Meant is not (null or InvocationExpressionSyntax { Expression: IdentifierNameSyntax } or BinaryExpressionSyntax) and var result => TotalsWrittenIn(result),
         ExpressionSyntax name when name is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax || MemberNames.WrittenIn(name) is not null => [name],
         _ => [],
     };
+
+    /// <summary>What a method of the same declaration returns as it ends.</summary>
+    private static ExpressionSyntax? ResultOf(IdentifierNameSyntax helper) =>
+        helper.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Members.OfType<MethodDeclarationSyntax>().Where(method => method.Identifier.ValueText == helper.Identifier.ValueText).ToArray() is [var only]
+            ? only.Result ?? (only.Body?.Statements.LastOrDefault() as ReturnStatementSyntax)?.Expression
+            : null;
 
     /// <summary>Something is added to the member, and it is never set anew.</summary>
     private bool IsGrowing(ISymbol member)

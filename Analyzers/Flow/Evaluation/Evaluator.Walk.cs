@@ -16,14 +16,17 @@ internal sealed partial class Evaluator
     /// <summary>How many states are kept apart where no copy is made: all that can show is that a parameter is reported, on any path.</summary>
     private const int MaximumStatesOfBorrower = 8;
 
+    /// <summary>The same for private code that is followed from its call.</summary>
+    private const int MaximumStatesOfCallee = 32;
+
+    /// <summary>Of how many states that differ in what is owed a block takes samples at a time.</summary>
+    private const int KindsOfSamples = 32;
+
     private IOperation? _currentOperation;
     private Walk? _walk;
     private int _work;
-    private bool _hasJoinedInCallee;
+    private bool _takesSamples;
     public bool OnlyBorrows { get; private set; }
-
-    /// <summary>Lambdas met on the way; those that nobody here invoked are roots of their own.</summary>
-    public HashSet<IFlowAnonymousFunctionOperation> Lambdas { get; } = new();
 
     private Location? CurrentLocation => _currentOperation?.Syntax.GetLocation();
 
@@ -56,8 +59,11 @@ internal sealed partial class Evaluator
         public bool Contains(int block) => block >= First && block <= Last;
     }
 
-    /// <summary>Paths of a callee were joined, which may hide a fault, and there is work to spare for keeping more of them apart.</summary>
-    public bool IsWorthACloserLook => _hasJoinedInCallee && !OnlyBorrows && _work < Context.Options.MaxWork / 4;
+    /// <summary>Paths were joined that differ in what is owed, which may hide a fault.</summary>
+    public bool HasBlurred { get; private set; }
+
+    /// <summary>From here on no states are joined: where there are too many, a sample of them goes on. What such a run finds is so; what it does not find may be so as well.</summary>
+    public void TakeSamples() => (_takesSamples, _work) = (true, Context.Options.MaxWork / 2);
 
     private void Spend()
     {
@@ -98,21 +104,26 @@ internal sealed partial class Evaluator
                 variable => new UnknownValue(Ids.Of(walk.Frame, variable, block, "joined")),
                 walk.Frame.Body.IsLoopHead(block) ? variable => walk.Frame.Body.IsSteady(block, variable) : null,
                 variable => walk.Frame.Body.LimitOf(block, variable),
-                new Turns(number => Cycles.Of(walk.Frame.Graph.OriginalOperation.Syntax, number)));
+                new Turns(number => Cycles.Of(walk.Frame.Graph.OriginalOperation.Syntax, number)))
+            {
+                TakesSamples = _takesSamples,
+            };
         }
 
         if (disjuncts.Add(state))
             walk.Pending.Add(block);
-        _hasJoinedInCallee |= disjuncts.HasJoined && walk.Frame.Caller is not null;
+        HasBlurred |= disjuncts.HasBlurred;
     }
 
     /// <summary>Long bodies keep fewer states apart, and so do callees, so that the work stays in proportion.</summary>
     private int BoundFor(Frame frame)
     {
+        if (_takesSamples)
+            return frame.Graph.Blocks.Length <= 120 ? KindsOfSamples : KindsOfSamples / 4;
         var most = OnlyBorrows ? Math.Min(MaximumStatesOfBorrower, Context.Options.MaxStates) : Context.Options.MaxStates;
         return frame.Graph.Blocks.Length switch
         {
-            _ when frame.Caller is not null => Math.Min(Context.Options.MaxStatesOfCallee, most),
+            _ when frame.Caller is not null => Math.Min(MaximumStatesOfCallee, most),
             <= 120 => most,
             <= 500 => Math.Max(1, most / 6),
             _ => Math.Max(1, most / 20),
@@ -125,7 +136,8 @@ internal sealed partial class Evaluator
         _walk = walk;
         while (walk.Pending.Count > 0)
         {
-            var ordinal = walk.Pending.Min;
+            // Samples are followed to their end round by round, since the steps may run out.
+            var ordinal = _takesSamples ? walk.Pending.Max : walk.Pending.Min;
             walk.Pending.Remove(ordinal);
             foreach (var state in walk.Blocks[ordinal].TakeNew())
                 Process(walk, walk.Frame.Graph.Blocks[ordinal], state);
@@ -172,10 +184,10 @@ internal sealed partial class Evaluator
     {
         if (states.Count <= bound)
             return states;
-        _hasJoinedInCallee = true;
-        var disjuncts = new Disjuncts(bound, variable => new UnknownValue(Ids.Of(frame, variable, place, "merged")));
+        var disjuncts = new Disjuncts(bound, variable => new UnknownValue(Ids.Of(frame, variable, place, "merged"))) { TakesSamples = _takesSamples };
         foreach (var state in states)
             disjuncts.Add(state);
+        HasBlurred |= disjuncts.HasBlurred;
         return disjuncts.TakeNew().ToList();
     }
 

@@ -163,7 +163,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return Evaluate(creation.Target);
             case IFlowAnonymousFunctionOperation function:
                 Context.Graphs.Register(Frame.Graph, function);
-                Lambdas.Add(function);
+                NoteSurroundings(function.Symbol);
                 return Closure(function.Symbol);
             case IMethodReferenceOperation method:
                 return method.Instance is null || method.Method.MethodKind == MethodKind.LocalFunction

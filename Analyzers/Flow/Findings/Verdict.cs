@@ -47,6 +47,9 @@ internal sealed class SiteRecord
     /// <summary>Bytes of several entries or elements were reported as one number.</summary>
     public bool AnySum { get; set; }
 
+    /// <summary>Numbers that count some of its entries were reported.</summary>
+    public bool AnyShare { get; set; }
+
     public bool AnyRelease { get; set; }
 
     /// <summary>Nobody was left to discharge it, on some path at least, or on one of several that were joined.</summary>

@@ -40,7 +40,6 @@ internal sealed class BodyGraph
             VariableUses.OperationsIn(graph).OfType<IInvocationOperation>().Select(call => call.TargetMethod.OriginalDefinition), SymbolEqualityComparer.Default));
         _throws = new Lazy<bool>(() => graph.OriginalOperation.Syntax.DescendantTokens().Any(token =>
             token.IsKind(SyntaxKind.ThrowKeyword) || (token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText.StartsWith("ThrowIf", StringComparison.Ordinal))));
-        IsFatal = FindEnds(graph, EndsProcess)[0];
         _endsProcess = new Lazy<bool[]>(() => FindEnds(graph, method => EndsProcess(method) || isFatal(method)));
         _neverLeaves = FindTraps(graph, byFinally: true);
         _neverReturns = new Lazy<bool[]>(() => FindTraps(graph, byFinally: false));
@@ -108,8 +107,20 @@ internal sealed class BodyGraph
     /// <summary>Every way on from the block ends the process.</summary>
     public bool EndsProcess(int block) => _endsProcess.Value[block];
 
-    /// <summary>The body itself ends the process, whichever way it goes.</summary>
-    public bool IsFatal { get; }
+    /// <summary>Every way through the body comes to a call of such a method. A loop with a condition is taken to end.</summary>
+    public bool AlwaysComesTo(Func<IMethodSymbol, bool> isMeant)
+    {
+        var ends = FindEnds(Graph, isMeant);
+        var before = new List<BasicBlock>(Graph.Blocks.Take(ends[0] ? 0 : 1));
+        for (var i = 0; i < before.Count; i++)
+        {
+            if (before[i].FallThroughSuccessor?.Destination is not { } next)
+                return false;
+            before.AddRange(new[] { next, before[i].ConditionalSuccessor?.Destination ?? next }.Where(block => !ends[block.Ordinal]).Except(before).ToArray());
+        }
+
+        return !before.Exists(block => IsLoopHead(block.Ordinal) && block.BranchValue is null or { ConstantValue.HasValue: true });
+    }
 
     public static bool EndsProcess(IMethodSymbol method) =>
         method is { Name: "FailFast" or "Exit", ContainingType: { Name: "Environment", ContainingNamespace: { Name: "System", ContainingNamespace.IsGlobalNamespace: true } } };

@@ -135,10 +135,15 @@ internal sealed class Graphs(Compilation compilation)
     }
 
     /// <summary>A private helper that ends the process, <c>static void Die() => Environment.Exit(3);</c>, whichever way it goes.</summary>
-    public bool IsFatal(IMethodSymbol method) => _fatal.GetOrAdd(method.OriginalDefinition, _ =>
-        method is { IsAsync: false, IsVirtual: false, IsAbstract: false, IsOverride: false } && Evaluator.IsPrivate(method) && method.DeclaringSyntaxReferences is [var reference] &&
-        reference.GetSyntax().DescendantTokens().Any(token => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText is "FailFast" or "Exit") &&
-        Of(method, CancellationToken.None) is { IsIterator: false, IsFatal: true });
+    public bool IsFatal(IMethodSymbol method)
+    {
+        return Evaluator.IsPrivate(method) && _fatal.GetOrAdd(method.OriginalDefinition, _ => Ends(method.OriginalDefinition, 3));
+
+        bool Ends(IMethodSymbol helper, int depth) =>
+            helper is { IsAsync: false, IsVirtual: false, IsAbstract: false, IsOverride: false, DeclaringSyntaxReferences.Length: 1 } && Evaluator.IsPrivate(helper) &&
+            depth > 0 && NamesReachedFrom(helper) is var names && (names.Contains("FailFast") || names.Contains("Exit")) &&
+            Of(helper, CancellationToken.None) is { IsIterator: false } body && body.AlwaysComesTo(next => BodyGraph.EndsProcess(next) || Ends(next.OriginalDefinition, depth - 1));
+    }
 
     /// <summary>The method, or private code that it calls, has a <c>throw</c>.</summary>
     public bool MayThrow(IMethodSymbol method, CancellationToken cancellationToken)

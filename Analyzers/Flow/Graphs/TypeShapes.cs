@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -160,7 +161,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
 
     /// <summary>Of the containers, those that hold one value at most.</summary>
     public static bool HoldsOne(ITypeSymbol type) =>
-        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "WeakReference`1" or "KeyValuePair`2" &&
+        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "AsyncLocal`1" or "WeakReference`1" or "KeyValuePair`2" &&
         type.ContainingNamespace.ToDisplayString().StartsWith("System", System.StringComparison.Ordinal);
 
     private static bool IsLazy(INamedTypeSymbol type) =>

@@ -10,6 +10,8 @@ internal sealed class LostForCallers(AnalysisContext context)
 {
     private readonly Dictionary<Finding, IMethodSymbol?> _doubtful = [];
     private readonly List<(Frame Root, Verdict Verdict)> _callers = [];
+    private readonly HashSet<Location> _handedOut = [];
+    private readonly Dictionary<IMethodSymbol, bool> _followed = new(SymbolEqualityComparer.Default);
     private readonly HashSet<IMethodSymbol> _givenUp = new(SymbolEqualityComparer.Default);
 
     /// <summary>The root has been followed to its end.</summary>
@@ -17,6 +19,7 @@ internal sealed class LostForCallers(AnalysisContext context)
     {
         if (verdict.Followed.Count > 0)
             _callers.Add((root, verdict));
+        _handedOut.UnionWith(verdict.Records.Where(one => one.Record.AnyMove).Select(one => one.Site.Location));
         foreach (var finding in findings.Where(finding => finding is { IsLoss: true, IsContent: false, IsOfOwnedField: false, KeptBy: null } && root is { HasNoCallers: false, Body.IsIterator: false } && !Evaluator.TakersOf(root).Any()))
             _doubtful[finding] = root.Method;
     }
@@ -34,8 +37,8 @@ internal sealed class LostForCallers(AnalysisContext context)
     /// <summary>A caller finds that the same copy is reported in part: that says more than that the private code leaves some of it out.</summary>
     public bool IsToldBetter(Finding finding, Finding other) =>
         finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath && other.Kind == FindingKind.PartlyReported &&
-        _doubtful.TryGetValue(finding, out var method) && (other.Location == finding.Location || (method is not null && other.Origin == MemberWords.Of(method)));
+        _doubtful.TryGetValue(finding, out var method) && (other.Location == finding.Location || (method is not null && other.Origin == MemberWords.Of(method) && _handedOut.Contains(finding.Location)));
 
-    private bool AreAllFollowed(IMethodSymbol? method) => LeftToCallers.IsLeftBy(method, context.Contracts) && new PassedConstants(context).AreAllFollowed(method!);
-
+    private bool AreAllFollowed(IMethodSymbol? method) => LeftToCallers.IsLeftBy(method, context.Contracts) &&
+        (_followed.TryGetValue(method!, out var areAll) ? areAll : _followed[method!] = new PassedConstants(context).AreAllFollowed(method!));
 }

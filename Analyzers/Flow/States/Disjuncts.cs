@@ -21,6 +21,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     private const int DistinctCounts = 3;
     private const int MostSummaries = 6;
     private const int DistinctHoldings = 32;
+    private const int SampledRounds = 10;
 
     /// <summary>What states have in common that are joined.</summary>
     private enum Agreement
@@ -37,17 +38,24 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     private readonly List<State> _new = new();
     private readonly Dictionary<Variable, List<Value>> _plain = new();
     private readonly Dictionary<int, State> _joined = new();
+    private readonly Dictionary<int, HashSet<object>> _sampled = new();
     private readonly Dictionary<Variable, long> _floors = new();
     private Agreement _agreement = Agreement.AllButConditions;
 
-    public bool HasJoined => _joined.Count > 0;
+    /// <summary>States were joined that differ in what is owed: a fault of one of them may not show.</summary>
+    public bool HasBlurred => _agreement > Agreement.Duties;
+
+    /// <summary>Nothing is joined: a few states of each kind go on as they are, and the others not at all.</summary>
+    public bool TakesSamples { get; init; }
 
     /// <summary>Adds a state; false when it is covered already.</summary>
     public bool Add(State state)
     {
         if (isSteady is not null)
             Widen(state);
-        if (HasJoined)
+        if (TakesSamples)
+            return Sample(state);
+        if (_joined.Count > 0)
             return Join(state);
         if (!_seen.Add(state))
             return false;
@@ -75,9 +83,30 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
         return taken;
     }
 
+    /// <summary>Of states that agree in what is owed, one goes on where it has a value or a fact that none before it had.</summary>
+    private bool Sample(State state)
+    {
+        var kind = SignatureOf(state, Agreement.Duties);
+        if (!_sampled.TryGetValue(kind, out var known))
+        {
+            // Later rounds of a loop must find room, too.
+            if (_new.Count >= bound || _sampled.Count == bound * SampledRounds)
+                return false;
+            _sampled.Add(kind, known = []);
+        }
+
+        var before = known.Count;
+        known.UnionWith(state.Variables.Select(v => (object)(v.Key, v.Value)).Concat(state.Facts.Select(f => (object)(f.Key, f.Value))).Append(kind));
+        if (known.Count == before)
+            return false;
+        _seen.Add(state);
+        _new.Add(state);
+        return true;
+    }
+
     private bool Join(State state)
     {
-        var key = _agreement == Agreement.Nothing ? 0 : SignatureOf(state);
+        var key = _agreement == Agreement.Nothing ? 0 : SignatureOf(state, _agreement);
         if (_joined.TryGetValue(key, out var known))
         {
             var joined = StateJoin.Join(known, state, unknownFor);
@@ -117,16 +146,16 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     }
 
     /// <summary>What is owed, by whom and under which names, and at first also what other variables are; not what is known of conditions.</summary>
-    private int SignatureOf(State state)
+    private static int SignatureOf(State state, Agreement agreement)
     {
         unchecked
         {
             var hash = 17;
             foreach (var item in state.Objects.Values)
-                hash += Scattered(SignatureOf(item));
+                hash += Scattered(SignatureOf(item, agreement));
             foreach (var pair in state.Variables)
             {
-                if (_agreement == Agreement.AllButConditions || !Assumptions.IsPlain(pair.Value))
+                if (agreement == Agreement.AllButConditions || !Assumptions.IsPlain(pair.Value))
                     hash += Scattered((pair.Key.GetHashCode() * 13) ^ pair.Value.GetHashCode());
             }
 
@@ -142,7 +171,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
         }
     }
 
-    private int SignatureOf(AbstractObject item) => _agreement switch
+    private static int SignatureOf(AbstractObject item, Agreement agreement) => agreement switch
     {
         Agreement.AllButConditions => item.GetHashCode(),
         _ when item is ContainerObject { HoldsOnlyData: true } => item.Id,

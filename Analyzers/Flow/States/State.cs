@@ -93,11 +93,16 @@ internal sealed class State : IEquatable<State>
             _variables.Remove(member);
     }
 
-    public AbstractObject? Object(int id) => _objects.TryGetValue(id, out var found) ? found : null;
+    /// <exception cref="InsufficientExecutionStackException">Whatever goes round a cycle of objects comes by here: the member is given up, and the compiler's process lives on.</exception>
+    public AbstractObject? Object(int id)
+    {
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+        return _objects.TryGetValue(id, out var found) ? found : null;
+    }
 
     public T? Object<T>(Value? value)
         where T : AbstractObject =>
-        value is ReferenceValue reference && _objects.TryGetValue(reference.Id, out var found) ? found as T : null;
+        value is ReferenceValue reference ? Object(reference.Id) as T : null;
 
     public void Put(AbstractObject item) => _objects[item.Id] = item;
 

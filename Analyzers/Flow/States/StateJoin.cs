@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Flow;
@@ -175,6 +176,7 @@ internal static class StateJoin
                     StoredAgain = Earlier(one.StoredAgain, other.StoredAgain),
                     TakenAt = Earlier(one.TakenAt, other.TakenAt),
                     IsCounted = one.IsCounted && other.IsCounted,
+                    TwiceIn = Math.Max(one.TwiceIn, other.TwiceIn),
                     IsDueAsNumber = one.IsDueAsNumber && other.IsDueAsNumber,
                     IsImprecise = one.IsImprecise || other.IsImprecise || (!many && !SameDuties(one, other)),
                 };

@@ -36,9 +36,13 @@ internal static class FrameworkRanges
     /// <summary>The bounds of what a method of the framework's returns, whatever it is passed.</summary>
     public static (long Minimum, long Maximum) Of(IMethodSymbol method) => method.Name switch
     {
-        "IndexOf" or "LastIndexOf" or "IndexOfAny" or "LastIndexOfAny" or "IndexOfAnyExcept" or "IndexOfAnyInRange" or "FindIndex" or "FindLastIndex" or "Peek" or "ReadByte" => (-1, long.MaxValue),
-        "Read" or "ReadAsync" => (method.Parameters.IsEmpty ? -1 : 0, long.MaxValue),
+        "IndexOf" or "LastIndexOf" or "IndexOfAny" or "LastIndexOfAny" or "IndexOfAnyExcept" or "IndexOfAnyInRange" or "FindIndex" or "FindLastIndex" => (-1, long.MaxValue),
+        "Peek" or "ReadByte" when IsOfInput(method) => (-1, long.MaxValue),
+        "Read" or "ReadAsync" when IsOfInput(method) => (method.Parameters.IsEmpty ? -1 : 0, long.MaxValue),
         "Count" or "LongCount" or "RemoveAll" or "RemoveWhere" or "GetByteCount" or "GetBytes" or "GetCharCount" or "GetChars" or "GetLength" or "ReadAtLeast" or "ReadAtLeastAsync" or "ReadBlock" or "ReadBlockAsync" => (0, long.MaxValue),
         _ => s_any,
     };
+
+    /// <summary>Streams and readers tell how much they have read; <c>Volatile.Read</c> and a queue's <c>Peek</c> give any number.</summary>
+    private static bool IsOfInput(IMethodSymbol method) => method.ContainingType.Name == "Console" || method.ContainingNamespace.Name == "IO" || method.ContainingNamespace.ContainingNamespace?.Name == "IO";
 }

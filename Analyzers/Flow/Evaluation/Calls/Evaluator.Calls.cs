@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -368,13 +369,17 @@ internal sealed partial class Evaluator
         if (shared.Count > 0)
             return Share(method, shared, arguments, returnType, at);
         if (contract.Tracks is { } tracks && !(method.ReturnsVoid && method.MethodKind != MethodKind.Constructor))
-            return method.MethodKind == MethodKind.Constructor && at is IInvocationOperation ? MakeThis(method, tracks, at) : Acquire(returnType, tracks, at, method);
+            return method.MethodKind == MethodKind.Constructor && at is IInvocationOperation ? MakeThis(method, tracks, at) : AsEnumerator(Acquire(returnType, tracks, at, method), returnType, at);
         if (returned is { } outcome)
             return returnType.SpecialType == SpecialType.System_Boolean ? Value.Boolean(outcome) : AskedLater(outcome, arguments);
         if (method.MethodKind == MethodKind.Constructor)
             return MakeInstance(at, method.ContainingType);
         return ResultOfUnknown(at, returnType, receiver, arguments);
     }
+
+    /// <summary>A marked enumerator makes a copy at each step, as one of a marked sequence does.</summary>
+    private Value AsEnumerator(Value acquired, ITypeSymbol type, IOperation at) =>
+        type.MetadataName is "IEnumerator`1" or "IAsyncEnumerator`1" && S.Object<ContainerObject>(acquired) is { Acquires: not null } ? BeginEnumeration(acquired, at) : acquired;
 
     /// <summary>One obligation, two names; a slice stands for the same copy but counts part of its bytes.</summary>
     private Value Share(IMethodSymbol method, List<Value> shared, Passed[] arguments, ITypeSymbol returnType, IOperation at)

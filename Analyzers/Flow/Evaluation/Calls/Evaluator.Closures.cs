@@ -3,6 +3,8 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -19,13 +21,25 @@ internal sealed partial class Evaluator
     /// </summary>
     private TermValue Closure(IMethodSymbol function)
     {
-        if (Context.Graphs.Of(function, Context.CancellationToken) is not { } body || function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) is not { } syntax)
+        if (Context.Graphs.Of(function, Context.CancellationToken) is null || function.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) is not { } syntax)
             return new TermValue(TermKind.Closure, function);
-        var captured = body.Variables.Where(symbol => IsFresh(symbol, syntax) || _kept.Contains(symbol, SymbolEqualityComparer.Default))
+        var captured = UsedBy(function).Where(symbol => IsFresh(symbol, syntax) || _kept.Contains(symbol, SymbolEqualityComparer.Default))
             .Select(symbol => (Value)new TermValue(TermKind.Captured, symbol, S.Get(Variable.Of(symbol)) ?? Value.Null)).ToImmutableArray();
         if (!captured.Any(value => value.Contains(part => part is ReferenceValue or TermValue { Kind: TermKind.Closure })))
             captured = ImmutableArray<Value>.Empty;
         return new TermValue(TermKind.Closure, function, BodiesFrom(function).Any(part => part.Body.UsesThis) ? captured.Insert(0, ThisValue()) : captured);
+    }
+
+    /// <summary>What is settled where the root makes its lambdas.</summary>
+    public LambdaSurroundings Surroundings { get; } = new();
+
+    private void NoteSurroundings(IMethodSymbol lambda)
+    {
+        if (Frame.Caller is null && !S.IsDead && !OnlyBorrows)
+            Surroundings.Note(lambda, UsedBy(lambda).Where(IsUnchanged), S);
+
+        bool IsUnchanged(ISymbol variable) => variable is IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.Constructor } } or ILocalSymbol { IsRef: false } &&
+            SyntaxOf(variable, Context.CancellationToken) is { } declaration && !Writes.In(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>(static member => member is not GlobalStatementSyntax) ?? declaration.SyntaxTree.GetRoot(Context.CancellationToken), variable.Name).Any();
     }
 
     /// <summary>There is a new variable whenever the function's place is reached, and nothing writes it later.</summary>

@@ -2,6 +2,7 @@ using System;
 using System.Linq;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -40,8 +41,8 @@ internal sealed partial class Evaluator
     /// <summary>A stream or writer that may have something left to write, as far as the code tells.</summary>
     private bool IsWritten(IOperation? disposed)
     {
-        while (disposed is IConversionOperation converted)
-            disposed = converted.Operand;
+        while ((disposed is IFlowCaptureReferenceOperation held ? Context.Graphs.CapturedBy(Frame.Graph, held.Id) : (disposed as IConversionOperation)?.Operand) is { } same)
+            disposed = same;
         for (var type = disposed?.Type; type is not null; type = type.BaseType)
         {
             if (type.Name is "MemoryStream" or "StringWriter")

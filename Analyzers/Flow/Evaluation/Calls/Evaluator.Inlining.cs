@@ -15,7 +15,7 @@ internal sealed partial class Evaluator
     private const int MaximumDepth = 48;
 
     /// <summary>How many exits of a callee are kept apart.</summary>
-    private int MaximumExits => Context.Options.MaxStatesOfCallee / 2;
+    private int MaximumExits => _takesSamples ? KindsOfSamples : MaximumStatesOfCallee / 2;
 
     private sealed record Exit(State State, Value Value);
 
@@ -390,6 +390,8 @@ internal sealed partial class Evaluator
         var moved = Ids.Moved(new AcquisitionSite(
             site.Kind, argument ?? (stays ? site.Location : frame.PlaceInReceiver.GetLocation()), stays ? site.Origin : MemberWords.Of(frame.Made?.By ?? frame.Method!),
             site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, IsElement = site.IsElement, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
+        if (stays)
+            moved.KeptBy ??= site.KeptBy;
         var inner = Verdict.Of(site);
         inner.AnyMove |= !stays;
         Verdict.Of(moved).Reported |= inner.Reported;

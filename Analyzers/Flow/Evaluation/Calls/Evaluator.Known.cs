@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -462,6 +463,8 @@ internal sealed partial class Evaluator
             case "FindAll":
                 return new TermValue(TermKind.Slice, SliceKind.Part, values[0]);
             case "Copy" when CopiesDown(values, call):
+                return Value.Null;
+            case "Copy" when values.Length == 3 && S.Object<ContainerObject>(values[0]) is { } few && values[2].Equals(SizeOf(values[0])) && CopiesFew(few, values[1], Value.Zero, call):
                 return Value.Null;
             case "Copy" when values.Length >= 2 && S.Object<ContainerObject>(values[0]) is { } source:
                 var target = values[values.Length == 3 ? 1 : 2];

@@ -43,8 +43,8 @@ internal sealed partial class Evaluator
 
         if (task is TermValue { Kind: TermKind.Task } known)
             return await.Type is { TypeKind: TypeKind.Delegate } ? known[0] : Arrive(known[0]);
-        if (ResultOfAwaiter(await.Operation.Type) is { } result && Contracts.For(result).Tracks is { } tracks)
-            return Acquire(result.ReturnType, tracks, await, result);
+        if (await.Type is { } awaited && StepsOfAwaiting(await.Operation.Type).FirstOrDefault(step => Contracts.For(step).Tracks is not null) is { } marked)
+            return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
     }
 
@@ -60,8 +60,8 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>What brings the result of something awaitable that is no task.</summary>
-    private static IMethodSymbol? ResultOfAwaiter(ITypeSymbol? awaitable) =>
-        awaitable?.GetMembers("GetAwaiter").OfType<IMethodSymbol>().FirstOrDefault(m => m.Parameters.IsEmpty)?.ReturnType.GetMembers("GetResult").OfType<IMethodSymbol>().FirstOrDefault();
+    private static IEnumerable<IMethodSymbol> StepsOfAwaiting(ITypeSymbol? awaitable) =>
+        awaitable?.GetMembers("GetAwaiter").OfType<IMethodSymbol>().FirstOrDefault(m => m.Parameters.IsEmpty) is { } start ? start.ReturnType.GetMembers("GetResult").OfType<IMethodSymbol>().Append(start) : [];
 
     /// <summary>The task was awaited before, as one of several: it is complete.</summary>
     private bool HasArrived(Value task) =>

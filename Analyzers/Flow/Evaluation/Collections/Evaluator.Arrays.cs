@@ -156,10 +156,10 @@ internal sealed partial class Evaluator
             }
 
             var source = elements[i];
-            if (S.Object<ContainerObject>(source) is { } container)
+            if (S.Object<ContainerObject>(Underlying(source)) is { } container && !IsOfKeys(source))
             {
-                items.AddRange(container.AllItems);
-                isExact &= container.IsExact;
+                items.AddRange(Shown(container, source, collection.Elements[i]));
+                isExact &= container.IsExact && !IsPartial(source);
             }
             else
             {

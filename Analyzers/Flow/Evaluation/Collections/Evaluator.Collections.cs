@@ -181,6 +181,8 @@ internal sealed partial class Evaluator
 
     private void WriteElement(Value collection, Value[] keys, Value value, IOperation at)
     {
+        if (ReplacesEntry(collection, value, at))
+            return;
         if (S.Object<ContainerObject>(collection) is not { } container)
         {
             ForgetAnswersOf(collection);
@@ -255,7 +257,7 @@ internal sealed partial class Evaluator
         else
         {
             // What an owned collection held under a key before is not known to be absent, nor is what an earlier round put into a ring.
-            if (old is null && replaces && !container.Absent.Contains(key) && !(container.Length is null && new NewKeys(Frame.Owner.ContainingType).IsUsedBy(at.Syntax) && !EmptiesSlot(at, value)) && (MustReplace(container, key, at) ||
+            if (old is null && replaces && !container.Absent.Contains(key) && !(container.Length is null && new NewKeys(Frame.Owner.ContainingType).IsUsedBy(at.Syntax) && !EmptiesSlot(at, value)) && (MustReplace(container, key, at) || IsInFullArray(container, at) ||
                 (container.Owner is not null ? !container.IsExact && !key.Equals(container.Filled) && !IsRoomOfRing(container, key, value, at) : (SlotWrites.MayComeRound(at.Syntax) || IsUnderSharedKey(key, at)) && _choices.Either())))
             {
                 old = SomeItem(container.Whole(), key, at);
@@ -320,11 +322,13 @@ internal sealed partial class Evaluator
             value = Unknown(at, "of an entry");
         value = AsRunningSum(container.Id, AsKey(value), at);
         var isExact = container.IsExact && container.Items.Length < MaximumExactItems && !IsEntries(value) && (container.IsTally || !container.HasEqualData()) &&
-                      (!container.Items.Contains(value) || (container is { IsTally: true, Items.Length: < MaximumTallies } && value is ConstantValue && !Loops.IsInLoop(at.Syntax)) || (IsOneCopy(value) && !IsSet(at) && container.Items.Count(i => i.Equals(value)) == 1));
+                      (!container.Items.Contains(value) || (container is { IsTally: true, Items.Length: < MaximumTallies } && value is ConstantValue && !Loops.IsInLoop(at.Syntax)) || ((IsOneCopy(value) || value is TermValue { Kind: TermKind.Closure, Arguments: [var target] } && IsOneCopy(target)) && !IsSet(at) && container.Items.Count(i => i.Equals(value)) == 1));
 
         // Only a queue is taken from where nothing is added.
         if (at is not IInvocationOperation { TargetMethod: { Name: "Enqueue", ContainingType.Name: "Queue" or "ConcurrentQueue" } })
             container = container.Anonymize(k => k.Key.Equals(at is IInvocationOperation { TargetMethod: { Name: "AddLast", ContainingType.Name: "LinkedList" } } ? s_last : s_next));
+        if (!isExact)
+            NoteAddedAgain(container, value, at);
         var count = CountAfterAdding(container, at);
         S.Put(Changed(container) with { IsExact = isExact, IsTally = container.IsTally && value is ConstantValue, IsEmpty = IsEntries(value) && container.IsEmpty != false ? null : false, Count = IsEntries(value) ? null : count });
         var longer = (ContainerObject)S.Object(container.Id)!;

@@ -48,7 +48,11 @@ internal sealed partial class Evaluator
     /// <summary>Methods that take the next entry, or look at it; null for any other, and for other collections.</summary>
     private Value? Drained(IInvocationOperation call, IMethodSymbol method, Value target)
     {
-        if (method.Name is not ("Dequeue" or "Pop" or "Peek" or "TryDequeue" or "TryPop" or "TryPeek" or "TryTake") || S.Object<ContainerObject>(target) is not { } queue || IsOneAhead(queue, call) is not { } isThere)
+        if (method.Name is not ("Dequeue" or "Pop" or "Peek" or "TryDequeue" or "TryPop" or "TryPeek" or "TryTake") || S.Object<ContainerObject>(target) is not { } queue)
+            return null;
+
+        // One look at the first entry takes nothing out.
+        if ((method.Name is "Peek" or "TryPeek" && S.Object(DrainOf(queue.Id)) is null && !Loops.IsInLoop(call.Syntax)) || IsOneAhead(queue, call) is not { } isThere)
             return null;
         var isTried = method.Name.StartsWith("Try", System.StringComparison.Ordinal);
         if (S.IsDead || (!isThere && !isTried))

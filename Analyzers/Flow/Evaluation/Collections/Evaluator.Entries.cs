@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -52,6 +53,9 @@ internal sealed partial class Evaluator
         /// <summary>The delegate's result for a key and its group: <c>GroupBy(r => r.Term, (term, records) => …)</c></summary>
         Result,
 
+        /// <summary>A group of what a query makes of entries: that query, the second argument, over some of them.</summary>
+        Group,
+
         /// <summary>A row that code has put the entry into: the second argument, in which it is any element.</summary>
         Row,
 
@@ -65,6 +69,7 @@ internal sealed partial class Evaluator
         return shape switch
         {
             EntryShape.Indexed => Pair(new TermValue(TermKind.KeyOf, null, entry), entry),
+            EntryShape.Group => Over(query[1], entry),
             EntryShape.Row => query[1].Rewrite(part => part.Equals(AnyElement) ? entry : null),
             EntryShape.Result => InvokeClosure(query[1], new[] { key, entry }, null) ?? entry,
             _ => new TermValue(TermKind.Tuple, s_pair, key, InvokeClosure(query[1], new[] { query[2], entry }, null) ?? entry),
@@ -77,7 +82,10 @@ internal sealed partial class Evaluator
         if (S.Object<CopyObject>(Underlying(all)) is not { } copy || EntryOf(copy, Ids.Of(Frame, at.Syntax, "some entry"), at) is not { } entry)
             return null;
         var one = ProjectThrough(all, entry);
-        return InvokeClosure(selector, new[] { one }, at) is { } inner && Underlying(inner).Equals(one) ? Over(inner, all) : null;
+        return InvokeClosure(selector, new[] { one }, at) is not { } inner ? null
+            : Underlying(inner).Equals(one) ? Over(inner, all)
+            : all is TermValue { Data: EntryShape.Group } groups && Underlying(inner).Equals(entry) ? Over(inner, groups[0])
+            : S.Object<ContainerObject>(inner) is { IsExact: true, Items: [var only] } && only.Equals(one) ? all : null;
     }
 
     private static bool IsWhole(Value view) => view is ReferenceValue || (view is TermValue { Kind: TermKind.Slice, Data: SliceKind.Whole } whole && IsWhole(whole[0]));
@@ -114,8 +122,10 @@ internal sealed partial class Evaluator
     {
         if (!IsSystem(method.ContainingType))
             return null;
-        if (method.Name is "RemoveAt" or "RemoveAll" or "RemoveRange" or "RemoveWhere" or "Remove" && IsOfEntries(target))
+        if (method.Name is "RemoveAt" or "RemoveAll" or "RemoveRange" or "RemoveWhere" or "Remove" or "RemoveFirst" or "RemoveLast" or "SetItem" && IsOfEntries(target))
         {
+            if (IsAnsweredAnew(method))
+                return new TermValue(TermKind.Slice, SliceKind.Part, AsEntries(target));
             LeaveSome(target, method.Name == "RemoveAll" && IsClosure(values[0]) ? values[0] : null, call);
             return Unknown(call);
         }
@@ -132,7 +142,7 @@ internal sealed partial class Evaluator
                 return Filtered(entries, values[0], call);
             case "ConvertAll" when values.Length == 1 && IsClosure(values[0]):
                 return new TermValue(TermKind.Projection, null, entries, values[0]);
-            case "AsReadOnly" or "AsSpan" or "AsMemory" or "ToArray" or "ToList" or "ToImmutable":
+            case "AsReadOnly" or "AsSpan" or "AsMemory" or "ToArray" or "ToList" or "ToImmutable" or "Clone":
                 return entries;
             case "Find" or "FindLast" when values.Length == 1 && IsClosure(values[0]):
                 return OneOf(call, method, entries, new[] { entries, values[0] }, mayBeMissing: call.Type?.IsReferenceType == true);
@@ -161,8 +171,22 @@ internal sealed partial class Evaluator
     private ReferenceValue Changeable(TermValue list, Value entries, IOperation at)
     {
         var changeable = MakeContainer(at.Syntax, new[] { entries }, isExact: false, "entries");
+
+        // What it holds may be the very view that the list was: there that stays, or the collection would hold itself.
+        var made = S.Object(changeable.Id)!;
         S.Rewrite(value => value.Equals(list) ? changeable : null);
+        S.Put(made);
         return changeable;
+    }
+
+    /// <summary><c>entries[0] = default</c>: one is in the list no more. An entry that is put there changes places with another, as in a sort.</summary>
+    private bool ReplacesEntry(Value list, Value value, IOperation at)
+    {
+        if (HasKeys(at) || AsEntries(list) is not TermValue { Data: SliceKind.Whole } entries || EntriesIn(entries) is null)
+            return false;
+        if (S.Object<CopyObject>(value) is not { Whole: not 0 })
+            LeaveSome(list, null, at);
+        return true;
     }
 
     /// <summary>Some entries are removed: those that the condition is true of, or any.</summary>

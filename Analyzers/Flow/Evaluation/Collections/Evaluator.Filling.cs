@@ -44,16 +44,8 @@ internal sealed partial class Evaluator
         }
 
         var isPart = IsPartial(all);
-        foreach (var item in container.AllItems.ToArray())
-        {
-            if (!isPart)
-                AddItem(target, item, at);
-            else if (!IsSingle(item))
-                AddItem(target, Instantiate(item, Ids.Of(Frame, at.Syntax, "added"), "item"), at);
-            else if (_choices.Either())
-                AddItem(target, item, at);
-        }
-
+        foreach (var item in Shown(container, all, at))
+            AddItem(target, item, at);
         if ((!container.IsExact || isPart) && S.Object<ContainerObject>(target) is { } filled)
             S.Put(filled with { IsExact = false, IsEmpty = container.IsEmpty == false ? false : null, Count = null });
     }

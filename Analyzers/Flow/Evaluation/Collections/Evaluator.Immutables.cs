@@ -50,6 +50,11 @@ internal sealed partial class Evaluator
                 RemoveItem(container, item => item.Equals(values[0]), call);
                 AddItem(S.Get(changed)!, values[1], call);
                 break;
+            case "SetItem" when method.ContainingType.TypeArguments.Length == 1:
+                ItemAt(container, values[0], call);
+                if (S.Object<ContainerObject>(S.Get(changed)) is { } looked)
+                    Store(looked, values[0], values[1], call);
+                break;
             case "Reverse" or "Sort":
                 Reorder(S.Get(changed), isReversed: method.Name == "Reverse" && values.Length == 0);
                 break;

@@ -139,7 +139,7 @@ internal sealed partial class Evaluator
                 return Value.True;
             case "TryPeek" or "TryGetValue":
                 return TryLook(call, method, container, method.Name == "TryGetValue" && values.Length > 0 ? values[0] : null);
-            case "GetValueOrDefault" or "get_Item" or "ElementAtOrDefault" when values.Length >= 1:
+            case "GetValueOrDefault" or "get_Item" when values.Length >= 1:
                 return ItemOrNull(container, values[0], call);
             case "GetValueAtIndex" or "GetValue" when values.Length == 1:
                 return ElementAt(target, values[0], call);
@@ -200,6 +200,8 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.Slice, SliceKind.Part, target);
             case "ToImmutable" or "DrainToImmutable" or "MoveToImmutable":
                 return target;
+            case "CopyTo" when values.Length is 1 or 2 && !method.ContainingType.Name.Contains("Stack") && CopiesFew(container, values[0], values.ElementAtOrDefault(1) ?? Value.Zero, call):
+                return Value.Null;
             case "CopyTo" when values.Length >= 1:
                 if (container.AllItems.All(Assumptions.IsPlain))
                     ForgetNumbersIn(values[0], call);

@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -75,6 +76,8 @@ internal sealed partial class Evaluator
             return selector is null ? ofEntries : new TermValue(TermKind.Projection, null, ofEntries, selector);
         }
 
+        if (selector is null && EntriesIn(all) is not null && !IsPartial(all))
+            return new TermValue(TermKind.Projection, EntryShape.Group, Underlying(all), Over(all, AnyElement));
         if (S.Object<ContainerObject>(Underlying(all)) is not { } container || all is TermValue { Kind: TermKind.Projection })
             return null;
         var groups = GroupsOf(container, call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));

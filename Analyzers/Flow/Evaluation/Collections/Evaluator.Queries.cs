@@ -434,7 +434,7 @@ internal sealed partial class Evaluator
 
             if (S.Object<ContainerObject>(Underlying(part)) is not { } container)
                 return source;
-            items.AddRange(Seen(container, part));
+            items.AddRange(Shown(container, part, call.Arguments[0]));
             isExact &= container.IsExact && !IsPartial(part);
         }
 

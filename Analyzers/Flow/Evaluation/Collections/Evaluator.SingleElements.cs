@@ -48,6 +48,7 @@ internal sealed partial class Evaluator
                     ? EntryOf(copy, Ids.Of(Frame, call.Syntax, "one entry"), call, values.Length == 1 && !IsPartial(all) ? RangeOfEnd(copy, method.Name, call) : null)
                     : null;
             var isPlain = values.Length == 1 && !IsPartial(all);
+            mayBeMissing &= !(container.IsExact && !IsPartial(all) && values is [_, ConstantValue { Content: long index }] && index >= 0 && index < container.Items.Length);
             if (isPlain && method.Name.StartsWith("Last", StringComparison.Ordinal) && RunningSumAt(container, new TermValue(TermKind.Operator, UnaryOperatorKind.Hat, Value.One), call) is { } sum)
                 return sum;
             if (container.IsExact && isPlain && method.Name is not ("MinBy" or "MaxBy"))

@@ -241,6 +241,10 @@ internal sealed partial class Evaluator
     {
         if (state.IsDead || copy.IsBorrowed || copy.Whole != 0 || EndsProcess)
             return;
+
+        // Which entries are in which number is known only roughly on a single path, too.
+        if (_takesSamples && (copy.IsPartlyReported || Verdict.Of(copy.Site).AnyShare))
+            return;
         if (!IsJudged(copy.Site))
         {
             if (copy.IsPending || copy.NeedsRelease)

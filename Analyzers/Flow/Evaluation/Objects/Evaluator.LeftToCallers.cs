@@ -29,10 +29,12 @@ internal sealed partial class Evaluator
         if (_callers.Count == 0 || S.IsDead || into?.Contains(_callers.Contains) != true)
             return;
 
+        var copies = CountedWithin(value).Select(S.Object).OfType<CopyObject>().Union(CopiesWithin(value)).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedField).ToArray();
+
         // Where a handler puts a copy, nobody who is followed looks.
-        if (value is not AmountValue && (Frame.Root.IsRunByOthers || new PassedConstants(Context).IsNeverCalled(Frame.Root.Method!)))
+        if (copies.Length == 0 || (value is not AmountValue && (Frame.Root.IsRunByOthers || new PassedConstants(Context).IsNeverCalled(Frame.Root.Method!))))
             return;
-        foreach (var copy in CountedWithin(value).Select(S.Object).OfType<CopyObject>().Union(CopiesWithin(value)).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedField).ToArray())
+        foreach (var copy in copies)
         {
             var whole = S.Object(copy.Whole) as CopyObject ?? copy;
             Verdict.Of(whole.Site).AnyMove = true;

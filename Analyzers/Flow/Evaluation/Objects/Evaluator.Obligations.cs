@@ -88,8 +88,10 @@ internal sealed partial class Evaluator
         NoteFinally(record, copy);
         if ((copy.Release & ReleaseStates.Released) != 0 && (copy.Release & ReleaseStates.Open) == 0)
             Verdict.Note(record.UsedAfterRelease, Where(at, copy.Site), S.Path, portion, string.Empty);
+        if (!asNumber)
+            NoteMeanwhile(copy);
         var twice = AmountValue.Split(portion)
-            .Where(p => ((copy[p] & (PortionStates.AnyReport | PortionStates.Moved)) != 0 || IsPartReported(p)) && !copy.IsImprecise && !IsAnother(p))
+            .Where(p => ((copy[p] & (PortionStates.AnyReport | PortionStates.Moved)) != 0 || IsPartReported(p) || IsMetTwice(copy)) && !copy.IsImprecise && !IsAnother(p))
             .Aggregate(MemoryPortion.None, (all, p) => all | p);
         record.Reported |= portion & ~twice;
         if (twice != MemoryPortion.None)
@@ -218,6 +220,7 @@ internal sealed partial class Evaluator
             return;
         var record = Verdict.Of(copy.Site);
         record.Reported |= portion;
+        record.AnyShare = true;
         NoteFinally(record, copy);
         if ((copy[portion] & PortionStates.AnyReport) != 0 && !copy.IsMany && !copy.IsImprecise)
             Verdict.Note(record.ReportedTwice, Where(at, copy.Site), S.Path, portion, string.Empty);

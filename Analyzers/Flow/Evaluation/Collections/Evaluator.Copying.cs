@@ -1,0 +1,66 @@
+using System.Collections.Generic;
+using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Flow;
+
+/// <summary>Elements that go from one collection into another, which holds them as well from then on.</summary>
+internal sealed partial class Evaluator
+{
+    /// <summary>The elements that a view of the collection shows. Of a part that nothing more is known of, these are some: the others stay behind.</summary>
+    private Value[] Shown(ContainerObject container, Value view, IOperation at)
+    {
+        if (!IsPartial(view) || container.AllItems.Any(IsEntries))
+            return Seen(container, view);
+        var shown = new List<Value>();
+        foreach (var item in container.AllItems.ToArray())
+        {
+            if (!IsSingle(item))
+                shown.Add(Instantiate(item, Ids.Of(Frame, at.Syntax, "added"), "item"));
+            else if (_choices.Either())
+                shown.Add(item);
+        }
+
+        return [.. shown];
+    }
+
+    /// <summary>
+    /// A list is given what it holds already. Of many that are known by one name that is sure only outside of loops, and where the code looks for such, it means to leave them out.
+    /// </summary>
+    private void NoteAddedAgain(ContainerObject list, Value value, IOperation at)
+    {
+        if (list is not { IsMany: false, Owner: null } || !list.AllItems.Contains(value) || S.Object<CopyObject>(value) is not { IsPending: true, IsBorrowed: false, Whole: 0 } copy ||
+            at is not IInvocationOperation { TargetMethod: { Name: "Add" or "AddRange" or "Enqueue" or "Push", ContainingType.Name: "List" or "Queue" or "Stack" } } ||
+            (copy.IsMany && Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop)) || (NamesAfter(at.Syntax) with { From = 0 }).Overlaps(["Distinct", "DistinctBy", "HashSet", "ToHashSet", "Contains", "Remove"]))
+        {
+            return;
+        }
+
+        S.Put(copy with { TwiceIn = list.Id });
+    }
+
+    /// <summary>A loop goes through the list that has the copy twice.</summary>
+    private bool IsMetTwice(CopyObject copy) =>
+        copy.TwiceIn != 0 && S.Objects.Values.OfType<IterationObject>().Any(loop => loop is { IsPart: false, Current: { } current, Source: ReferenceValue list } && list.Id == copy.TwiceIn && Recency.Mentions(current, copy.Id));
+
+    /// <summary>An array that a marked member has handed out has a copy in each slot. A loop that writes there may move them about.</summary>
+    private bool IsInFullArray(ContainerObject array, IOperation write) =>
+        write is IAssignmentOperation { Target: IArrayElementReferenceOperation } && array is { IsExact: false, Owner: null, Length: null } && !Frame.PlacesLeadingTo(write.Syntax).Any(Loops.IsInLoop) &&
+        array.Items.Length > 0 && array.Items.All(item => S.Object<CopyObject>(item) is { Site.IsElement: true, IsBorrowed: false });
+
+    /// <summary><c>pages.CopyTo(slots, 1)</c>: a few elements take the places of others; false where either is not known one by one.</summary>
+    private bool CopiesFew(ContainerObject source, Value target, Value? offset, IOperation at)
+    {
+        if (source is not { IsExact: true, Keyed.Length: 0 } || S.Object<ContainerObject>(target) is not { IsExact: true, Keyed.Length: 0 } slots ||
+            offset is not ConstantValue { Content: long and >= 0 and var first } || first + source.Items.Length > slots.Items.Length)
+        {
+            return false;
+        }
+
+        for (var i = 0; i < source.Items.Length && S.Object<ContainerObject>(target) is { } now; i++)
+            Store(now, new ConstantValue(first + i), source.Items[i], at);
+        return true;
+    }
+}
