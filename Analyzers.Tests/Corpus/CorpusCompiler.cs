@@ -19,7 +19,7 @@ internal static class CorpusCompiler
     private static readonly string[] Families =
     [
         "System.Private.CoreLib.", "System.Runtime.dll", "System.Collections.", "System.Linq.", "System.Threading.", "System.Console.",
-        "System.Memory.", "System.ObjectModel.", "System.ComponentModel.Primitives.", "System.Diagnostics.Process.", "Microsoft.CSharp.",
+        "System.Memory.", "System.ObjectModel.", "System.ComponentModel.Primitives.", "System.Diagnostics.Process.", "System.Diagnostics.DiagnosticSource.", "Microsoft.CSharp.",
     ];
 
     private static readonly Lazy<CSharpCompilation> s_library = new(CreateLibrary);

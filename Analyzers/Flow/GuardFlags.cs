@@ -60,8 +60,7 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
     };
 
     /// <summary>The member itself, or what it calls of this object's.</summary>
-    private bool Mentions(IMethodSymbol method, string name) =>
-        CalledMembers.Reached(new[] { method }, type, cancellationToken).Any(source => source.DescendantNodes().OfType<IdentifierNameSyntax>().Any(identifier => identifier.Identifier.ValueText == name));
+    private bool Mentions(IMethodSymbol method, string name) => CalledMembers.NamesIn([method], type, cancellationToken).Contains(name);
 
     private bool HasReportBeside(SyntaxNode write) =>
         write.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block && block.Statements.OfType<ExpressionStatementSyntax>().Any(statement => statement.Expression is InvocationExpressionSyntax call && IsPassed(call));

@@ -30,7 +30,7 @@ internal sealed partial class OwnerAnalysis
                 return true;
             if (closed[0].Get(variable) is not ConstantValue set || closed.Any(c => !set.Equals(c.Get(variable))))
                 continue;
-            if (WasSet(open, flag, set) && !IsSetElsewhere(type, method, asked, member, set) && !(set.Equals(Value.False) && source.IsForgotten(flag)))
+            if (WasSet(open, flag, set) && !(set.Equals(Value.False) ? source.IsForgotten(flag) : IsSetElsewhere(type, method, asked, member, set)))
                 return true;
         }
 
@@ -84,7 +84,7 @@ internal sealed partial class OwnerAnalysis
     private bool IsLeftUndone(INamedTypeSymbol type, IMethodSymbol other, ISymbol flag, ISymbol member, ConstantValue set)
     {
         if (other.DeclaredAccessibility == Accessibility.Private || other.MethodKind == MethodKind.Destructor || MemberNames.LastPart(other.Name) is "Dispose" or "DisposeAsync" or "DisposeAsyncCore" ||
-            set.Equals(Value.False) || set.Equals(Value.Zero))
+            set.Equals(Value.Zero))
         {
             return false;
         }

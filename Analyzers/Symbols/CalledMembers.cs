@@ -28,9 +28,8 @@ internal static class CalledMembers
         while (pending.Count > 0)
         {
             var caller = pending.Pop();
-            foreach (var reference in (caller.PartialImplementationPart ?? caller).DeclaringSyntaxReferences)
+            foreach (var source in (caller.PartialImplementationPart ?? caller).DeclaringSyntaxReferences.SelectMany(reference => CodeOf(reference.GetSyntax(cancellationToken))))
             {
-                var source = reference.GetSyntax(cancellationToken);
                 yield return source;
                 foreach (var name in CallsIn(source).Where(IsOnThis).Select(NameOf).OfType<string>().Where(called.Add))
                     SourceTypes(type).SelectMany(t => t.GetMembers(name)).OfType<IMethodSymbol>().ToList().ForEach(pending.Push);
@@ -41,6 +40,15 @@ internal static class CalledMembers
     /// <summary>The source itself, and that of the members that it leads to.</summary>
     public static IEnumerable<SyntaxNode> Reached(SyntaxNode source, INamedTypeSymbol type) =>
         Reached(CallsIn(source).Where(IsOnThis).Select(NameOf).OfType<string>().SelectMany(name => type.GetMembers(name)).OfType<IMethodSymbol>(), type, CancellationToken.None).Prepend(source);
+
+    /// <summary>A primary constructor is declared by its whole type, of which it runs the initializers.</summary>
+    private static IEnumerable<SyntaxNode> CodeOf(SyntaxNode declaration) => declaration is TypeDeclarationSyntax type
+        ? type.Members.Where(member => member is FieldDeclarationSyntax { Declaration.Variables: [{ Initializer: not null }, ..] } or PropertyDeclarationSyntax { Initializer: not null })
+        : [declaration];
+
+    /// <summary>The names in the members, and in those that they call in turn.</summary>
+    public static HashSet<string> NamesIn(IEnumerable<IMethodSymbol> members, INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        [.. Reached(members, type, cancellationToken).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText)];
 
     private static IEnumerable<ExpressionSyntax> CallsIn(SyntaxNode source) => source.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(call => call.Expression);
 

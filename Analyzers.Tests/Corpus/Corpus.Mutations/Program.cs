@@ -83,14 +83,10 @@ foreach (var program in telling)
     }
 }
 
-if (!await PassAsync(-1).ConfigureAwait(false))
-    throw new InvalidOperationException("The tests of contracts and states fail without a change: build them anew.");
-foreach (var mutant in survivors)
-{
-    var file = FileOf(mutant);
-    var hasTests = file.StartsWith("Contracts", StringComparison.Ordinal) || file.StartsWith(Path.Combine("Flow", "States"), StringComparison.Ordinal);
-    Tell(mutant, hasTests && !await PassAsync(mutant.Id).ConfigureAwait(false) ? "noticed by a test" : null);
-}
+if (!await PassAsync([-1]).ConfigureAwait(false))
+    throw new InvalidOperationException("The tests fail without a change: build them anew.");
+foreach (var some in survivors.Chunk(6))
+    await TestAsync(some).ConfigureAwait(false);
 
 return killed < 0.8 * tried ? 1 : 0;
 
@@ -139,11 +135,22 @@ async Task<bool[]> ReachedAsync(int program)
     return verdict.IsRight ? result : throw new InvalidOperationException(verdict.Describe());
 }
 
-// Whether the tests of contracts and states pass with a change made; -1 is none.
-async Task<bool> PassAsync(int mutant)
+// Where the tests pass with several changes made, they notice none of them.
+async Task TestAsync(IMutant[] together)
 {
-    var start = new ProcessStartInfo(Path.Combine(tests, "MemTrace.Analyzers.Tests"), ["--filter-class", "*.Contracts.*", "*.StateJoinTests", "--stop-on-fail", "on"]) { RedirectStandardOutput = true };
-    start.Environment[MutatedAnalyzers.Variable] = $"{mutant}";
+    var pass = await PassAsync(together.Select(mutant => mutant.Id)).ConfigureAwait(false);
+    if (pass || together.Length == 1)
+        Array.ForEach(together, mutant => Tell(mutant, pass ? null : "noticed by a test"));
+    foreach (var half in pass || together.Length == 1 ? [] : together.Chunk((together.Length + 1) / 2))
+        await TestAsync(half).ConfigureAwait(false);
+}
+
+// Whether the tests of contracts, states, messages and cancellation pass with the changes made; -1 is none.
+async Task<bool> PassAsync(IEnumerable<int> changes)
+{
+    string[] classes = ["*.Contracts.*", "*.StateJoinTests", "*.FindingMessageTests", "*.FindingPathTests", "*.CancellationTests"];
+    var start = new ProcessStartInfo(Path.Combine(tests, "MemTrace.Analyzers.Tests"), ["--filter-class", .. classes, "--stop-on-fail", "on"]) { RedirectStandardOutput = true };
+    start.Environment[MutatedAnalyzers.Variable] = string.Join(',', changes);
     using var process = Process.Start(start)!;
     await process.StandardOutput.ReadToEndAsync().ConfigureAwait(false);
     await process.WaitForExitAsync().ConfigureAwait(false);

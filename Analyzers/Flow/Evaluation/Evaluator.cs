@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -433,9 +434,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         left.Equals(Value.True) || right.Equals(Value.True) ? Value.True :
         left.Equals(Value.False) ? right : right.Equals(Value.False) ? left : new TermValue(TermKind.Or, null, left, right);
 
-    private static bool IsNumeric(ITypeSymbol? type) =>
-        type is not null && (type.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_Double ||
-                             type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T && IsNumeric(((INamedTypeSymbol)type).TypeArguments[0]));
+    private static bool IsNumeric(ITypeSymbol? type) => NumericTypes.IsNumeric(type);
 
     /// <summary>Splits the current state by a condition and goes on in one half.</summary>
     private bool Choose(Value condition)

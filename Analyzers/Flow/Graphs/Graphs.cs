@@ -156,8 +156,7 @@ internal sealed class Graphs(Compilation compilation)
     }
 
     /// <summary>The names in the method, and in the members of its type that it leads to.</summary>
-    public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ =>
-        [.. CalledMembers.Reached([method], method.ContainingType, CancellationToken.None).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText)]);
+    public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ => CalledMembers.NamesIn([method], method.ContainingType, CancellationToken.None));
 
     /// <summary>The type sets its field or property not only while an instance is made.</summary>
     public bool IsSetInMembers(ISymbol member) =>

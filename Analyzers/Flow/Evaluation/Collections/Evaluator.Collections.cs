@@ -466,7 +466,7 @@ internal sealed partial class Evaluator
                 if (!IsPartial(inner))
                     places.Add(Hold(ForEveryOne(item, Projected)));
                 else if (!IsOneCopy(item) || _choices.Either())
-                    places.Add(Hold(Projected(item)));
+                    places.Add(Hold(Projected(S.Object<CopyObject>(item) is { IsMany: true } ? Instantiate(item, Ids.Of(Frame, at.Syntax, "projected"), "item") : item)));
             }
 
             var results = places.Select(held => S.Get(held) ?? Value.Null).ToArray();

@@ -45,6 +45,22 @@ internal sealed partial class Evaluator
     private bool IsMetTwice(CopyObject copy) =>
         copy.TwiceIn != 0 && S.Objects.Values.OfType<IterationObject>().Any(loop => loop is { IsPart: false, Current: { } current, Source: ReferenceValue list } && list.Id == copy.TwiceIn && Recency.Mentions(current, copy.Id));
 
+    /// <summary>Methods that copy a list, an array or a piece of memory which has some of a collection's elements; null of any other.</summary>
+    private Value? KnownOfPart(IInvocationOperation call, IMethodSymbol method, TermValue part, Value[] values)
+    {
+        if (!IsSystem(method.ContainingType) || S.Object<ContainerObject>(Underlying(part)) is not { Acquires: null })
+            return null;
+        if (method.Name == "CopyTo" && values.Length > 0)
+            AddAll(values[0], part, call);
+        return method.Name switch
+        {
+            "ToArray" or "Clone" => Materialize(call, part),
+            "ConvertAll" when values is [var made] && IsClosure(made) => Materialize(call, new TermValue(TermKind.Projection, null, part, made)),
+            "CopyTo" => Value.Null,
+            _ => null,
+        };
+    }
+
     /// <summary>An array that a marked member has handed out has a copy in each slot. A loop that writes there may move them about.</summary>
     private bool IsInFullArray(ContainerObject array, IOperation write) =>
         write is IAssignmentOperation { Target: IArrayElementReferenceOperation } && array is { IsExact: false, Owner: null, Length: null } && !Frame.PlacesLeadingTo(write.Syntax).Any(Loops.IsInLoop) &&

@@ -242,8 +242,8 @@ internal sealed partial class Evaluator
         if (state.IsDead || copy.IsBorrowed || copy.Whole != 0 || EndsProcess)
             return;
 
-        // Which entries are in which number is known only roughly on a single path, too.
-        if (_takesSamples && (copy.IsPartlyReported || Verdict.Of(copy.Site).AnyShare))
+        // Which entries are in which number, and which of many elements in which list, is known only roughly on a single path, too.
+        if (_takesSamples && (copy.IsMany || copy.IsPartlyReported || Verdict.Of(copy.Site).AnyShare))
             return;
         if (!IsJudged(copy.Site))
         {
