@@ -45,6 +45,11 @@ internal static class ChainGenerator
         ["if (!$.IsEmpty) $ = $.RemoveAt(0);", "if (!$.IsEmpty) $ = $.SetItem(0, @);", "$ = $.RemoveAll(e => Sink.Flag());", "if (a) $ = $.Clear();"],
         []);
 
+    private static readonly Kind Set = new(
+        ["$.Add(@);", "$.UnionWith([@]);", "$.TrimExcess();"],
+        ["$.RemoveWhere(e => Sink.Flag());", "if ($.Count > 0) $.Remove($.First());", "if (a) $.Clear();"],
+        []);
+
     private static readonly (string Code, Kind Kind)[] Keeping =
     [
         ("$.ToList()", List), ("new List<#>($)", List), ("$.ToArray()", Array), ("new Queue<#>($)", Queue), ("new ConcurrentQueue<#>($)", Queue), ("new Stack<#>($)", Stack), ("new ConcurrentStack<#>($)", Stack),
@@ -52,6 +57,15 @@ internal static class ChainGenerator
         ("$.Select(e => e)", Query), ("Enumerable.Reverse($)", Query), ("$.OrderBy(e => %)", Query), ("$.Append(@)", Query), ("$.Prepend(@)", Query), ("$.Concat([@])", Query), ("$.Cast<#>()", Query), ("$.OfType<#>()", Query),
         ("$.Chunk(2).SelectMany(page => page)", Query), ("$.GroupBy(e => %).SelectMany(group => group)", Query), ("$.Index().Select(pair => pair.Item)", Query), ("$.Select(e => (e, 1)).Select(pair => pair.Item1)", Query),
         ("$.ToLookup(e => %).SelectMany(group => group)", Query), ("$.SelectMany(e => new[] { e })", Query), ("$.ToList().AsReadOnly()", Query),
+    ];
+
+    /// <summary>Entries may be equal, copies are not.</summary>
+    private static readonly (string Code, Kind Kind)[] KeepingCopies =
+    [
+        ("$.ToHashSet()", Set), ("new HashSet<#>($)", Set), ("$.Distinct()", Query), ("$.Union([@])", Query), ("$.ToDictionary(e => e, e => 1).Keys", Query), ("$.Index().ToDictionary(pair => pair.Index, pair => pair.Item).Values", Query),
+        ("$.Select((e, i) => KeyValuePair.Create(i, e)).ToDictionary().Select(pair => pair.Value)", Query), ("Task.WhenAll($.Select(e => Task.FromResult(e))).Result", Array), ("$.Select(e => new { Held = e }).Select(row => row.Held)", Query),
+        ("$.Select(e => (object)e).Cast<#>()", Query), ("$.Select(e => e.Named(\"n\"))", Query), ("$.Where(e => e != null)", Query), ("$.Where(e => !e.IsEmpty)", Query), ("$.OrderBy(e => %).ThenBy(e => 1)", Query),
+        ("(from e in $ let turn = 1 orderby turn select e)", Query), ("$.Aggregate(new List<#>(), (all, e) => { all.Add(e); return all; })", List), ("$.Select(e => new Lazy<#>(() => e)).Select(held => held.Value)", Query),
     ];
 
     private static readonly string[] Losing = ["$.Skip(1)", "$.Take(1)", "$.SkipLast(1)", "$.TakeLast(1)", "$.Where(e => Sink.Flag())", "$.TakeWhile(e => Sink.Flag())", "$.SkipWhile(e => Sink.Flag())", "$.Concat($)", "$.Where((e, i) => i > 0)"];
@@ -79,12 +93,14 @@ internal static class ChainGenerator
             var changes = step == faulty ? kind.Losing : kind.Keeping;
             if (changes.Length > 0 && random.Next(3) > 0)
             {
-                Write(Any(changes));
+                Write(random.Next(4) == 0 ? $"void Change~() {{ {Any(changes)} }} Change~();" : Any(changes));
                 continue;
             }
 
-            (var next, kind) = step == faulty ? (Any(Losing), Query) : Any(Keeping);
-            Write($"var c{name + 1} = {next};");
+            (var next, kind) = step == faulty ? (Any(Losing), Query) : Any(ofEntries ? Keeping : [.. Keeping, .. KeepingCopies]);
+            Write(kind == Query && random.Next(4) == 0
+                ? $"static IEnumerable<#> Step~(IEnumerable<#> given, Cache cache) => {next.Replace("$", "given", StringComparison.Ordinal)}; var c{name + 1} = Step~($, cache);"
+                : $"var c{name + 1} = {next};");
             name++;
         }
 

@@ -19,7 +19,7 @@ internal sealed class LostForCallers(AnalysisContext context)
     {
         if (verdict.Followed.Count > 0)
             _callers.Add((root, verdict));
-        _handedOut.UnionWith(verdict.Records.Where(one => one.Record.AnyMove).Select(one => one.Site.Location));
+        _handedOut.UnionWith(verdict.Records.Where(one => one.Record.AnyMove && one.Site.IsElement).Select(one => one.Site.Location));
         foreach (var finding in findings.Where(finding => finding is { IsLoss: true, IsContent: false, IsOfOwnedField: false, KeptBy: null } && root is { HasNoCallers: false, Body.IsIterator: false } && !Evaluator.TakersOf(root).Any()))
             _doubtful[finding] = root.Method;
     }
@@ -34,7 +34,7 @@ internal sealed class LostForCallers(AnalysisContext context)
         !seeing.Any(caller => caller.Verdict.LostInCallees.Contains(finding.Location) ||
             caller.Verdict.Records.Any(kept => kept.Record.IsPerhapsLost && SymbolEqualityComparer.Default.Equals(kept.Site.KeptBy?.OriginalDefinition, method)));
 
-    /// <summary>A caller finds that the same copy is reported in part: that says more than that the private code leaves some of it out.</summary>
+    /// <summary>A caller finds that the same copies are reported in part: that says more than that the private code leaves some of them out.</summary>
     public bool IsToldBetter(Finding finding, Finding other) =>
         finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath && other.Kind == FindingKind.PartlyReported &&
         _doubtful.TryGetValue(finding, out var method) && (other.Location == finding.Location || (method is not null && other.Origin == MemberWords.Of(method) && _handedOut.Contains(finding.Location)));

@@ -472,6 +472,10 @@ internal sealed partial class Evaluator
                     AddItem(target, item, call);
                 FillAs(target, source.Filled);
                 return Value.Null;
+            case "Copy" when values is [TermValue { Kind: TermKind.Slice } view, var into, _]:
+                AddAll(into, view, call);
+                FillAs(into, SizeOf(view));
+                return Value.Null;
             default:
                 return null;
         }

@@ -27,7 +27,7 @@ internal sealed partial class Evaluator
     private Value? Distinct(IInvocationOperation call, Value source)
     {
         if (!AreAll(source, IsComparedByReference))
-            return null;
+            return IsProjected(source) && call.TargetMethod.TypeArguments is [var element] && Contracts.IsReportable(element) && IsComparedByReference(element) ? source : null;
         return S.Object<ContainerObject>(source) is { Acquires: null, IsExact: true } few ? MakeContainer(call.Syntax, few.AllItems.Distinct(), part: "distinct") : source;
     }
 

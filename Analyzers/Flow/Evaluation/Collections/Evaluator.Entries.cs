@@ -159,7 +159,7 @@ internal sealed partial class Evaluator
                 return Value.Null;
             case "Sort" or "Reverse" or "TrimExcess" or "EnsureCapacity":
                 return Value.Null;
-            case "Add" or "AddRange" or "Insert" or "InsertRange" when target is TermValue list:
+            case "Add" or "AddRange" or "Insert" or "InsertRange" or "Clear" when target is TermValue list:
                 target = Changeable(list, held, call);
                 return null;
             default:

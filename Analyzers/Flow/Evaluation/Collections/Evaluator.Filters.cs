@@ -110,7 +110,7 @@ internal sealed partial class Evaluator
             return false;
         var saved = S;
         S = S.Clone();
-        var groups = Summarize(container);
+        var groups = Summarize(container).RemoveAll(group => S.Object<CopyObject>(group) is { IsBorrowed: true } && container.AllItems.Any(item => S.Object<CopyObject>(item) is { IsBorrowed: false }));
         var summarized = S;
         S = saved;
 

@@ -336,6 +336,9 @@ internal sealed partial class Evaluator
                 continue;
             }
 
+            // Beside entries may stand one that is no copy's.
+            if (HasEntries(Underlying(all)) && CopiesIn(item).Count == 0)
+                continue;
             if (S.Object<ContainerObject>(Underlying(inner)) is not { } held || held.AllItems.Any(result => IsOfSeveral(result, known)))
                 return null;
             items.AddRange(held.AllItems);
