@@ -14,6 +14,9 @@ public sealed class ProofTests
     /// <summary>The same of the wider grammar: none at present.</summary>
     private static readonly HashSet<int> KnownWide = [];
 
+    /// <summary>The same of the chains: an element that a query or a slot has twice, entries that are put back or taken off the end, a <c>Lazy</c> for each element.</summary>
+    private static readonly HashSet<int> KnownChains = [20, 26, 33, 37, 39, 62, 85, 176, 177, 194, 200];
+
     /// <summary>The first seed of each test.</summary>
     public static TheoryData<int> FirstSeeds => [.. Enumerable.Range(0, 20).Select(i => 1 + (i * ProgramsPerTest))];
 
@@ -27,6 +30,11 @@ public sealed class ProofTests
     [Theory]
     [MemberData(nameof(FirstWideSeeds))]
     public Task ProgramsOfTheWiderGrammar_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.GenerateWide, KnownWide);
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(1 + ProgramsPerTest)]
+    public Task ChainsOfCollectionsAndQueries_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ChainGenerator.Generate, KnownChains);
 
     /// <summary>Owners are analysed only, so what the analyzers must say of them is known from how they are made.</summary>
     [Fact]

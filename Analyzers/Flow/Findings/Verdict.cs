@@ -47,6 +47,9 @@ internal sealed class SiteRecord
     /// <summary>Bytes of several entries or elements were reported as one number.</summary>
     public bool AnySum { get; set; }
 
+    /// <summary>Code looks at its entries.</summary>
+    public bool AnyEntry { get; set; }
+
     /// <summary>Numbers that count some of its entries were reported.</summary>
     public bool AnyShare { get; set; }
 

@@ -19,7 +19,7 @@ internal sealed class LostForCallers(AnalysisContext context)
     {
         if (verdict.Followed.Count > 0)
             _callers.Add((root, verdict));
-        _handedOut.UnionWith(verdict.Records.Where(one => one.Record.AnyMove && one.Site.IsElement).Select(one => one.Site.Location));
+        _handedOut.UnionWith(verdict.Records.Where(one => one.Record.AnyMove && (one.Site.IsElement || one.Record.AnyEntry)).Select(one => one.Site.Location));
         foreach (var finding in findings.Where(finding => finding is { IsLoss: true, IsContent: false, IsOfOwnedField: false, KeptBy: null } && root is { HasNoCallers: false, Body.IsIterator: false } && !Evaluator.TakersOf(root).Any()))
             _doubtful[finding] = root.Method;
     }

@@ -63,7 +63,7 @@ internal sealed partial class Evaluator
 
     /// <summary>An array that a marked member has handed out, or a copy of one, has a copy in each slot. A loop that writes there may move them about.</summary>
     private bool IsInFullArray(ContainerObject array, IOperation write) =>
-        write is IAssignmentOperation { Target: IArrayElementReferenceOperation } && array is { IsExact: false, Owner: null, Filled: null or TermValue { Kind: TermKind.Size } } && !Frame.PlacesLeadingTo(write.Syntax).Any(Loops.IsInLoop) &&
+        write is IAssignmentOperation { Target: IArrayElementReferenceOperation } && array is { IsExact: false, Owner: null } && (array.Length is null || array.Length.Equals(array.Filled)) && !Frame.PlacesLeadingTo(write.Syntax).Any(Loops.IsInLoop) &&
         array.Items.Length > 0 && array.Items.All(item => S.Object<CopyObject>(item) is { Site.IsElement: true, IsBorrowed: false });
 
     /// <summary><c>pages.CopyTo(slots, 1)</c>: a few elements take the places of others; false where either is not known one by one.</summary>

@@ -19,6 +19,8 @@ internal sealed partial class Evaluator
     {
         if (TypeShapes.SequenceElement(copy.Site.Type) is { } element && IsNumeric(element) || (!isProjected && IsNumeric(EntryType(at))))
             return null;
+        if (!copy.IsBorrowed)
+            Verdict.Of(copy.Site).AnyEntry = true;
         Fresh(id);
         S.Put(copy with { Id = id, IsMany = false, Whole = copy.Id, IsPartlyReported = false, Version = 0, Range = range, Counted = default });
         return new ReferenceValue(id);
