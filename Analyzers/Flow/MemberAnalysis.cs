@@ -127,11 +127,12 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     }
 
     /// <summary>Follows some paths of the root once more, each by itself: a fault that they show is added to what the joined paths have shown.</summary>
-    private static void FollowSamples(Evaluator evaluator, Frame frame, IReadOnlyList<State> entries, Verdict verdict)
+    private void FollowSamples(Evaluator evaluator, Frame frame, IReadOnlyList<State> entries, Verdict verdict)
     {
         try
         {
-            evaluator.TakeSamples();
+            // The steps of a long body are dear, and few of them come to its end.
+            evaluator.TakeSamples(frame.Graph.Blocks.Length switch { <= 120 => context.Options.MaxWork / 2, <= 250 => context.Options.MaxWork / 8, _ => 0 });
             Follow(evaluator, frame, entries, verdict);
         }
         catch (WorkExceededException)

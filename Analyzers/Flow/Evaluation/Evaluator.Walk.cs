@@ -62,8 +62,9 @@ internal sealed partial class Evaluator
     /// <summary>Paths were joined that differ in what is owed, which may hide a fault.</summary>
     public bool HasBlurred { get; private set; }
 
-    /// <summary>From here on no states are joined: where there are too many, a sample of them goes on. What such a run finds is so; what it does not find may be so as well.</summary>
-    public void TakeSamples() => (_takesSamples, _work) = (true, Context.Options.MaxWork / 2);
+    /// <summary>From here on no states are joined: where there are too many, a sample of them goes on. What such a run finds is so; it may overlook the rest.</summary>
+    /// <param name="steps">How many it may take.</param>
+    public void TakeSamples(int steps) => (_takesSamples, _work) = (true, Context.Options.MaxWork - steps);
 
     private void Spend()
     {

@@ -2,7 +2,6 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
-using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Flow;

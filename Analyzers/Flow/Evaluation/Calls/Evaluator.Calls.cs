@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
