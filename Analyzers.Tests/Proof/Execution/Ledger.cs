@@ -17,6 +17,7 @@ public sealed class Ledger
     private readonly Dictionary<Exception, HashSet<int>> _uncaught = [];
     private Exception? _inFlight;
     private int _fuel = 400;
+    private int _calls = 100_000;
 
     /// <param name="choices">Where the run's answers come from.</param>
     public Ledger(ChoicePath choices) => Choices = choices;
@@ -83,6 +84,9 @@ public sealed class Ledger
     /// <summary>An opaque call is about to take effect; where somebody looks, it may throw instead.</summary>
     internal void MayThrow()
     {
+        // A foreach may be endless too.
+        if (--_calls < 0)
+            throw new OutOfFuelException();
         if (_regions.Count == 0)
             return;
         var exceptions = _regions.SelectMany(region => region.Caught).DistinctBy(make => make().GetType()).ToList();

@@ -469,7 +469,7 @@ internal sealed partial class Evaluator
                 var target = values[values.Length == 3 ? 1 : 2];
                 foreach (var item in source.AllItems.ToArray())
                     AddItem(target, item, call);
-                FillAs(target, source.Filled);
+                FillAs(target, source.Filled ?? (values.Length == 3 && values[2].Equals(SizeOf(values[0])) ? values[2] : null));
                 return Value.Null;
             case "Copy" when values is [TermValue { Kind: TermKind.Slice } view, var into, _]:
                 AddAll(into, view, call);
