@@ -16,6 +16,9 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        // An amount that keeps a total as well, `trace.Add(Interlocked.Add(ref _total, bytes))`, cannot just be replaced.
+        if (fault.Node.DescendantNodesAndSelf().Any(node => node is ArgumentSyntax { RefKindKeyword.Text: "ref" } or AssignmentExpressionSyntax { Parent: not ExpressionStatementSyntax and not LambdaExpressionSyntax }))
+            yield break;
         yield return new FixProposal("Report the copy itself", "MemTrace.MT1005.Copy", new[] { WholeReport.ByCopy(fault, new SourceEdit(fault.Source)) }.OfType<SourceEdit>());
         yield return new FixProposal("Use the copy's byte count", "MemTrace.MT1005.Bytes", Edits(fault));
         yield return new FixProposal("Check the conversion", "MemTrace.MT1005.Checked", Checks(fault));
