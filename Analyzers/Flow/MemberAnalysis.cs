@@ -85,7 +85,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                     return evaluator;
                 var callers = new PassedConstants(context);
                 var entries = callers.Entries(frame.Method, entry);
-                Follow(evaluator, frame, [.. entries.Select(state => state.Clone())], verdict);
+                Follow(evaluator, frame, entries, verdict);
                 _surroundings.Add(evaluator.Surroundings);
                 if (evaluator is { HasBlurred: true, OnlyBorrows: false })
                     FollowSamples(evaluator, frame, entries, verdict);
@@ -129,10 +129,13 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     /// <summary>Follows some paths of the root once more, each by itself: a fault that they show is added to what the joined paths have shown.</summary>
     private void FollowSamples(Evaluator evaluator, Frame frame, IReadOnlyList<State> entries, Verdict verdict)
     {
+        // The steps of a long body are dear, and few of them come to its end.
+        var blocks = frame.Graph.Blocks.Length;
+        if (blocks > 250)
+            return;
         try
         {
-            // The steps of a long body are dear, and few of them come to its end.
-            evaluator.TakeSamples(frame.Graph.Blocks.Length switch { <= 120 => context.Options.MaxWork / 2, <= 250 => context.Options.MaxWork / 8, _ => 0 });
+            evaluator.TakeSamples(context.Options.MaxWork / (blocks <= 120 ? 2 : 8));
             Follow(evaluator, frame, entries, verdict);
         }
         catch (WorkExceededException)

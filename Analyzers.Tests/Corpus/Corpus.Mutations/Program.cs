@@ -140,8 +140,12 @@ async Task TestAsync(IMutant[] together)
 {
     var pass = await PassAsync(together.Select(mutant => mutant.Id)).ConfigureAwait(false);
     if (pass || together.Length == 1)
+    {
         Array.ForEach(together, mutant => Tell(mutant, pass ? null : "noticed by a test"));
-    foreach (var half in pass || together.Length == 1 ? [] : together.Chunk((together.Length + 1) / 2))
+        return;
+    }
+
+    foreach (var half in together.Chunk((together.Length + 1) / 2))
         await TestAsync(half).ConfigureAwait(false);
 }
 

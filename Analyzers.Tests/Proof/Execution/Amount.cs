@@ -6,6 +6,7 @@ namespace MemTrace.Analyzers.Tests.Proof.Execution;
 internal static class Amount
 {
     private const int BitsPerDigit = 3;
+    private const int DigitsOfOne = (1 << (2 * BitsPerDigit)) - 1;
     private const int MaxCopies = 63 / (2 * BitsPerDigit);
 
     /// <summary>The bytes of a portion of a copy; zero for a borrow.</summary>
@@ -26,7 +27,7 @@ internal static class Amount
     {
         foreach (var copy in Ledger.Current.Copies)
         {
-            copy.IsCountedAsNumber |= (bytes & ((1 << (2 * BitsPerDigit)) - 1)) != 0;
+            copy.IsCountedAsNumber |= (bytes & DigitsOfOne) != 0;
             for (var times = bytes & 7; times > 0; times--)
                 copy.Report(MemoryPortion.Dangling);
             for (var times = (bytes >> BitsPerDigit) & 7; times > 0; times--)
@@ -40,7 +41,7 @@ internal static class Amount
     {
         foreach (var copy in Ledger.Current.Copies)
         {
-            if ((bytes & ((1 << (2 * BitsPerDigit)) - 1)) != 0 && copy.HasReleaseHalf)
+            if ((bytes & DigitsOfOne) != 0 && copy.HasReleaseHalf)
                 copy.Release(asNumber: true);
             bytes >>= 2 * BitsPerDigit;
         }

@@ -32,10 +32,13 @@ internal sealed partial class Evaluator
     /// <summary>What is settled where the root makes its lambdas.</summary>
     public LambdaSurroundings Surroundings { get; } = new();
 
+    /// <summary>What each lambda captures and nothing writes: the source tells, whatever the state.</summary>
+    private readonly Dictionary<IMethodSymbol, ISymbol[]> _unchanged = new(SymbolEqualityComparer.Default);
+
     private void NoteSurroundings(IMethodSymbol lambda)
     {
         if (Frame.Caller is null && !S.IsDead && !OnlyBorrows)
-            Surroundings.Note(lambda, UsedBy(lambda).Where(IsUnchanged), S);
+            Surroundings.Note(lambda, _unchanged.TryGetValue(lambda, out var known) ? known : _unchanged[lambda] = [.. UsedBy(lambda).Where(IsUnchanged)], S);
 
         bool IsUnchanged(ISymbol variable) => variable is IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.Constructor } } or ILocalSymbol { IsRef: false } &&
             SyntaxOf(variable, Context.CancellationToken) is { } declaration && !Writes.In(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>(static member => member is not GlobalStatementSyntax) ?? declaration.SyntaxTree.GetRoot(Context.CancellationToken), variable.Name).Any();

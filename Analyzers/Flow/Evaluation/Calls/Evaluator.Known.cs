@@ -463,13 +463,14 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.Slice, SliceKind.Part, values[0]);
             case "Copy" when CopiesDown(values, call):
                 return Value.Null;
-            case "Copy" when values.Length == 3 && S.Object<ContainerObject>(values[0]) is { } few && values[2].Equals(SizeOf(values[0])) && CopiesFew(few, values[1], Value.Zero, call):
-                return Value.Null;
             case "Copy" when values.Length >= 2 && S.Object<ContainerObject>(values[0]) is { } source:
                 var target = values[values.Length == 3 ? 1 : 2];
+                var isWhole = values.Length == 3 && values[2].Equals(SizeOf(values[0]));
+                if (isWhole && CopiesFew(source, target, Value.Zero, call))
+                    return Value.Null;
                 foreach (var item in source.AllItems.ToArray())
                     AddItem(target, item, call);
-                FillAs(target, source.Filled ?? (values.Length == 3 && values[2].Equals(SizeOf(values[0])) ? values[2] : null));
+                FillAs(target, source.Filled ?? (isWhole ? values[2] : null));
                 return Value.Null;
             case "Copy" when values is [TermValue { Kind: TermKind.Slice } view, var into, _]:
                 AddAll(into, view, call);
