@@ -32,6 +32,9 @@ internal static class CorpusCompiler
     /// <summary>The vocabulary's source and what it needs, without a case.</summary>
     public static CSharpCompilation Library => s_library.Value;
 
+    /// <summary>The project that cases are added to.</summary>
+    public static CSharpCompilation Empty => s_project.Value;
+
     /// <summary>The compilation of a case, and the tree of its first file.</summary>
     public static (CSharpCompilation Compilation, SyntaxTree Tree) Compile(CorpusCase @case)
     {
@@ -39,7 +42,7 @@ internal static class CorpusCompiler
         [
             .. @case.Files().Select(file => CSharpSyntaxTree.ParseText(SourceText.From(@case.Source.Substring(file.Start, file.Length), Encoding.UTF8), ParseOptions, @case.PathOf(file))),
         ];
-        var compilation = s_project.Value.AddSyntaxTrees(trees);
+        var compilation = Empty.AddSyntaxTrees(trees);
         var kind = @case.Directives.TopLevel ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
         compilation = compilation.WithOptions(compilation.Options.WithOutputKind(kind).WithAllowUnsafe(@case.Directives.Unsafe));
         return (compilation, trees[0]);

@@ -17,16 +17,6 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// </summary>
 internal sealed class FixWorkspace
 {
-    private static readonly ImmutableArray<MetadataReference> References =
-    [
-        .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
-            .Where(path => Path.GetDirectoryName(path) == Path.GetDirectoryName(typeof(object).Assembly.Location))
-            .Select(path => MetadataReference.CreateFromFile(path)),
-        MetadataReference.CreateFromFile(typeof(TracksMemoryAttribute).Assembly.Location),
-    ];
-
-    private static readonly string Vocabulary = File.ReadAllText(Path.Combine(CorpusFile.Folder, "Vocabulary.cs"));
-
     private static readonly ImmutableArray<DiagnosticAnalyzer> Rules =
     [
         .. typeof(MemTraceAnalyzer).Assembly.GetTypes()
@@ -73,15 +63,15 @@ internal sealed class FixWorkspace
 
     private static async Task<Solution> CreateBaseAsync()
     {
-        var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, allowUnsafe: true, nullableContextOptions: NullableContextOptions.Enable);
+        // As in the corpus the vocabulary is a reference, and only its usings are source: else each edit that is tried would bind and analyse it again.
+        var empty = CorpusCompiler.Empty;
+        var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, allowUnsafe: true, concurrentBuild: false, nullableContextOptions: NullableContextOptions.Enable);
         var solution = new AdhocWorkspace().CurrentSolution.AddProject(ProjectInfo.Create(
             ProjectId, VersionStamp.Default, "Test", "Test", LanguageNames.CSharp, filePath: "/Test.csproj", compilationOptions: options,
-            parseOptions: new CSharpParseOptions(LanguageVersion.Preview, DocumentationMode.None), metadataReferences: References));
-        solution = Add(solution, "Vocabulary", Vocabulary);
-        var compilation = await solution.GetProject(ProjectId)!.GetCompilationAsync();
-        return compilation!.GetDiagnostics().FirstOrDefault(problem => problem.Severity == DiagnosticSeverity.Error) is { } error
-            ? throw new InvalidOperationException("The vocabulary does not compile: " + error)
-            : solution;
+            parseOptions: CorpusCompiler.ParseOptions, metadataReferences: empty.References));
+        solution = Add(solution, "Vocabulary", empty.SyntaxTrees.Single().ToString());
+        await solution.GetProject(ProjectId)!.GetCompilationAsync();
+        return solution;
     }
 
     private static Solution Add(Solution solution, string name, string source) =>
