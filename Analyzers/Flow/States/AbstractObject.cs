@@ -80,7 +80,7 @@ internal abstract record AbstractObject(int Id, bool IsMany, bool IsNotNull);
 /// <param name="Range">For one entry of a copy: where it stands, if that is known.</param>
 /// <param name="Counted">Ranges of its entries that were reported as numbers, or are empty.</param>
 /// <param name="IsCounted">Its bytes went into a sum, which may be reported or not.</param>
-/// <param name="TwiceIn">The list that it was added to once more, where elements are not known one by one.</param>
+/// <param name="RepeatOf">It stands for the second time that a collection has another copy, whose id this is: <c>pages.Concat(pages)</c>. Else 0.</param>
 /// <param name="IsDueAsNumber">Reported as a number to somebody who also takes such copies, and takes numbers back: releasing the copy gives nothing back.</param>
 /// <param name="Shares">Amounts computed from its bytes that were reported, and may be shares that add up to them.</param>
 /// <param name="IsImprecise">Paths that differ were joined; only what holds for all of them may be said.</param>
@@ -105,7 +105,7 @@ internal sealed record CopyObject(
     EquatableArray<CountedRange> Counted = default,
     bool IsCounted = false,
     bool IsDueAsNumber = false,
-    int TwiceIn = 0,
+    int RepeatOf = 0,
     EquatableArray<ReportedShare> Shares = default) : AbstractObject(Id, IsMany, IsNotNull)
 {
     private const int MaximumCounted = 8;

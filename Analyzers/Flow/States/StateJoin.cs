@@ -175,7 +175,7 @@ internal static class StateJoin
                     StoredAgain = Earlier(one.StoredAgain, other.StoredAgain),
                     TakenAt = Earlier(one.TakenAt, other.TakenAt),
                     IsCounted = one.IsCounted && other.IsCounted,
-                    TwiceIn = Math.Max(one.TwiceIn, other.TwiceIn),
+                    RepeatOf = Math.Max(one.RepeatOf, other.RepeatOf),
                     IsDueAsNumber = one.IsDueAsNumber && other.IsDueAsNumber,
                     IsImprecise = one.IsImprecise || other.IsImprecise || (!many && !SameDuties(one, other)),
                 };

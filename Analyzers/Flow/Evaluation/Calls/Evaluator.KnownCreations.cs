@@ -58,7 +58,7 @@ internal sealed partial class Evaluator
         if (values.Length > 0 && Enumerated(values[0], creation) is var source && S.Object<ContainerObject>(Underlying(source)) is { } copied)
         {
             // A wrapper around another collection, or a copy of its items: either way the same elements.
-            return MakeContainer(creation.Syntax, Shown(copied, source, creation), copied.IsExact && !IsPartial(source));
+            return MakeContainer(creation.Syntax, AsHeldBy(type, Shown(copied, source, creation)), copied.IsExact && !IsPartial(source));
         }
 
         if (values.Length > 0 && EntriesIn(values[0]) is { } entries)

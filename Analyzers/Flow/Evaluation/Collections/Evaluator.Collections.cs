@@ -110,6 +110,8 @@ internal sealed partial class Evaluator
 
     private Value ElementAt(Value collection, Value key, IOperation at, bool isProjected = false)
     {
+        if (DrainAhead(collection) is { Current: { } ahead })
+            return ahead;
         key = InRing(collection, InGrid(collection, key));
         if (S.Object<ContainerObject>(collection) is { } sums && RunningSumAt(sums, key, at) is { } sum)
             return sum;
@@ -202,6 +204,8 @@ internal sealed partial class Evaluator
         if (StoresRunningSum(container, value, at) || StoresKey(new ReferenceValue(container.Id), key, value, at) || IsTallied(container, value) || MovesToFront(container, value, at) || IsSwappedByHand(container, value, at))
             return;
         value = WithoutCounts(value, at);
+        if (IsInFullArray(container, at) && container.Keyed.Any(k => k.Item.Equals(value) && !MayBeSameKey(k.Key, key)) && IsRepeatable(value, at))
+            value = Repeat(value, at);
         var isFilling = IsFilledBy(container, key);
         key = SettledIndex(container, FromStart(container, InRing(new ReferenceValue(container.Id), InGrid(new ReferenceValue(container.Id), AsCompared(container.Id, key)))));
         key = container.Keyed.FirstOrDefault(k => IsSameKey(k.Key, key)).Key ?? key;
@@ -317,6 +321,9 @@ internal sealed partial class Evaluator
         if (S.Object<ContainerObject>(collection) is not { } container)
             return;
 
+        if (JoinsEntries(container, value))
+            return;
+
         // A number of an entry, `keys.Add(entry.Index)`: which entry's it is nobody asks of the collection.
         if (value is TermValue { Kind: TermKind.Member, Subject: { } subject } && S.Object<CopyObject>(subject) is { Whole: not 0 })
             value = Unknown(at, "of an entry");
@@ -328,7 +335,9 @@ internal sealed partial class Evaluator
         if (at is not IInvocationOperation { TargetMethod: { Name: "Enqueue", ContainingType.Name: "Queue" or "ConcurrentQueue" } })
             container = container.Anonymize(k => k.Key.Equals(at is IInvocationOperation { TargetMethod: { Name: "AddLast", ContainingType.Name: "LinkedList" } } ? s_last : s_next));
         if (!isExact)
-            NoteAddedAgain(container, value, at);
+            container = Loosened(container);
+        if (!isExact && IsAddedAgain(container, value, at))
+            value = Repeat(value, at);
         var count = CountAfterAdding(container, at);
         S.Put(Changed(container) with { IsExact = isExact, IsTally = container.IsTally && value is ConstantValue, IsEmpty = IsEntries(value) && container.IsEmpty != false ? null : false, Count = IsEntries(value) ? null : count });
         var longer = (ContainerObject)S.Object(container.Id)!;
@@ -391,7 +400,9 @@ internal sealed partial class Evaluator
     {
         var removed = container.AllItems.Where(matches).ToArray();
         ForgetPositions(container);
-        var changed = Changed(container);
+
+        // What is there a second time owes nothing, so that nothing else would lead to it again.
+        var changed = Changed(container.Keyed.Any(k => IsRepeat(k.Item)) ? container.Anonymize(k => IsRepeat(k.Item)) : container);
         S.Put(changed with
         {
             Items = changed.Items.Where(i => !matches(i)).ToImmutableArray(),
@@ -419,87 +430,4 @@ internal sealed partial class Evaluator
     /// <summary>The sum of what every item counts.</summary>
     private Value SumOf(ContainerObject container, Func<Value, Value> measure) =>
         container.AllItems.Select(measure).OfType<AmountValue>().Aggregate(AmountValue.Empty, (sum, amount) => AmountValue.Plus(sum, amount));
-
-    /// <summary>All that a sequence yields, as a collection; lazy ones acquire here.</summary>
-    private Value Enumerate(Value source, IOperation at)
-    {
-        source = ReadFirst(source, at);
-        if (Taken(source, at) is { } taken)
-            return taken;
-        source = Force(source, at);
-        if (IsFilter(source) && S.Object<ContainerObject>(Underlying(source)) is { Acquires: { } filtered })
-            return EnumerateFiltered(source, () => AcquireFrom(filtered, "elements", isMany: true), at);
-        if (IsFilter(source) && IsMadeOnDemand(source))
-            return EnumerateFiltered(source, () => Unknown(at, "element"), at);
-        if (S.Object<ContainerObject>(source) is { Acquires: { } lazy })
-        {
-            var made = AcquireFrom(lazy, "elements", isMany: true);
-            return MakeContainer(at.Syntax, new[] { made }, isExact: false, "enumerated");
-        }
-
-        if (source is TermValue { Kind: TermKind.Projection, Data: IInvocationOperation query } passedOn)
-            return AllOf(passedOn, query);
-        if (source is TermValue { Kind: TermKind.Projection } projection)
-        {
-            var inner = Enumerate(projection[0], at);
-            if (HasEntries(Underlying(inner)))
-                return MakeContainer(at.Syntax, Seen(S.Object<ContainerObject>(Underlying(inner))!, Over(source, inner)), isExact: false, "projected");
-            if (S.Object<ContainerObject>(Underlying(inner)) is not { } container)
-            {
-                var countsAlong = CountsAlong(projection[1]);
-                if (countsAlong && IsPerhapsEmpty(Underlying(inner), at))
-                    return MakeContainer(at.Syntax, Array.Empty<Value>(), part: "projected");
-                if (Underlying(inner) is not (UnknownValue or TermValue { Kind: TermKind.Member }) || RunForMany(projection[1], Unknown(at, "element"), at, countsAlong) is not { } made)
-                    return source;
-                if (projection.Data is Flattened)
-                    return Enumerate(made, at);
-                BecomeMany(made);
-                return MakeContainer(at.Syntax, new[] { made }, isExact: false, "projected");
-            }
-
-            // Each result waits within reach: the next one may come from the same place.
-            var mark = _held;
-            var places = new List<Variable>();
-            foreach (var item in container.AllItems.ToArray())
-            {
-                // What a filter in front passes over is not projected.
-                if (!IsPartial(inner))
-                    places.Add(Hold(ForEveryOne(item, Projected)));
-                else if (!IsOneCopy(item) || _choices.Either())
-                    places.Add(Hold(Projected(S.Object<CopyObject>(item) is { IsMany: true } ? Instantiate(item, Ids.Of(Frame, at.Syntax, "projected"), "item") : item)));
-            }
-
-            var results = places.Select(held => S.Get(held) ?? Value.Null).ToArray();
-            var isExact = container.IsExact && !IsPartial(inner) && results.SelectMany(ObjectsIn).All(id => S.Object(id) is not { IsMany: true });
-            var projected = MakeContainer(at.Syntax, isExact ? results : results.Distinct(), isExact, "projected");
-            Drop(mark);
-            return projected;
-
-            Value Projected(Value one) => projection.Data is EntryShape shape ? Shaped(shape, projection, one) : Run(IsOfKeys(inner) ? ProjectThrough(inner, one) : one) ?? one;
-
-            Value? Run(Value element) => container.IsExact ? InvokeClosure(projection[1], new[] { element }, at) : RunForMany(projection[1], element, at);
-        }
-
-        // The others were not made.
-        if (source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Prefix } prefix && IsMadeOnDemand(prefix[0]))
-            return Enumerate(prefix[0], at);
-        if (source is TermValue { Kind: TermKind.Slice } slice)
-        {
-            var sliced = Enumerate(slice[0], at);
-            return sliced.Equals(slice[0]) && slice.Data is not SliceKind.Filter ? slice
-                : new TermValue(TermKind.Slice, slice.Data is SliceKind.Filter or SliceKind.Range ? SliceKind.Part : slice.Data, sliced);
-        }
-
-        return source;
-    }
-
-    /// <summary>Does to every object that the item stands for what the action does to one.</summary>
-    private Value ForEveryOne(Value item, Func<Value, Value> action)
-    {
-        var every = _everyElement;
-        _everyElement = true;
-        var result = action(item);
-        _everyElement = every;
-        return result;
-    }
 }

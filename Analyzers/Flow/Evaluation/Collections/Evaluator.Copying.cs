@@ -26,25 +26,6 @@ internal sealed partial class Evaluator
         return [.. shown];
     }
 
-    /// <summary>
-    /// A list is given what it holds already. Of many that are known by one name that is sure only outside of loops, and where the code looks for such, it means to leave them out.
-    /// </summary>
-    private void NoteAddedAgain(ContainerObject list, Value value, IOperation at)
-    {
-        if (list is not { IsMany: false, Owner: null } || !list.AllItems.Contains(value) || S.Object<CopyObject>(value) is not { IsPending: true, IsBorrowed: false, Whole: 0 } copy ||
-            at is not IInvocationOperation { TargetMethod: { Name: "Add" or "AddRange" or "Enqueue" or "Push", ContainingType.Name: "List" or "Queue" or "Stack" } } ||
-            (copy.IsMany && Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop)) || (NamesAfter(at.Syntax) with { From = 0 }).Overlaps(["Distinct", "DistinctBy", "HashSet", "ToHashSet", "Contains", "Remove"]))
-        {
-            return;
-        }
-
-        S.Put(copy with { TwiceIn = list.Id });
-    }
-
-    /// <summary>A loop goes through the list that has the copy twice.</summary>
-    private bool IsMetTwice(CopyObject copy) =>
-        copy.TwiceIn != 0 && S.Objects.Values.OfType<IterationObject>().Any(loop => loop is { IsPart: false, Current: { } current, Source: ReferenceValue list } && list.Id == copy.TwiceIn && Recency.Mentions(current, copy.Id));
-
     /// <summary>Methods that copy a list, an array or a piece of memory which has some of a collection's elements; null of any other.</summary>
     private Value? KnownOfPart(IInvocationOperation call, IMethodSymbol method, TermValue part, Value[] values)
     {

@@ -20,8 +20,15 @@ internal sealed partial class Evaluator
         var id = DrainOf(queue.Id);
         if (S.Object(id) is not IterationObject drain)
         {
-            if (AsEntries(new ReferenceValue(queue.Id)) is not TermValue entries)
-                return null;
+            var entries = AsEntries(new ReferenceValue(queue.Id));
+            if (entries is not TermValue)
+            {
+                // Those of a few copies are gone through as they are now; many copies are taken out one by one like any elements.
+                if (!HasEntries(entries) || CopiesIn(entries).Any(copy => copy.IsMany) || at is IInvocationOperation)
+                    return null;
+                entries = MakeContainer(at.Syntax, queue.AllItems.Distinct(), isExact: false, "drained");
+            }
+
             Begin(id, entries, isPart: false);
             S.Put((IterationObject)S.Object(id)! with { Beside = queue.Id });
 
@@ -46,8 +53,16 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>Methods that take the next entry, or look at it; null for any other, and for other collections.</summary>
-    private Value? Drained(IInvocationOperation call, IMethodSymbol method, Value target)
+    private Value? Drained(IInvocationOperation call, IMethodSymbol method, Value target, Value[] values)
     {
+        if (method.Name is "Enqueue" or "Push" or "Add" && values is [var added] && IsPutBack(target, added))
+            return Value.Null;
+        if (method.Name == "RemoveAt" && DrainAhead(target) is { } emptying)
+        {
+            TakeAhead(emptying.Beside);
+            return Value.Null;
+        }
+
         if (method.Name is not ("Dequeue" or "Pop" or "Peek" or "TryDequeue" or "TryPop" or "TryPeek" or "TryTake") || S.Object<ContainerObject>(target) is not { } queue)
             return null;
 
@@ -59,11 +74,7 @@ internal sealed partial class Evaluator
             return Impossible();
         var next = isThere && S.Object(DrainOf(queue.Id)) is IterationObject { Current: { } current } ? current : Value.Null;
         if (isThere && !method.Name.EndsWith("Peek", System.StringComparison.Ordinal))
-        {
-            S.Put((IterationObject)S.Object(DrainOf(queue.Id))! with { IsAhead = false });
-            S.Put(Changed((ContainerObject)S.Object(queue.Id)!));
-        }
-
+            TakeAhead(queue.Id);
         if (!isTried)
             return next;
         if (call.Arguments.FirstOrDefault(a => a.Parameter?.RefKind == RefKind.Out) is { } output)
@@ -71,11 +82,46 @@ internal sealed partial class Evaluator
         return Value.Boolean(isThere);
     }
 
+    /// <summary>The iteration whose entry was asked for, and is still in the collection.</summary>
+    private IterationObject? DrainAhead(Value collection) =>
+        collection is ReferenceValue queue && S.Object(queue.Id) is ContainerObject && S.Object(DrainOf(queue.Id)) is IterationObject { IsAhead: true, Current: not null } drain ? drain : null;
+
+    private void TakeAhead(int queue)
+    {
+        S.Put((IterationObject)S.Object(DrainOf(queue))! with { IsAhead = false });
+        S.Put(Changed((ContainerObject)S.Object(queue)!));
+    }
+
+    /// <summary>The entry that was taken out last is in the queue again: it is still to come. Where it was the first, and no number counts it, all is as it was.</summary>
+    private bool IsPutBack(Value collection, Value entry)
+    {
+        if (S.Object<ContainerObject>(collection) is not { } queue || S.Object(DrainOf(queue.Id)) is not IterationObject { IsAhead: false } drain || !entry.Equals(drain.Current))
+            return false;
+        if (drain is { IsFirst: true, Copies: 0 } && entry is ReferenceValue first && NumbersOf(first.Id).Count == 0 && S.Object(first.Id) is CopyObject { HasReport: false } && EntriesIn(drain.Source) is { } all)
+        {
+            Finish(drain.Id);
+            S.Put(Changed(queue) with { Items = ImmutableArray.Create(all), Keyed = EquatableArray<KeyedItem>.Empty, IsEmpty = false });
+        }
+        else
+        {
+            S.Put(drain with { IsAhead = true });
+        }
+
+        return true;
+    }
+
     /// <summary><c>while (queue.Count > 0)</c> around code that takes the next out asks whether there is one.</summary>
-    private Value? AdvanceDrain(IOperation at) =>
-        at is IBinaryOperation { Subject: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } && IsLoopCondition(at) &&
-        at.Syntax.Parent!.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(member => member.Name.Identifier.ValueText is "Dequeue" or "Pop") &&
-        S.Object<ContainerObject>(Evaluate(queue)) is { } entries && IsOneAhead(entries, at) is { } isThere
-            ? Value.Boolean(isThere)
-            : null;
+    private Value? AdvanceDrain(IOperation at)
+    {
+        if (at is not IBinaryOperation { Subject: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } || !IsLoopCondition(at) ||
+            (!at.Syntax.Parent!.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(member => member.Name.Identifier.ValueText is "Dequeue" or "Pop") && !ListEnds.IsEmptiedFromOne(at.Syntax.Parent, queue.Syntax)))
+        {
+            return null;
+        }
+
+        var collection = Evaluate(queue);
+        if (collection is TermValue list && EntriesIn(list) is { } held)
+            collection = Changeable(list, held, at);
+        return S.Object<ContainerObject>(collection) is { } entries && IsOneAhead(entries, at) is { } isThere ? Value.Boolean(isThere) : null;
+    }
 }

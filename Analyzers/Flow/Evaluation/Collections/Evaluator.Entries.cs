@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -123,6 +124,10 @@ internal sealed partial class Evaluator
     {
         if (!IsSystem(method.ContainingType))
             return null;
+        if (Drained(call, method, target, values) is { } next)
+            return next;
+        if (method.Name == "RemoveAt" && !IsAnsweredAnew(method) && RemovesOne(target, values[0], call))
+            return Value.Null;
         if (method.Name is "RemoveAt" or "RemoveAll" or "RemoveRange" or "RemoveWhere" or "Remove" or "RemoveFirst" or "RemoveLast" or "SetItem" && IsOfEntries(target))
         {
             if (IsAnsweredAnew(method))
@@ -131,8 +136,6 @@ internal sealed partial class Evaluator
             return Unknown(call);
         }
 
-        if (Drained(call, method, target) is { } next)
-            return next;
         if (AsEntries(target) is not TermValue { Kind: TermKind.Slice or TermKind.Projection } entries || EntriesIn(entries) is not { } held)
             return null;
         switch (method.Name)
@@ -183,11 +186,55 @@ internal sealed partial class Evaluator
     /// <summary><c>entries[0] = default</c>: one is in the list no more. An entry that is put there changes places with another, as in a sort.</summary>
     private bool ReplacesEntry(Value list, Value value, IOperation at)
     {
-        if (HasKeys(at) || AsEntries(list) is not TermValue { Data: SliceKind.Whole } entries || EntriesIn(entries) is null)
+        if (HasKeys(at))
             return false;
-        if (S.Object<CopyObject>(value) is not { Whole: not 0 })
+        var isEntry = S.Object<CopyObject>(value) is { Whole: not 0 };
+        if (AsEntries(list) is not TermValue { Data: SliceKind.Whole or null or Written } entries || EntriesIn(entries) is null || IsPartial(entries) || (IsProjected(entries) && IsNumeric((at as IAssignmentOperation)?.Target.Type)))
+            return S.Object<ContainerObject>(list) is { } several && HasEntries(list) && (isEntry || several.AllItems.Contains(value));
+        if (!isEntry)
             LeaveSome(list, null, at);
         return true;
+    }
+
+    /// <summary>Marks a view of all entries but one.</summary>
+    private static readonly ConstantValue s_allButOne = new("all but one");
+
+    /// <summary>One of all entries is removed: of the first and the last the list has the range beside it. In a loop that would be a shorter one each round.</summary>
+    private bool RemovesOne(Value list, Value index, IOperation at)
+    {
+        if (!IsOfEntries(list) || Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop))
+            return false;
+        var entries = AsEntries(list);
+        var isLast = Value.OneAbove(index) is { } size && IsSizeOf(size, entries);
+        if (S.Object<ContainerObject>(list is TermValue view && EntriesIn(view) is { } held ? Changeable(view, held, at) : list) is not { } container)
+            return false;
+        var known = entries is TermValue ? container.Present.First() : KnownAt(container, index);
+        if (known is not null && !IsEntries(known))
+        {
+            RemoveItem(container, known.Equals, at);
+            return true;
+        }
+
+        var left = container.AllItems.Distinct().Select(item => item is TermValue { Kind: TermKind.Entries } some && (known is null || known.Equals(item)) ? EntriesIn(Rest(ViewOf(some))) ?? item : item).ToImmutableArray();
+        S.Put(Changed(container) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
+        return true;
+
+        Value Rest(Value all) =>
+            entries is TermValue && IsWhole(all) && (isLast || index.Equals(Value.Zero)) ? isLast ? SliceOf(all, Value.Zero, index, at) : SliceOf(all, Value.One, null, at)
+            : IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, all)
+            : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
+    }
+
+    /// <summary>An entry goes to a collection that has all the others of its copy: that has all again.</summary>
+    private bool JoinsEntries(ContainerObject container, Value added)
+    {
+        if (S.Object<CopyObject>(added) is not { Whole: not 0 } entry || container.Items.OfType<TermValue>().FirstOrDefault(LacksIt) is not { } others)
+            return false;
+        S.Put(Changed(container) with { Items = container.Items.Items.Replace(others, EntriesIn(((TermValue)ViewOf(others))[0])!), IsEmpty = false });
+        return true;
+
+        bool LacksIt(TermValue item) => IsEntries(item) && item[0].Equals(new ReferenceValue(entry.Whole)) && ViewOf(item) is TermValue { Kind: TermKind.Slice } view &&
+            (view.Arguments.Contains(s_allButOne) || (view.Data is SliceKind.Range && entry.Range is { } place && RangeOf(view) is { } rest && (place.IsWhole || SliceRange.Coalesce([place, rest]) is [{ IsWhole: true }])));
     }
 
     /// <summary>Some entries are removed: those that the condition is true of, or any.</summary>

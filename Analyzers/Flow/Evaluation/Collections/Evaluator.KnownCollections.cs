@@ -60,7 +60,7 @@ internal sealed partial class Evaluator
                 return S.Object(container.Id) is ContainerObject both && TakeItem(both, call, fromEnd: false) is { } least ? least : Dead();
             case "Add" when method.ReturnType.SpecialType == SpecialType.System_Boolean && values.Length == 1 && MayHoldEqual(container, values[0], call) && _choices.Either():
                 return Value.False;
-            case "Add" when method.ReturnType.SpecialType == SpecialType.System_Boolean && values.Length == 1 && IsHeldAlready(container, values[0], call):
+            case "Add" when method.ReturnType.SpecialType == SpecialType.System_Boolean && values.Length == 1 && (IsRepeat(values[0]) || IsHeldAlready(container, values[0], call)):
                 return Value.False;
             case "Add" or "Enqueue" or "Push" or "AddLast" or "AddFirst" or "WriteAsync" or "SetResult" or "Append" or "Post" or "SendAsync" or "Prepend" when values.Length >= 1 && !IsKeyed(method):
                 AddItem(target, AddedToSet(container, ElementOf(values[0]), call), call, isLast: method.Name == "Add");
@@ -240,6 +240,8 @@ internal sealed partial class Evaluator
         if (S.Object<ContainerObject>(target) is not { } container)
             return;
         var isKnown = isReversed && container is { IsExact: true, Keyed.Length: 0 };
+        if (!isKnown)
+            container = Loosened(container);
         S.Put(container with
         {
             Items = (isKnown ? container.Items.Reverse() : container.AllItems.Distinct()).ToImmutableArray(), IsExact = isKnown,
@@ -359,7 +361,7 @@ internal sealed partial class Evaluator
             return container.Items[fromEnd ? container.Items.Length - 1 : 0];
         if (isNext && KnownAt(container, s_next) is { } next)
             return next;
-        return SomeItem(container, isNext ? s_next : null, at) ?? (at.Type is { } type ? Borrow(type, null, at.Syntax, at) : Unknown(at));
+        return OneEntry(SomeItem(container, isNext ? s_next : null, at), at) ?? (at.Type is { } type ? Borrow(type, null, at.Syntax, at) : Unknown(at));
     }
 
     private Value TryLook(IInvocationOperation call, IMethodSymbol method, ContainerObject container, Value? key)

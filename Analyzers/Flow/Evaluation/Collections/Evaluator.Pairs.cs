@@ -15,8 +15,8 @@ internal sealed partial class Evaluator
         var all = Enumerate(source, call);
         if (IsOfEntries(all))
             return new TermValue(TermKind.Projection, EntryShape.Indexed, all, Value.Null);
-        return S.Object<ContainerObject>(Underlying(all)) is { } container && !IsPartial(all)
-            ? MakeContainer(call.Syntax, container.AllItems.Select((item, i) => Pair(NoCopy(call, i), item)).ToArray(), container.IsExact, "indexed")
+        return S.Object<ContainerObject>(Underlying(all)) is { } container
+            ? MakeContainer(call.Syntax, Shown(container, all, call).Select((item, i) => Pair(NoCopy(call, i), item)).ToArray(), container.IsExact && !IsPartial(all), "indexed")
             : null;
     }
 
@@ -75,8 +75,8 @@ internal sealed partial class Evaluator
             return selector is null ? ofEntries : new TermValue(TermKind.Projection, null, ofEntries, selector);
         }
 
-        if (selector is null && EntriesIn(all) is not null && !IsPartial(all))
-            return new TermValue(TermKind.Projection, EntryShape.Group, Underlying(all), Over(all, AnyElement));
+        if (selector is null && EntriesIn(all) is not null)
+            return new TermValue(TermKind.Projection, EntryShape.Group, IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, Underlying(all)) : Underlying(all), Over(all, AnyElement));
         if (S.Object<ContainerObject>(Underlying(all)) is not { } container || all is TermValue { Kind: TermKind.Projection })
             return null;
         var groups = GroupsOf(container, call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));

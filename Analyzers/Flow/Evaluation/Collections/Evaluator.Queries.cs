@@ -372,7 +372,7 @@ internal sealed partial class Evaluator
         var all = Enumerate(source, call);
         if (S.Object<ContainerObject>(Underlying(all)) is { } container)
         {
-            var copied = MakeContainer(call.Syntax, container.AllItems, container.IsExact && !IsPartial(all), "materialized");
+            var copied = MakeContainer(call.Syntax, AsHeldBy(call.Type, container.AllItems), container.IsExact && !IsPartial(all), "materialized");
             if (!container.IsExact && S.Object<ContainerObject>(copied) is { } made)
                 S.Put(made with { IsEmpty = container.IsEmpty });
             if (!IsPartial(all) && !IsFiltered(source) && IsProjected(source) && call is IInvocationOperation query && (SizeOfUnknown(query, Underlying(source)) ?? SizeOf(Underlying(source))) is { } length &&
@@ -443,7 +443,8 @@ internal sealed partial class Evaluator
 
         if (isOne)
             items.Insert(name == "Prepend" ? 0 : items.Count, other);
-        return MakeContainer(call.Syntax, items, isExact && items.Count <= MaximumExactItems, "concatenated");
+        isExact &= items.Count <= MaximumExactItems;
+        return MakeContainer(call.Syntax, name == "Union" ? items.Distinct() : WithRepeats(items, call), isExact, "concatenated");
     }
 
     /// <summary>Every element of the sequence is of the type, or null.</summary>

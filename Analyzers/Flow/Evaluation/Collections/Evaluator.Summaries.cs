@@ -13,7 +13,7 @@ internal sealed partial class Evaluator
     private ImmutableArray<Value> Summarize(ContainerObject container, bool staysInLoop = false)
     {
         var groups = new List<Value>();
-        var items = container.Anonymize(k => Rows.IsNumber(k.Item)).Totalled().Present.Where(i => i is not ConstantValue { IsNull: true }).Distinct().ToArray();
+        var items = Loosened(container).Anonymize(k => Rows.IsNumber(k.Item)).Totalled().Present.Where(i => i is not ConstantValue { IsNull: true }).Distinct().ToArray();
         var isTold = KindsOf(items) <= MaximumGroups;
         var running = S.Objects.Values.OfType<IterationObject>().Where(i => staysInLoop && i is { Current: not null, HasGroups: true } && RunsOver(i, new ReferenceValue(container.Id))).ToArray();
         var others = S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container.Id && c.Items.Length > 0 && IsNamed(c.Id)).ToArray();

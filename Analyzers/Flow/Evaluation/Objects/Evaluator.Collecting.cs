@@ -20,6 +20,13 @@ internal sealed partial class Evaluator
         if (settled.Count > 0)
             unknowns.UnionWith(ForgetSettled(state, settled));
         var gone = state.Objects.Values.Where(o => !reachable.Contains(o.Id)).ToArray();
+        if (_hasRepeats)
+        {
+            foreach (var repeat in state.Copies.Where(copy => copy.RepeatOf != 0 && reachable.Contains(copy.Id) && !reachable.Contains(copy.RepeatOf)).ToArray())
+                ComeFirst(state, repeat.Id);
+            gone = [.. gone.Select(item => state.Object(item.Id)!)];
+        }
+
         foreach (var copy in gone.OfType<CopyObject>())
             Judge(state, copy, at, thrown, id => !reachable.Contains(id));
         foreach (var item in gone)

@@ -75,6 +75,7 @@ internal sealed partial class Evaluator
 
     private void ReportCopy(int id, MemoryPortion portion, IOperation at, bool asNumber)
     {
+        ComeFirst(S, id);
         if (S.IsDead || S.Object(id) is not CopyObject copy)
             return;
         if (copy.IsBorrowed)
@@ -91,7 +92,7 @@ internal sealed partial class Evaluator
         if (!asNumber)
             NoteMeanwhile(copy);
         var twice = AmountValue.Split(portion)
-            .Where(p => ((copy[p] & (PortionStates.AnyReport | PortionStates.Moved)) != 0 || IsPartReported(p) || IsMetTwice(copy)) && !copy.IsImprecise && !IsAnother(p))
+            .Where(p => ((copy[p] & (PortionStates.AnyReport | PortionStates.Moved)) != 0 || IsPartReported(p)) && !copy.IsImprecise && !IsAnother(p))
             .Aggregate(MemoryPortion.None, (all, p) => all | p);
         record.Reported |= portion & ~twice;
         if (twice != MemoryPortion.None)
@@ -154,7 +155,8 @@ internal sealed partial class Evaluator
             return;
         }
 
-        foreach (var group in amount.Terms.GroupBy(t => t.Copy).ToArray())
+        // Entries after their copies: one that is counted beside the whole is counted twice.
+        foreach (var group in amount.Terms.GroupBy(t => t.Copy).OrderBy(terms => S.Object(terms.Key) is CopyObject { Whole: not 0 }).ToArray())
         {
             if (S.Object(group.Key) is not CopyObject copy)
                 continue;
@@ -297,6 +299,7 @@ internal sealed partial class Evaluator
             return;
         foreach (var found in OccurrencesIn(value))
         {
+            ComeFirst(S, found.Id);
             if (found.IsBorrowed || S.Object(found.Id) is not CopyObject copy)
                 continue;
             if (isPart && Underlying(value!).Equals(new ReferenceValue(copy.Id)))

@@ -1,0 +1,98 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Flow;
+
+/// <summary>Sequences that are gone through at once, by a query or a constructor that takes all of them.</summary>
+internal sealed partial class Evaluator
+{
+    /// <summary>All that a sequence yields, as a collection; lazy ones acquire here.</summary>
+    private Value Enumerate(Value source, IOperation at)
+    {
+        source = ReadFirst(source, at);
+        if (Taken(source, at) is { } taken)
+            return taken;
+        source = Force(source, at);
+        if (IsFilter(source) && S.Object<ContainerObject>(Underlying(source)) is { Acquires: { } filtered })
+            return EnumerateFiltered(source, () => AcquireFrom(filtered, "elements", isMany: true), at);
+        if (IsFilter(source) && IsMadeOnDemand(source))
+            return EnumerateFiltered(source, () => Unknown(at, "element"), at);
+        if (S.Object<ContainerObject>(source) is { Acquires: { } lazy })
+        {
+            var made = AcquireFrom(lazy, "elements", isMany: true);
+            return MakeContainer(at.Syntax, new[] { made }, isExact: false, "enumerated");
+        }
+
+        if (source is TermValue { Kind: TermKind.Projection, Data: IInvocationOperation query } passedOn)
+            return AllOf(passedOn, query);
+        if (source is TermValue { Kind: TermKind.Projection } projection)
+        {
+            // Each element goes through both before the next: what the first makes of one is not taken for what it makes of another.
+            var before = projection is { Data: null, Arguments: [TermValue { Kind: TermKind.Projection, Data: null } first, _] } && S.Object<ContainerObject>(first[0]) is { Acquires: null, IsExact: false } && !HasEntries(first[0]) ? first : null;
+            var inner = before?[0] ?? Enumerate(projection[0], at);
+            if (HasEntries(Underlying(inner)))
+                return MakeContainer(at.Syntax, Seen(S.Object<ContainerObject>(Underlying(inner))!, Over(source, inner)), isExact: false, "projected");
+            if (S.Object<ContainerObject>(Underlying(inner)) is not { } container)
+            {
+                var countsAlong = CountsAlong(projection[1]);
+                if (countsAlong && IsPerhapsEmpty(Underlying(inner), at))
+                    return MakeContainer(at.Syntax, Array.Empty<Value>(), part: "projected");
+                if (Underlying(inner) is not (UnknownValue or TermValue { Kind: TermKind.Member }) || RunForMany(projection[1], Unknown(at, "element"), at, countsAlong) is not { } made)
+                    return source;
+                if (projection.Data is Flattened)
+                    return Enumerate(made, at);
+                BecomeMany(made);
+                return MakeContainer(at.Syntax, new[] { made }, isExact: false, "projected");
+            }
+
+            // Each element and each result waits within reach: the next one may come from the same place.
+            var mark = _held;
+            var places = new List<Variable>();
+            foreach (var waiting in container.AllItems.Select(Hold).ToArray())
+            {
+                var item = S.Get(waiting) ?? Value.Null;
+
+                // What a filter in front passes over is not projected.
+                if (!IsPartial(inner))
+                    places.Add(Hold(ForEveryOne(item, Projected)));
+                else if (!IsOneCopy(item) || _choices.Either())
+                    places.Add(Hold(Projected(S.Object<CopyObject>(item) is { IsMany: true } ? Instantiate(item, Ids.Of(Frame, at.Syntax, "projected"), "item") : item)));
+            }
+
+            var results = places.Select(held => S.Get(held) ?? Value.Null).ToArray();
+            var isExact = container.IsExact && !IsPartial(inner) && results.SelectMany(ObjectsIn).All(id => S.Object(id) is not { IsMany: true });
+            var projected = MakeContainer(at.Syntax, isExact ? results : results.Distinct(), isExact, "projected");
+            Drop(mark);
+            return projected;
+
+            Value Projected(Value one) => projection.Data is EntryShape shape ? Shaped(shape, projection, one) : Run(projection, IsOfKeys(inner) ? ProjectThrough(inner, one) : before is null ? one : Run(before, one) ?? one) ?? one;
+
+            Value? Run(TermValue step, Value element) => container.IsExact ? InvokeClosure(step[1], new[] { element }, at) : RunForMany(step[1], element, at);
+        }
+
+        // The others were not made.
+        if (source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Prefix } prefix && IsMadeOnDemand(prefix[0]))
+            return Enumerate(prefix[0], at);
+        if (source is TermValue { Kind: TermKind.Slice } slice)
+        {
+            var sliced = Enumerate(slice[0], at);
+            return sliced.Equals(slice[0]) && slice.Data is not SliceKind.Filter ? slice
+                : new TermValue(TermKind.Slice, slice.Data is SliceKind.Filter or SliceKind.Range ? SliceKind.Part : slice.Data, sliced);
+        }
+
+        return source;
+    }
+
+    /// <summary>Does to every object that the item stands for what the action does to one.</summary>
+    private Value ForEveryOne(Value item, Func<Value, Value> action)
+    {
+        var every = _everyElement;
+        _everyElement = true;
+        var result = action(item);
+        _everyElement = every;
+        return result;
+    }
+}
