@@ -133,14 +133,23 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         var blocks = frame.Graph.Blocks.Length;
         if (blocks > 250)
             return;
-        try
+        // Where the steps run out in the middle of a call, nothing has come to its end: fewer paths get further.
+        if (!ComesToEnd(evaluator, context.Options.MaxWork / (blocks <= 120 ? 2 : 8), isSparing: false) && verdict.Followed.Count > 0)
+            ComesToEnd(evaluator.Successor(frame), context.Options.MaxWork / 8, isSparing: true);
+
+        bool ComesToEnd(Evaluator sampling, int steps, bool isSparing)
         {
-            evaluator.TakeSamples(context.Options.MaxWork / (blocks <= 120 ? 2 : 8));
-            Follow(evaluator, frame, entries, verdict);
-        }
-        catch (WorkExceededException)
-        {
-            // What was seen until then is so all the same.
+            try
+            {
+                sampling.TakeSamples(steps, isSparing);
+                Follow(sampling, frame, entries, verdict);
+                return true;
+            }
+            catch (WorkExceededException)
+            {
+                // What was seen until then is so all the same.
+                return false;
+            }
         }
     }
 

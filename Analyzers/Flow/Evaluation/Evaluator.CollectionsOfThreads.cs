@@ -46,7 +46,7 @@ internal sealed partial class Evaluator
     /// <summary>The next that the body does with the field is to look whether something is there.</summary>
     private static bool IsAskedNext(ISymbol field, SyntaxNode at) => NextUse(field, at) is { } use && use.Parent switch
     {
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name, Parent: var call } asked => asked.Expression == use && s_lookUps.Contains(name) && call?.Parent is not ExpressionStatementSyntax,
+        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name, Parent: var call } asked => asked.Expression == use && s_lookUps.Contains(name) && (name == "TryAdd" || call?.Parent is not ExpressionStatementSyntax),
         ElementAccessExpressionSyntax slot => slot.Expression == use && IsTested(slot),
         _ => false,
     };

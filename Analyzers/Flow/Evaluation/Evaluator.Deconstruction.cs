@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -16,6 +17,8 @@ internal sealed partial class Evaluator
         if (OnlySwaps(deconstruction))
             return Value.Null;
         var value = Evaluate(deconstruction.Value);
+        if (value is not (ConstantValue or TermValue { Kind: TermKind.Tuple }) && (Assumptions.IsPlain(value) || S.Object<InstanceObject>(value) is not null) && deconstruction.Value.Type is INamedTypeSymbol { IsTupleType: true } plain && plain.TupleElements.All(element => PlainTypes.IsScalar(element.Type)))
+            value = new TermValue(TermKind.Tuple, null, [.. plain.TupleElements.Select(element => ReadMember(value, Storing(element), element.Type, deconstruction))]);
         var target = deconstruction.Target is IDeclarationExpressionOperation declaration ? declaration.Expression : deconstruction.Target;
         Assign(target, Deconstructed(value, target, InfoOf(deconstruction.Syntax), deconstruction), deconstruction);
         ExchangeContents(deconstruction);

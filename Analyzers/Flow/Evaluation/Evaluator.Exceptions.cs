@@ -58,6 +58,8 @@ internal sealed partial class Evaluator
                     continue;
                 var entered = state.Clone();
                 entered.InFlight = thrown with { Type = thrown.Type ?? handler.ExceptionType, Finallies = ImmutableArray<ControlFlowRegion>.Empty };
+                if (handler.Locals.IsEmpty && handler.NestedRegions.All(part => part.Kind != ControlFlowRegionKind.Filter))
+                    entered.Remove(Carrier);
                 entered.Unwinding = WalkOf(_walk!, handler.FirstBlockOrdinal).Unwinding;
                 entered.Path = new PathNode(entered.Path, PathNodeKind.Exception, thrown.Source);
                 Enter(_walk!, handler.FirstBlockOrdinal, entered);
@@ -111,9 +113,24 @@ internal sealed partial class Evaluator
         return false;
     }
 
+    /// <summary>The exception on its way, where it has copies in its members: <c>throw new FullException(batch);</c></summary>
+    private Variable Carrier => new(Frame.Root, "thrown");
+
+    private void Carry(Value exception)
+    {
+        if (S.Object<InstanceObject>(exception) is not null && CopiesInMembers(exception).Any())
+            S.Set(Carrier, exception);
+    }
+
     /// <summary>What a handler is given: of the type that was thrown, whatever the handler asks for.</summary>
     private Value Caught(ICaughtExceptionOperation caught)
     {
+        if (S.Get(Carrier) is { } carrier)
+        {
+            S.Remove(Carrier);
+            return carrier;
+        }
+
         var exception = Unknown(caught);
         MarkNotNull(exception);
         if (S.InFlight?.Type is { } type)

@@ -37,6 +37,9 @@ internal sealed partial class Evaluator
             return binary.OperatorKind == BinaryOperatorKind.Equals ? equality : Not(equality);
         }
 
+        // A sum of which one part is null is null, whatever the other counts.
+        if (binary is { IsLifted: true, Type.OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } && ((left, right) is (ConstantValue { IsNull: true }, AmountValue) or (AmountValue, ConstantValue { IsNull: true })))
+            return Value.Null;
         MayOverflow(binary, binary.IsChecked);
         var combined = binary.IsTurned ? Combine(binary.Relation, right, left, binary, binary.IsChecked) : Combine(binary.OperatorKind, left, right, binary, binary.IsChecked);
 
@@ -137,6 +140,8 @@ internal sealed partial class Evaluator
                 : Simplify(sign > 0 ? new TermValue(TermKind.Less, null, Value.Zero, signed) : new TermValue(TermKind.Less, null, signed, Value.Zero));
         }
 
+        if ((IsPicked(left, right) ?? IsPicked(right, left)) is { } isPicked)
+            return isPicked;
         if (right.Equals(Value.Zero) && left is TermValue { Kind: TermKind.Subtract } difference && difference[1] is not ConstantValue)
             return Equality(difference[0], difference[1]);
         if (right is ConstantValue { Content: long to } && Assumptions.IsPlain(left) && Value.StepsFrom(left) is { Distance: not 0 } steps)
@@ -173,8 +178,8 @@ internal sealed partial class Evaluator
 
         if ((left.Equals(Value.Zero) || right.Equals(Value.Zero)) && (SignedBy(left) ?? SignedBy(right)) is { } signed)
             return left.Equals(Value.Zero) ? LessThan(left, signed, at) : LessThan(signed, right, at);
-        if (LessWithoutSign(left, right, at) is { } unsigned)
-            return unsigned;
+        if ((LessWithoutSign(left, right, at) ?? IsFarFromZero(left, right, at)) is { } restated)
+            return restated;
         var term = new TermValue(TermKind.Less, null, AsKey(left, right), AsKey(right, left));
         return term.IsTooDeep ? Unknown(at) : Simplify(term);
     }

@@ -117,6 +117,16 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>The marked indexer, or <c>Slice</c>, by which a part of a list pattern reads; what is matched against nothing is not read.</summary>
+    private ISymbol? MarkedReader(IListPatternOperation list, IPatternOperation part) =>
+        (part is ISlicePatternOperation slice ? slice.Pattern is null or IDiscardPatternOperation ? null : slice.SliceSymbol : part is IDiscardPatternOperation ? null : list.IndexerSymbol) is { } reader &&
+        Contracts.For(reader).Tracks is not null
+            ? reader
+            : null;
+
+    private Value? MadeFor(IListPatternOperation list, IPatternOperation part) =>
+        MarkedReader(list, part) is { } reader && ((part as ISlicePatternOperation)?.Pattern ?? part) is var matched ? Acquire(matched.InputType, Contracts.For(reader).Tracks!.Value, matched, reader) : null;
+
     private Value MatchList(Value value, IListPatternOperation list)
     {
         if (list.DeclaredSymbol is { } symbol)
@@ -130,7 +140,7 @@ internal sealed partial class Evaluator
         var size = SizeOf(value) ?? (list.LengthSymbol is { } length ? AsFound(value, length) : Unknown(list));
         NoteDeclaredThere(value, list);
         var result = And(list.InputType.IsValueType ? Value.True : Not(IsNull(value)), isSliced ? Not(LessThan(size, count, list)) : Equality(size, count));
-        if (S.Object<AbstractObject>(value) is ContainerObject or CopyObject)
+        if (S.Object<AbstractObject>(value) is ContainerObject or CopyObject || list.Patterns.Any(pattern => MarkedReader(list, pattern) is not null))
         {
             // Elements are looked at only where there are as many.
             if (!Choose(result) || S.IsDead)
@@ -145,11 +155,11 @@ internal sealed partial class Evaluator
             if (list.Patterns[i] is ISlicePatternOperation rest)
                 (before, slice) = (i, rest);
             else
-                result = And(result, Match(ElementAt(value, slice is null ? new ConstantValue((long)i) : FromEnd(list.Patterns.Length - i), list.Patterns[i]), list.Patterns[i]));
+                result = And(result, Match(MadeFor(list, list.Patterns[i]) ?? ElementAt(value, slice is null ? new ConstantValue((long)i) : FromEnd(list.Patterns.Length - i), list.Patterns[i]), list.Patterns[i]));
         }
 
         if (slice?.Pattern is { } named)
-            result = And(result, Match(SliceOf(value, new ConstantValue(before), before == list.Patterns.Length - 1 ? null : FromEnd(list.Patterns.Length - 1 - before), slice), named));
+            result = And(result, Match(MadeFor(list, slice) ?? SliceOf(value, new ConstantValue(before), before == list.Patterns.Length - 1 ? null : FromEnd(list.Patterns.Length - 1 - before), slice), named));
 
         if (!isSliced && S.Object<ContainerObject>(value) is { IsExact: false } container &&
             container.Keyed.Length == list.Patterns.Length && container.Keyed.All(k => k.Key is ConstantValue { Content: long }))

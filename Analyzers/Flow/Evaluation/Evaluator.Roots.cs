@@ -132,8 +132,13 @@ internal sealed partial class Evaluator
         if (Frame.IsStepped)
             return value;
         if (S.Get(Frame.YieldsInto) is { } collected)
+        {
+            // It is run to its end at once: nothing waits meanwhile.
             AddItem(collected, value, yield);
-        else if (Frame.Caller is null)
+            return Value.Null;
+        }
+
+        if (Frame.Caller is null)
             HandOutYielded(Delivered(value, yield), yield.Syntax.GetLocation());
         NoteSuspension(yield, value);
 

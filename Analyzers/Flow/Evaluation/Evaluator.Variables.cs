@@ -136,6 +136,9 @@ internal sealed partial class Evaluator
             return Dereferenced(place, assignment);
         }
 
+        if (AssignBeforeIndexMoves(assignment) is { } stored)
+            return stored;
+
         // The target's parts are evaluated before the value, as the language does.
         PrepareTarget(assignment.Target);
         var value = Evaluate(assignment.Value);

@@ -26,6 +26,7 @@ internal sealed partial class Evaluator
     private Walk? _walk;
     private int _work;
     private bool _takesSamples;
+    private int _kindsOfSamples;
     public bool OnlyBorrows { get; private set; }
 
     private Location? CurrentLocation => _currentOperation?.Syntax.GetLocation();
@@ -64,7 +65,16 @@ internal sealed partial class Evaluator
 
     /// <summary>From here on no states are joined: where there are too many, a sample of them goes on. What such a run finds is so; it may overlook the rest.</summary>
     /// <param name="steps">How many it may take.</param>
-    public void TakeSamples(int steps) => (_takesSamples, _work) = (true, Context.Options.MaxWork - steps);
+    /// <param name="isSparing">So few go on that calls within calls, too, come to their end.</param>
+    public void TakeSamples(int steps, bool isSparing) => (_takesSamples, _work, _kindsOfSamples) = (true, Context.Options.MaxWork - steps, isSparing ? KindsOfSamples / 8 : KindsOfSamples);
+
+    /// <summary>Another evaluator of the same root, for the same verdict: one that was stopped in the middle of an operation is of no more use.</summary>
+    public Evaluator Successor(Frame root)
+    {
+        var fresh = new Evaluator(Context, Verdict, Ids);
+        fresh.Enter(root);
+        return fresh;
+    }
 
     private void Spend()
     {
@@ -120,7 +130,7 @@ internal sealed partial class Evaluator
     private int BoundFor(Frame frame)
     {
         if (_takesSamples)
-            return frame.Graph.Blocks.Length <= 120 ? KindsOfSamples : KindsOfSamples / 4;
+            return frame.Graph.Blocks.Length <= 120 ? _kindsOfSamples : Math.Min(_kindsOfSamples, KindsOfSamples / 4);
         var most = OnlyBorrows ? Math.Min(MaximumStatesOfBorrower, Context.Options.MaxStates) : Context.Options.MaxStates;
         return frame.Graph.Blocks.Length switch
         {
@@ -238,6 +248,7 @@ internal sealed partial class Evaluator
         {
             if (branch?.Semantics == ControlFlowBranchSemantics.Throw)
             {
+                Within(state, () => Carry(value));
                 Raise(state, block.EnclosingRegion, new Thrown(true, ThrownType(operation), operation.Syntax, ImmutableArray<ControlFlowRegion>.Empty));
                 continue;
             }
@@ -395,7 +406,7 @@ internal sealed partial class Evaluator
                 ISymbol symbol => frame.Method is not null && SymbolEqualityComparer.Default.Equals(symbol.ContainingSymbol, frame.Method.OriginalDefinition),
                 _ => false,
             };
-            if (!isOwn || liveness.IsLive(block, variable) || Variable.Result(frame).Equals(variable) || (throws && variable.Owner is IParameterSymbol))
+            if (!isOwn || liveness.IsLive(block, variable) || Variable.Result(frame).Equals(variable) || Carrier.Equals(variable) || (throws && variable.Owner is IParameterSymbol))
                 continue;
             unnamed.AddRange(NowUnnamed(state, state.Get(variable)!));
             state.Remove(variable);

@@ -128,7 +128,8 @@ internal sealed class Graphs(Compilation compilation)
             several.IntersectWith(operations.SelectMany(o => o.DescendantsAndSelf()).OfType<IFlowCaptureReferenceOperation>()
                 .Where(r => r.Parent is ISimpleAssignmentOperation assignment && (assignment.IsRef || assignment.Target == r) ||
                             r.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref or RefKind.Out })
-                .Select(r => r.Id));
+                .Select(r => r.Id)
+                .Concat(operations.OfType<IFlowCaptureOperation>().Where(c => c.Value.Syntax.Parent is RefExpressionSyntax).Select(c => c.Id)));
         }
 
         return several;

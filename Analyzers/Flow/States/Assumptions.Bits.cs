@@ -11,6 +11,8 @@ internal static partial class Assumptions
     private static bool? DecideBits(State state, Value left, long asked)
     {
         var (value, mask) = Masked(left);
+        if (asked == 0 && AskedOtherwise(left) is { } same && state.FactOf(same) is var told && (told.Exactly is not null || told.Minimum > 0 || told.Excluded.Contains(Value.Zero)))
+            return Value.Zero.Equals(told.Exactly);
         if ((asked & ~mask) != 0 || (asked == 0 && IsShiftedBit(value) && mask == -1))
             return false;
         var (set, clear) = (0L, 0L);
@@ -40,6 +42,16 @@ internal static partial class Assumptions
             return true;
         return (asked == 0 && some?.Any(bits => (bits & ~clear & ~mask) == 0) == true) || (asked == mask && notAll?.Any(bits => (bits & ~set & ~mask) == 0) == true) ? false : null;
     }
+
+    /// <summary><c>n % 4</c> is zero where <c>n &amp; 3</c> is, of a negative number too.</summary>
+    private static TermValue? AskedOtherwise(Value value) => value switch
+    {
+        TermValue { Data: BinaryOperatorKind.Remainder, Arguments: [var number, ConstantValue { Content: long and > 1 and var size }] } when IsOneBit(size) =>
+            new TermValue(TermKind.Operator, BinaryOperatorKind.And, number, new ConstantValue(size - 1)),
+        TermValue { Data: BinaryOperatorKind.And, Arguments: [var number, ConstantValue { Content: long and > 0 and < long.MaxValue and var mask }] } when IsOneBit(mask + 1) =>
+            new TermValue(TermKind.Operator, BinaryOperatorKind.Remainder, number, new ConstantValue(mask + 1)),
+        _ => null,
+    };
 
     /// <summary>The value whose bits are looked at, and which of them: all of a value that stands by itself.</summary>
     private static (Value Value, long Mask) Masked(Value value) =>

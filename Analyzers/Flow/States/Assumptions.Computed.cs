@@ -17,6 +17,8 @@ internal static partial class Assumptions
                 return (Scaled(of.Minimum, b => b * factor), Scaled(of.Maximum, b => b * factor));
             case { Data: UnaryOperatorKind.Minus }:
                 return (of.Maximum < int.MaxValue ? -of.Maximum : long.MinValue, of.Minimum > int.MinValue ? -of.Minimum : long.MaxValue);
+            case { Data: UnaryOperatorKind.BitwiseNegation }:
+                return (~of.Maximum, ~of.Minimum);
             case { Data: BinaryOperatorKind.Divide } when computed[1] is ConstantValue { Content: long and > 0 and var divisor }:
                 return (Scaled(of.Minimum, b => b / divisor), Scaled(of.Maximum, b => b / divisor));
             case { Data: BinaryOperatorKind.Remainder } when computed[1] is ConstantValue { Content: long and > 0 and var modulus }:

@@ -466,7 +466,7 @@ internal static partial class Assumptions
     private static void WaiveAll(State state, IEnumerable<Value> items, HashSet<int> seen)
     {
         // Entries that were taken out of the collection before are in their copy still.
-        foreach (var item in items.Where(item => item is not TermValue { Kind: TermKind.Entries, Arguments.Length: > 1 }))
+        foreach (var item in items.Where(item => item is not TermValue { Kind: TermKind.Entries, Arguments: [_, var view] } || !Evaluator.IsPartial(view)))
         {
             item.Visit(part =>
             {

@@ -400,9 +400,9 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
         state.Objects.Values.OfType<ContainerObject>().Any(c => c.Items.Length > 0 && count.Equals(c.Filled));
 
     /// <summary>Where a collection, or an array that is filled up to a counter, has its last element: a loop that runs backwards begins there.</summary>
-    private static bool IsLastIndex(State state, Value index) =>
-        Value.OneAbove(index) is { } count &&
-        (count is TermValue { Kind: TermKind.Size } || state.Objects.Values.OfType<ContainerObject>().Any(c => count.Equals(c.Filled)));
+    private static bool IsLastIndex(State state, Value index) => index is ConstantValue { Content: long last }
+        ? state.Objects.Values.OfType<ContainerObject>().Any(c => c is { IsExact: true, Keyed.Length: 0, Length: null, Items.Length: > 0 } && c.Items.Length == last + 1 && c.Items.All(item => state.Object<CopyObject>(item) is not null))
+        : Value.OneAbove(index) is { } count && (count is TermValue { Kind: TermKind.Size } || state.Objects.Values.OfType<ContainerObject>().Any(c => count.Equals(c.Filled)));
 
     /// <summary>A number computed from others, sizes and those in objects among them: <c>(low + high) / 2</c>, <c>result.Failed + 1</c>.</summary>
     private static bool IsComputed(State state, Value value)

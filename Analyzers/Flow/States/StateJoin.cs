@@ -33,8 +33,11 @@ internal static class StateJoin
             if (other is not null)
                 joined.Set(pair.Key, unknownFor(pair.Key));
             CollectReferences(pair.Value, lost, counted);
-            if (other is not null)
-                CollectReferences(other, lost, counted);
+            CollectIterated(left, pair.Value, counted);
+            if (other is null)
+                continue;
+            CollectReferences(other, lost, counted);
+            CollectIterated(right, other, counted);
         }
 
         foreach (var pair in right.Variables)
@@ -259,6 +262,15 @@ internal static class StateJoin
 
     private static CopyObject Older(CopyObject one, CopyObject other) =>
         one.Site.Location.SourceSpan.Start <= other.Site.Location.SourceSpan.Start ? one : other;
+
+    /// <summary>What a loop has still to come to, where the value is its index: without that it is not known where the loop stands.</summary>
+    private static void CollectIterated(State state, Value value, HashSet<int> blurred)
+    {
+        if (value is not TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int id } || state.Object(id) is not IterationObject loop)
+            return;
+        foreach (var group in loop.ToCome)
+            CollectReferences(group, blurred, blurred);
+    }
 
     /// <summary>The objects that a value names, and those that a number in it counts.</summary>
     private static void CollectReferences(Value value, HashSet<int> named, HashSet<int> counted) =>

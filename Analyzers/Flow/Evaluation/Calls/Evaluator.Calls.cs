@@ -390,6 +390,8 @@ internal sealed partial class Evaluator
             return inner;
         if (method.Name == "GetResult" && value is TermValue { Kind: TermKind.Task } task)
             value = ResultOf(task, at);
+        if (method is { Name: "GetValueOrDefault", Parameters.IsEmpty: true } && IsNumeric(returnType) && value is not ConstantValue && Assumptions.IsPlain(value) && Choose(IsNull(value)))
+            return Value.Zero;
         var positions = arguments.OrderBy(a => a.Ordinal).Where(a => method.Parameters[a.Ordinal].Type.SpecialType is SpecialType.System_Int32).Select(a => a.Value).ToArray();
         var isSlice = HasPositions(value) && positions.Length > 0 && (method.Name is "Slice" or "GetRange" || IsSystem(method.ContainingType));
         return isSlice ? AsShared(SliceOf(value, positions, 0, at))

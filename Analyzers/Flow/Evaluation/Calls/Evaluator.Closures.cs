@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -32,7 +33,7 @@ internal sealed partial class Evaluator
     /// <summary>What is settled where the root makes its lambdas.</summary>
     public LambdaSurroundings Surroundings { get; } = new();
 
-    /// <summary>What each lambda captures and nothing writes: the source tells, whatever the state.</summary>
+    /// <summary>What each lambda captures and nothing writes after it is made: the source tells, whatever the state.</summary>
     private readonly Dictionary<IMethodSymbol, ISymbol[]> _unchanged = new(SymbolEqualityComparer.Default);
 
     private void NoteSurroundings(IMethodSymbol lambda)
@@ -41,7 +42,14 @@ internal sealed partial class Evaluator
             Surroundings.Note(lambda, _unchanged.TryGetValue(lambda, out var known) ? known : _unchanged[lambda] = [.. UsedBy(lambda).Where(IsUnchanged)], S);
 
         bool IsUnchanged(ISymbol variable) => variable is IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.Constructor } } or ILocalSymbol { IsRef: false } &&
-            SyntaxOf(variable, Context.CancellationToken) is { } declaration && !Writes.In(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>(static member => member is not GlobalStatementSyntax) ?? declaration.SyntaxTree.GetRoot(Context.CancellationToken), variable.Name).Any();
+            SyntaxOf(variable, Context.CancellationToken) is { } declaration &&
+            (declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>(static member => member is not GlobalStatementSyntax) ?? declaration.SyntaxTree.GetRoot(Context.CancellationToken)) is var member &&
+            Writes.In(member, variable.Name).All(write => IsOver(write, declaration, member));
+
+        // Before the lambda is made, and never again.
+        bool IsOver(Write write, SyntaxNode declaration, SyntaxNode member) =>
+            write.Kind != WriteKind.ByReference && write.Node.Span.End <= lambda.Locations[0].SourceSpan.Start && FunctionOf(write.Node) == FunctionOf(declaration) && !Loops.IsInLoop(write.Node) &&
+            !member.DescendantNodes().OfType<LabeledStatementSyntax>().Any(label => label.SpanStart <= write.Node.SpanStart) && FunctionOf(lambda.DeclaringSyntaxReferences[0].GetSyntax(Context.CancellationToken)) == FunctionOf(declaration);
     }
 
     /// <summary>There is a new variable whenever the function's place is reached, and nothing writes it later.</summary>
@@ -222,7 +230,7 @@ internal sealed partial class Evaluator
 
     /// <summary>What whoever runs a delegate passes besides the element, its index or a token, is another value each time.</summary>
     private Value[] WithOthers(Value[] arguments, IMethodSymbol function, IOperation at) =>
-        arguments.Concat(function.Parameters.Skip(arguments.Length).Select(parameter => Unknown(at, parameter.Name))).ToArray();
+        arguments.Concat(function.Parameters.Skip(arguments.Length).Select(parameter => (arguments is [var element] && IsNumeric(parameter.Type) ? RoundOf(element) : null) ?? Unknown(at, parameter.Name))).ToArray();
 
     private static readonly string[] s_pair = { "Key", "Value" };
 

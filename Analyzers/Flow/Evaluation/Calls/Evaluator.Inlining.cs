@@ -15,7 +15,7 @@ internal sealed partial class Evaluator
     private const int MaximumDepth = 48;
 
     /// <summary>How many exits of a callee are kept apart.</summary>
-    private int MaximumExits => _takesSamples ? KindsOfSamples : MaximumStatesOfCallee / 2;
+    private int MaximumExits => _takesSamples ? _kindsOfSamples : MaximumStatesOfCallee / 2;
 
     private sealed record Exit(State State, Value Value);
 
@@ -86,7 +86,9 @@ internal sealed partial class Evaluator
         if (Frame.Depth >= MaximumDepth || !IsWorthFollowing(method, body, receiver, arguments))
             return null;
         var pattern = PatternOf(arguments) + WhatIsDoneToCaptured(method, body);
-        if (Frame.Active(method, pattern) is { } active)
+
+        // A member by itself knows nothing yet of what it gives: where that is what it makes, its call of itself is followed as another's is.
+        if (Frame.Active(method, pattern) is { } active && !(active.Caller is null && Context.Shapes.HoldsOrCounts(TypeShapes.TaskResult(method.ReturnType) ?? method.ReturnType) && Contracts.MayAcquire(body.Graph.OriginalOperation.Syntax)))
             return Recur(active, method, at, receiver, arguments);
         var caller = Frame;
         var frame = Ids.Frame(caller, at, method, () => new Frame(method, method, body, caller, at) { Made = made ?? (keepsLocation ? Making.Of(method) : null) });
@@ -223,7 +225,7 @@ internal sealed partial class Evaluator
         }
 
         // Calls in a row multiply their exits: beyond a few, those that agree in what is owed are one.
-        if (left.Count > MaximumExits)
+        if (left.Count > MaximumExits && !_takesSamples)
             left.ForEach(LoosenElements);
         foreach (var state in Merged(left, MaximumExits, frame, "left"))
         {
@@ -394,6 +396,9 @@ internal sealed partial class Evaluator
             moved.KeptBy ??= site.KeptBy;
         var inner = Verdict.Of(site);
         inner.AnyMove |= !stays;
+
+        // What a method drops of its call of itself it hands on where it has made it itself.
+        Verdict.Of(moved).AnyMove |= stays && SymbolEqualityComparer.Default.Equals(frame.Method, frame.Receiver.Method);
         Verdict.Of(moved).Reported |= inner.Reported;
         Verdict.Of(moved).AddWrongNumbers(inner);
         return moved;
@@ -435,7 +440,7 @@ internal sealed partial class Evaluator
         var outer = S;
         S = state;
         kept.UnionWith(ObjectsIn(value).Where(id => S.Object(id) is not CopyObject));
-        kept.UnionWith(CopiesIn(value).Concat(CopiesHiddenIn(value)).Select(c => c.Id));
+        kept.UnionWith(CopiesIn(value).Concat(CopiesHiddenIn(value)).Concat(S.Object<InstanceObject>(value) is { Type.IsValueType: true } ? CopiesInMembers(value) : []).Select(c => c.Id));
         S = outer;
         state.Rewrite(part => part is TermValue term && term.IsMeasure && part.Contains(p => p is ReferenceValue reference && !kept.Contains(reference.Id) && state.Object(reference.Id) is CopyObject copy && IsWithin(copy.Site.Frame, frame)) &&
             !part.Contains(p => p is AmountValue)

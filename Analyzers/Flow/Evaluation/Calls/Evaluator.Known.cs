@@ -60,6 +60,8 @@ internal sealed partial class Evaluator
                 return KnownNumber(method, values);
             case "Enumerable" or "ParallelEnumerable" or "AsyncEnumerable" or "Queryable" or "ImmutableArrayExtensions" or "ImmutableArray" or "ImmutableList"
                 or "FrozenSet" or "FrozenDictionary" or "ImmutableDictionary" or "ImmutableSortedDictionary" or "ImmutableSortedSet" or "MemoryExtensions" or "CollectionsMarshal" or "CollectionExtensions" or "ImmutableQueue" or "ImmutableStack" or "ImmutableHashSet":
+                if (method.Name == "CreateBuilder" && type.Name is "ImmutableList" or "ImmutableArray")
+                    return MakeContainer(call.Syntax, Array.Empty<Value>());
                 if (type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "CreateRange" && values.Length > 0)
                     return Materialize(call, values[values.Length - 1]);
                 return type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "Create"
@@ -80,6 +82,9 @@ internal sealed partial class Evaluator
                 if (method.Name == "CreateUnbounded" && S.Object<ContainerObject>(channel) is { } unbounded)
                     S.Put(unbounded with { RefusesNothing = true });
                 return channel;
+            case "Random" or "RandomNumberGenerator" when method.Name == "Shuffle" && values is [ReferenceValue shuffled]:
+                Reorder(shuffled, isReversed: false);
+                return Value.Null;
             case "GC" when method.Name == "KeepAlive":
                 return Value.Null;
 
@@ -120,7 +125,9 @@ internal sealed partial class Evaluator
                 return Term(method, receiver is null ? values : values.Prepend(receiver).ToArray(), call);
             case "Enum" when method.Name == "HasFlag" && receiver is not null:
                 return HasFlag(receiver, values[0], call);
-            case "String" when (AskedOtherwise(method, receiver, values, call) ?? TextOfParts(method, values, call)) is { } asked:
+            case "Char" when IsCharacterBetween(method, values, call) is { } isBetween:
+                return isBetween;
+            case "String" when (AreEqualSomehow(method, receiver, values, call) ?? AskedOtherwise(method, receiver, values, call) ?? TextOfParts(method, values, call)) is { } asked:
                 return asked;
             case "String" or "Enum" or "Char" or "Guid" or "DateTime" or "DateTimeOffset" or "TimeSpan" or "DateOnly" or "TimeOnly" or "Version" or "Path"
                 when IsPure(method) && !arguments.Any(a => TakesElements(method, a.Ordinal)):
@@ -299,7 +306,7 @@ internal sealed partial class Evaluator
             var next = new HashSet<State>();
             foreach (var (state, goesOn) in current.SelectMany(before => Explore(before, Step)))
                 (goesOn.Equals(Value.True) ? next : ended).Add(state);
-            current = next;
+            current = _takesSamples ? [.. next.Take(_kindsOfSamples / 4)] : [.. Merged([.. next], BoundFor(Frame), Frame, id)];
 
             Value Step()
             {
@@ -318,7 +325,7 @@ internal sealed partial class Evaluator
             }
         }
 
-        return ended.ToList();
+        return Merged([.. ended], BoundFor(Frame), Frame, id);
     }
 
     private Value? KnownAtomic(IInvocationOperation call, IMethodSymbol method, Passed[] arguments)

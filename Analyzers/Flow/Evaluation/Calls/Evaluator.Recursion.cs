@@ -35,6 +35,9 @@ internal sealed partial class Evaluator
             acquired is { IsBorrowed: false } && before.Object(acquired.Id) is null && acquired.IsPending ? acquired.Site.Type : null)
         {
             Result = IsTold(result) ? result : null,
+            Measured = result is AmountValue { Faults: 0 } bytes && bytes.Terms.All(term => term is { IsPart: false, Factor: 1 } && before.Object(term.Copy) is null) && bytes.Terms.GroupBy(term => term.Copy).All(portions => portions.Count() == 2)
+                ? CountedIn(bytes).Select(after.Object).OfType<CopyObject>().FirstOrDefault(copy => copy is { IsBorrowed: false, Whole: 0, Missing: MemoryPortion.All })?.Site
+                : null,
             SettledArguments = Enumerable.Range(0, arguments.Length).Where(i => IsHolder(arguments[i]) && WasOwed(arguments[i]) && IsSettled(arguments[i])).ToImmutableArray(),
             Made = MadeBy(before, after, result),
             Released = Enumerable.Range(-1, arguments.Length + 1).Where(i => (i < 0 ? after.Get(new Variable(frame, "this")) : arguments[i]) is { } holder && IsHolder(holder) && IsReleasedBetween(before, after, holder)).ToImmutableArray(),
@@ -144,6 +147,12 @@ internal sealed partial class Evaluator
             return MakeAgain(made, method, at);
         if (effect.AcquiredType is { } type)
             return Acquire(type, new PortionContract(MemoryPortion.All), at, method);
+        if (effect.Measured is { } measured &&
+            S.Object<CopyObject>(Make(Context.Shapes.OfMarked(measured.Type), new Source(SiteKind.Expression, at.Syntax, measured.Location, measured.Origin, new PortionContract(MemoryPortion.All)), "measured", isMany: false)) is { } counted)
+        {
+            return AmountValue.Of(counted.Id, MemoryPortion.All, counted.Version);
+        }
+
         if (SumOfRest(active, at, arguments) is { } rest)
         {
             recursion.GoesThroughCopy = true;

@@ -29,6 +29,9 @@ internal sealed record RecursionEffect(
     /// <summary>What it returns, where that is an object with copies in its members.</summary>
     public MadeObject? Made { get; init; }
 
+    /// <summary>What it returns, where that is the bytes of copies that it has made: where.</summary>
+    public AcquisitionSite? Measured { get; init; }
+
     /// <summary>Nothing is owed any more of what the object holds that it is called on.</summary>
     public bool SettlesReceiver { get; init; }
 
@@ -46,7 +49,7 @@ internal sealed record RecursionEffect(
 
     public bool Equals(RecursionEffect? other) =>
         other is not null && other.Parameters.Equals(Parameters) && SymbolEqualityComparer.Default.Equals(other.AcquiredType, AcquiredType) &&
-        Equals(other.Result, Result) && Equals(other.Made, Made) && other.SettlesReceiver == SettlesReceiver && other.Released.Equals(Released) && other.SettledArguments.Equals(SettledArguments) && other.SettledOthers.Equals(SettledOthers) && other.Grown.Equals(Grown) &&
+        Equals(other.Measured?.Location, Measured?.Location) && Equals(other.Result, Result) && Equals(other.Made, Made) && other.SettlesReceiver == SettlesReceiver && other.Released.Equals(Released) && other.SettledArguments.Equals(SettledArguments) && other.SettledOthers.Equals(SettledOthers) && other.Grown.Equals(Grown) &&
         other.Others.Count == Others.Count && other.Others.Keys.All(k => Others.ContainsKey(k) && Others[k].Dangling == other.Others[k].Dangling);
 
     public override int GetHashCode() => Parameters.GetHashCode();

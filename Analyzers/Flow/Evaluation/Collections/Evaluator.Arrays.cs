@@ -114,6 +114,13 @@ internal sealed partial class Evaluator
             S.Put(Changed(array) with { Items = array.Items.Take((int)count).Concat(room).ToImmutableArray(), IsEmpty = count == 0 });
             CollectNow(at);
         }
+        else if (array is { Filled: null, Owner: null } && (length is ConstantValue || (length is TermValue { Kind: TermKind.Subtract } fewer && IsSizeOf(fewer[0], new ReferenceValue(array.Id)))) &&
+                 array.AllItems.All(item => S.Object<CopyObject>(item) is { Site.IsElement: true }) && S.Object<ContainerObject>(SliceOf(new ReferenceValue(array.Id), Value.Zero, length, at)) is { } left)
+        {
+            // One that a marked member has handed out is full, and may be longer.
+            S.Put(Changed((ContainerObject)S.Object(array.Id)!) with { Items = left.AllItems.ToImmutableArray(), Keyed = default, Segments = default, IsExact = false, IsEmpty = null, Length = length });
+            CollectNow(at);
+        }
         else
         {
             S.Put(Changed(array.Anonymize(_ => array.Filled is null)) with { IsExact = false, IsEmpty = null, Length = length });

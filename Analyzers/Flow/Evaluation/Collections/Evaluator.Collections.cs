@@ -29,6 +29,8 @@ internal sealed partial class Evaluator
                 return SizeOf(view[0]);
             case TermValue { Kind: TermKind.Slice, Data: SliceKind.Whole or SliceKind.Keys } slice:
                 return SizeOf(slice[0]);
+            case TermValue { Kind: TermKind.Slice, Data: SliceKind.Part, Arguments: [var all] } when S.Object<ContainerObject>(all) is { Acquires: null, IsExact: false } some:
+                return new TermValue(TermKind.Size, some.Version, value);
             case TermValue { Kind: TermKind.Projection } projection:
                 return SizeOf(projection[0]);
             default:
@@ -117,6 +119,8 @@ internal sealed partial class Evaluator
             return sum;
         if (!(key is TermValue { Kind: TermKind.Index, Data: int loop } && S.Object(loop) is IterationObject over && RunsOver(over, collection)))
             collection = AsEntries(collection);
+        else if (collection is TermValue { Data: SliceKind.Part } && over is { Current: { } reached } && collection.Equals(over.Base))
+            return reached;
         if (collection is TermValue { Kind: TermKind.Slice or TermKind.Projection } view)
             return ProjectThrough(view, ElementAt(Underlying(view), view.Kind == TermKind.Slice && view.Data is not (SliceKind.Whole or SliceKind.Keys) ? Unknown(at, "sliced key") : key, at, IsProjected(view)));
         if (key is TermValue { Kind: TermKind.Index, Data: int id } && S.Object(id) is IterationObject { Current: { } current } iteration &&
@@ -328,14 +332,13 @@ internal sealed partial class Evaluator
         if (value is TermValue { Kind: TermKind.Member, Subject: { } subject } && S.Object<CopyObject>(subject) is { Whole: not 0 })
             value = Unknown(at, "of an entry");
         value = AsRunningSum(container.Id, AsKey(value), at);
+        container = Loosened(container);
         var isExact = container.IsExact && container.Items.Length < MaximumExactItems && !IsEntries(value) && (container.IsTally || !container.HasEqualData()) &&
                       (!container.Items.Contains(value) || (container is { IsTally: true, Items.Length: < MaximumTallies } && value is ConstantValue && !Loops.IsInLoop(at.Syntax)) || ((IsOneCopy(value) || value is TermValue { Kind: TermKind.Closure, Arguments: [var target] } && IsOneCopy(target)) && !IsSet(at) && container.Items.Count(i => i.Equals(value)) == 1));
 
         // Only a queue is taken from where nothing is added.
         if (at is not IInvocationOperation { TargetMethod: { Name: "Enqueue", ContainingType.Name: "Queue" or "ConcurrentQueue" } })
             container = container.Anonymize(k => k.Key.Equals(at is IInvocationOperation { TargetMethod: { Name: "AddLast", ContainingType.Name: "LinkedList" } } ? s_last : s_next));
-        if (!isExact)
-            container = Loosened(container);
         if (!isExact && IsAddedAgain(container, value, at))
             value = Repeat(value, at);
         var count = CountAfterAdding(container, at);
@@ -344,6 +347,8 @@ internal sealed partial class Evaluator
         S.Put(isLast && SizeOf(collection) is TermValue { Kind: TermKind.Size } size
             ? WithKeyed(longer, new TermValue(TermKind.Subtract, null, size, Value.One), value)
             : !isExact && longer.Items.Contains(value) ? longer : longer with { Items = longer.Items.Items.Add(value) });
+        if (IsEntries(value) && S.Object(container.Id) is ContainerObject all)
+            S.Put(all with { Items = WithSharesJoined([.. all.Items]).ToImmutableArray() });
         TakeIn(container, value, at);
     }
 

@@ -38,6 +38,8 @@ internal sealed partial class Evaluator
             "ToArray" or "Clone" => Materialize(call, part),
             "ConvertAll" when values is [var made] && IsClosure(made) => Materialize(call, new TermValue(TermKind.Projection, null, part, made)),
             "CopyTo" => Value.Null,
+            "AsReadOnly" => part,
+            "GetRange" or "Slice" => Materialize(call, part),
             _ => null,
         };
     }

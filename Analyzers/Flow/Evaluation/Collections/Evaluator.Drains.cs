@@ -23,8 +23,8 @@ internal sealed partial class Evaluator
             var entries = AsEntries(new ReferenceValue(queue.Id));
             if (entries is not TermValue)
             {
-                // Those of a few copies are gone through as they are now; many copies are taken out one by one like any elements.
-                if (!HasEntries(entries) || CopiesIn(entries).Any(copy => copy.IsMany) || at is IInvocationOperation)
+                // Those of several copies are gone through as they are now.
+                if (!HasEntries(entries) || queue.Owner is not null)
                     return null;
                 entries = MakeContainer(at.Syntax, queue.AllItems.Distinct(), isExact: false, "drained");
             }
@@ -97,10 +97,10 @@ internal sealed partial class Evaluator
     {
         if (S.Object<ContainerObject>(collection) is not { } queue || S.Object(DrainOf(queue.Id)) is not IterationObject { IsAhead: false } drain || !entry.Equals(drain.Current))
             return false;
-        if (drain is { IsFirst: true, Copies: 0 } && entry is ReferenceValue first && NumbersOf(first.Id).Count == 0 && S.Object(first.Id) is CopyObject { HasReport: false } && EntriesIn(drain.Source) is { } all)
+        if (IsUntouched(drain) && AsBefore(drain) is { } all)
         {
             Finish(drain.Id);
-            S.Put(Changed(queue) with { Items = ImmutableArray.Create(all), Keyed = EquatableArray<KeyedItem>.Empty, IsEmpty = false });
+            S.Put(Changed(queue) with { Items = all, Keyed = EquatableArray<KeyedItem>.Empty, IsEmpty = false });
         }
         else
         {
@@ -109,6 +109,15 @@ internal sealed partial class Evaluator
 
         return true;
     }
+
+    /// <summary>The iteration stands at its first element, to which nothing was done.</summary>
+    private bool IsUntouched(IterationObject drain) =>
+        S.Object(drain.Copies) is not IterationObject { IsFirst: not true } &&
+        (S.Object<CopyObject>(drain.Current) is not { } entry || ((drain.IsFirst ?? drain.Copies != 0) && !entry.HasReport && NumbersOf(entry.Id).Count == 0));
+
+    /// <summary>What the queue held when the iteration began.</summary>
+    private ImmutableArray<Value>? AsBefore(IterationObject drain) =>
+        S.Object(drain.Copies) is IterationObject copies ? S.Object<ContainerObject>(copies.Source)?.Items.Items : EntriesIn(drain.Source) is { } all ? ImmutableArray.Create(all) : null;
 
     /// <summary><c>while (queue.Count > 0)</c> around code that takes the next out asks whether there is one.</summary>
     private Value? AdvanceDrain(IOperation at)
@@ -119,9 +128,6 @@ internal sealed partial class Evaluator
             return null;
         }
 
-        var collection = Evaluate(queue);
-        if (collection is TermValue list && EntriesIn(list) is { } held)
-            collection = Changeable(list, held, at);
-        return S.Object<ContainerObject>(collection) is { } entries && IsOneAhead(entries, at) is { } isThere ? Value.Boolean(isThere) : null;
+        return S.Object<ContainerObject>(Changeable(Evaluate(queue), at)) is { } entries && IsOneAhead(entries, at) is { } isThere ? Value.Boolean(isThere) : null;
     }
 }

@@ -111,6 +111,10 @@ internal sealed partial class Evaluator
 
             state.Put(container with { Items = InNoOrder(container.Items) });
         }
+
+        // Nor does another collection have them one by one any more.
+        foreach (var few in state.Objects.Values.OfType<ContainerObject>().Where(c => c.IsExact && c.Items.Any(item => state.Object<CopyObject>(item) is { IsMany: true })).ToArray())
+            state.Put(few with { IsExact = false, Items = InNoOrder(few.Items.Distinct()) });
     }
 
     /// <summary>The same whichever of them came first.</summary>

@@ -3,7 +3,9 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -70,7 +72,7 @@ internal sealed partial class Evaluator
         var key = new UnknownValue(Ids.Of(null, query.Data!, "key"));
         return shape switch
         {
-            EntryShape.Indexed => Pair(new TermValue(TermKind.KeyOf, null, entry), entry),
+            EntryShape.Indexed => Pair(RoundOf(entry) ?? new TermValue(TermKind.KeyOf, null, entry), entry),
             EntryShape.Group => Over(query[1], entry),
             EntryShape.Row => query[1].Rewrite(part => part.Equals(AnyElement) ? entry : null),
             EntryShape.Result => InvokeClosure(query[1], new[] { key, entry }, null) ?? entry,
@@ -96,7 +98,18 @@ internal sealed partial class Evaluator
 
     private static bool IsEntries(Value item) => item is TermValue { Kind: TermKind.Entries };
 
+    /// <summary>The item is entries of a page or group: <c>all.AddRange(page)</c>.</summary>
+    private static bool IsOfGroup(Value item, Value group) => item is TermValue { Kind: TermKind.Entries } entries && entries[0].Equals(group);
+
     private static Value ViewOf(TermValue entries) => entries[entries.Arguments.Length - 1];
+
+    /// <summary>What a view makes of each element, of all of them.</summary>
+    private static Value Unsliced(Value view) => view switch
+    {
+        TermValue { Kind: TermKind.Slice } slice => Unsliced(slice[0]),
+        TermValue { Kind: TermKind.Projection } projection => new TermValue(projection.Kind, projection.Data, projection.Arguments.SetItem(0, Unsliced(projection[0]))),
+        _ => view,
+    };
 
     /// <summary>The same view of another sequence.</summary>
     private static Value Over(Value view, Value sequence) =>
@@ -136,7 +149,7 @@ internal sealed partial class Evaluator
             return Unknown(call);
         }
 
-        if (AsEntries(target) is not TermValue { Kind: TermKind.Slice or TermKind.Projection } entries || EntriesIn(entries) is not { } held)
+        if (AsEntries(target) is not TermValue { Kind: TermKind.Slice or TermKind.Projection } entries || EntriesIn(entries) is null)
             return null;
         switch (method.Name)
         {
@@ -163,92 +176,12 @@ internal sealed partial class Evaluator
                 return Value.Null;
             case "Sort" or "Reverse" or "TrimExcess" or "EnsureCapacity":
                 return Value.Null;
-            case "Add" or "AddRange" or "Insert" or "InsertRange" or "Clear" when target is TermValue list:
-                target = Changeable(list, held, call);
+            case "Add" or "AddRange" or "Insert" or "InsertRange" or "Clear":
+                target = Changeable(target, call);
                 return null;
             default:
                 return null;
         }
-    }
-
-    /// <summary>The list that was made of a copy's entries, as a collection that holds them.</summary>
-    private ReferenceValue Changeable(TermValue list, Value entries, IOperation at)
-    {
-        var changeable = MakeContainer(at.Syntax, new[] { entries }, isExact: false, "entries");
-
-        // What it holds may be the very view that the list was: there that stays, or the collection would hold itself.
-        var made = S.Object(changeable.Id)!;
-        S.Rewrite(value => value.Equals(list) ? changeable : null);
-        S.Put(made);
-        return changeable;
-    }
-
-    /// <summary><c>entries[0] = default</c>: one is in the list no more. An entry that is put there changes places with another, as in a sort.</summary>
-    private bool ReplacesEntry(Value list, Value value, IOperation at)
-    {
-        if (HasKeys(at))
-            return false;
-        var isEntry = S.Object<CopyObject>(value) is { Whole: not 0 };
-        if (AsEntries(list) is not TermValue { Data: SliceKind.Whole or null or Written } entries || EntriesIn(entries) is null || IsPartial(entries) || (IsProjected(entries) && IsNumeric((at as IAssignmentOperation)?.Target.Type)))
-            return S.Object<ContainerObject>(list) is { } several && HasEntries(list) && (isEntry || several.AllItems.Contains(value));
-        if (!isEntry)
-            LeaveSome(list, null, at);
-        return true;
-    }
-
-    /// <summary>Marks a view of all entries but one.</summary>
-    private static readonly ConstantValue s_allButOne = new("all but one");
-
-    /// <summary>One of all entries is removed: of the first and the last the list has the range beside it. In a loop that would be a shorter one each round.</summary>
-    private bool RemovesOne(Value list, Value index, IOperation at)
-    {
-        if (!IsOfEntries(list) || Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop))
-            return false;
-        var entries = AsEntries(list);
-        var isLast = Value.OneAbove(index) is { } size && IsSizeOf(size, entries);
-        if (S.Object<ContainerObject>(list is TermValue view && EntriesIn(view) is { } held ? Changeable(view, held, at) : list) is not { } container)
-            return false;
-        var known = entries is TermValue ? container.Present.First() : KnownAt(container, index);
-        if (known is not null && !IsEntries(known))
-        {
-            RemoveItem(container, known.Equals, at);
-            return true;
-        }
-
-        var left = container.AllItems.Distinct().Select(item => item is TermValue { Kind: TermKind.Entries } some && (known is null || known.Equals(item)) ? EntriesIn(Rest(ViewOf(some))) ?? item : item).ToImmutableArray();
-        S.Put(Changed(container) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
-        return true;
-
-        Value Rest(Value all) =>
-            entries is TermValue && IsWhole(all) && (isLast || index.Equals(Value.Zero)) ? isLast ? SliceOf(all, Value.Zero, index, at) : SliceOf(all, Value.One, null, at)
-            : IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, all)
-            : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
-    }
-
-    /// <summary>An entry goes to a collection that has all the others of its copy: that has all again.</summary>
-    private bool JoinsEntries(ContainerObject container, Value added)
-    {
-        if (S.Object<CopyObject>(added) is not { Whole: not 0 } entry || container.Items.OfType<TermValue>().FirstOrDefault(LacksIt) is not { } others)
-            return false;
-        S.Put(Changed(container) with { Items = container.Items.Items.Replace(others, EntriesIn(((TermValue)ViewOf(others))[0])!), IsEmpty = false });
-        return true;
-
-        bool LacksIt(TermValue item) => IsEntries(item) && item[0].Equals(new ReferenceValue(entry.Whole)) && ViewOf(item) is TermValue { Kind: TermKind.Slice } view &&
-            (view.Arguments.Contains(s_allButOne) || (view.Data is SliceKind.Range && entry.Range is { } place && RangeOf(view) is { } rest && (place.IsWhole || SliceRange.Coalesce([place, rest]) is [{ IsWhole: true }])));
-    }
-
-    /// <summary>Some entries are removed: those that the condition is true of, or any.</summary>
-    private void LeaveSome(Value list, Value? isRemoved, IOperation at)
-    {
-        if (list is TermValue view)
-            list = Changeable(view, EntriesIn(view)!, at);
-        var predicate = isRemoved is null ? null : PredicateOf(isRemoved, at);
-        if (S.Object<ContainerObject>(list) is not { } container)
-            return;
-        var left = container.AllItems.Select(item => item is TermValue { Kind: TermKind.Entries } entries ? EntriesIn(Left(ViewOf(entries))) ?? item : item).ToImmutableArray();
-        S.Put(Changed(container) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
-
-        Value Left(Value all) => predicate is null ? new TermValue(TermKind.Slice, SliceKind.Part, all) : new TermValue(TermKind.Slice, SliceKind.Part, all, Not(predicate));
     }
 
     private void BeginCopies(IterationObject iteration, Value collection)
@@ -332,6 +265,8 @@ internal sealed partial class Evaluator
 
         Value SeenIn(ContainerObject holder)
         {
+            if (holder.Present.Any(item => IsOfGroup(item, entry) && IsPartial(ViewOf((TermValue)item))))
+                return new TermValue(TermKind.Slice, SliceKind.Part, whole);
             if (iteration.Gathered.Contains(holder.Id) && !IsProjected(iteration.Source))
                 return Over(iteration.Source, whole);
             if (iteration.Gathered.Contains(holder.Id) && !iteration.IsPart)
@@ -343,10 +278,11 @@ internal sealed partial class Evaluator
                 : new TermValue(TermKind.Slice, SliceKind.Part, whole);
         }
 
-        bool IsWithEntry(Value item) => item.Equals(entry) || (item is TermValue { Kind: TermKind.Tuple } row && row.Arguments.Contains(entry));
+        bool IsWithEntry(Value item) => item.Equals(entry) || IsOfGroup(item, entry) || (item is TermValue { Kind: TermKind.Tuple } row && row.Arguments.Contains(entry));
 
         Value InRow(Value view, Value item) =>
-            item is TermValue row ? new TermValue(TermKind.Projection, EntryShape.Row, view, row.Rewrite(part => part.Equals(entry) ? AnyElement : null)) : view;
+            item is TermValue { Kind: TermKind.Entries } page ? Over(Unsliced(ViewOf(page)), view)
+            : item is TermValue row ? new TermValue(TermKind.Projection, EntryShape.Row, view, row.Rewrite(part => part.Equals(entry) ? AnyElement : null)) : view;
     }
 
     private void EndOfCopy(IterationObject iteration, CopyObject copy)

@@ -31,7 +31,7 @@ internal sealed partial class Evaluator
         if (source is TermValue { Kind: TermKind.Projection } projection)
         {
             // Each element goes through both before the next: what the first makes of one is not taken for what it makes of another.
-            var before = projection is { Data: null, Arguments: [TermValue { Kind: TermKind.Projection, Data: null } first, _] } && S.Object<ContainerObject>(first[0]) is { Acquires: null, IsExact: false } && !HasEntries(first[0]) ? first : null;
+            var before = projection is { Data: null, Arguments: [TermValue { Kind: TermKind.Projection, Data: null } first, _] } && S.Object<ContainerObject>(first[0]) is { Acquires: null } && !HasEntries(first[0]) ? first : null;
             var inner = before?[0] ?? Enumerate(projection[0], at);
             if (HasEntries(Underlying(inner)))
                 return MakeContainer(at.Syntax, Seen(S.Object<ContainerObject>(Underlying(inner))!, Over(source, inner)), isExact: false, "projected");

@@ -137,7 +137,7 @@ internal sealed partial class Evaluator
         var element = make();
         var mark = _held;
         Hold(element);
-        var ids = element is ReferenceValue one ? new[] { one.Id } : element is TermValue { Kind: TermKind.Task } ? CopiesIn(element).Select(copy => copy.Id).ToArray() : Array.Empty<int>();
+        var ids = element is ReferenceValue one ? new[] { one.Id } : element is TermValue { Kind: TermKind.Task } || IsRowOfPending(element) ? CopiesIn(element).Select(copy => copy.Id).ToArray() : Array.Empty<int>();
         var from = S;
         S = saved;
         var outcomes = Explore(from, () => InvokeClosure(predicate, new[] { ProjectThrough(source, element) }, at) ?? Unknown(at));
@@ -146,6 +146,8 @@ internal sealed partial class Evaluator
         return outcomes
             .SelectMany(outcome => Assumptions.Assume(outcome.State, outcome.Value, dropped))
             .Any(without => ids.Length == 0 || ids.Any(id => without.Object(id) is ContainerObject || IsLeft(without.Object(id)) || HoldsLeft(without, id)));
+
+        bool IsRowOfPending(Value row) => row is TermValue { Kind: TermKind.Tuple } && !CountedIn(row).Any() && CopiesIn(row).TrueForAll(copy => copy.IsPending);
 
         static bool IsLeft(AbstractObject? item) => item is CopyObject copy && (copy.IsPending || copy.IsOwned || copy.NeedsRelease || (copy.Release & ReleaseStates.Owned) != 0);
 

@@ -80,7 +80,7 @@ internal sealed partial class Evaluator
     private bool IsAtLeast(Value number, Value least) =>
         Assumptions.Decide(S, new TermValue(TermKind.Less, null, number, least)) == false;
 
-    private static bool IsPartial(Value source) => source is TermValue term && term.Kind switch
+    public static bool IsPartial(Value source) => source is TermValue term && term.Kind switch
     {
         TermKind.Slice => term.Data is not (SliceKind.Whole or SliceKind.Drain or SliceKind.Keys or SliceKind.Ordered) || IsPartial(term[0]),
         TermKind.Projection => IsPartial(term[0]),

@@ -65,7 +65,7 @@ internal sealed partial class Evaluator
     private Value ItemAt(ContainerObject container, Value key, IOperation at)
     {
         key = AsNext(FromStart(container, key), out var met);
-        if ((met ?? KnownAt(container, key) ?? UnderOwnKey(container, key, at) ?? AtEnd(container, key)) is { } known)
+        if ((met ?? KnownAt(container, key) ?? UnderOwnKey(container, key, at) ?? AtEnd(container, key) ?? DoneBefore(container, key)) is { } known)
             return known;
 
         // What is empty refuses every index and key.

@@ -29,6 +29,8 @@ internal sealed partial class Evaluator
         if (values.Length == 1 && method.Name == "ConvertAll" && IsSystem(method.ContainingType) && target is UnknownValue or TermValue { Kind: TermKind.Member } && IsClosure(values[0]))
             return Materialize(call, new TermValue(TermKind.Projection, null, target, values[0]));
 
+        if (method is { Name: "OfType", IsStatic: false, TypeArguments: [var wanted], ContainingType.Name: "ImmutableArray" } && HoldsOnly(call, wanted))
+            return target;
         if (target is not null && KnownOfEntries(call, method, ref target, values) is { } ofEntries)
             return ofEntries;
         if (method.Name == "Contains" && call.Instance is IPropertyReferenceOperation { Property.Name: "Keys" } && target is TermValue { Data: SliceKind.Keys } keys && values.Length == 1 && S.Object<ContainerObject>(keys[0]) is { Acquires: null } byKey)
@@ -367,6 +369,8 @@ internal sealed partial class Evaluator
     private Value TryLook(IInvocationOperation call, IMethodSymbol method, ContainerObject container, Value? key)
     {
         var output = call.Arguments.FirstOrDefault(a => a.Parameter?.RefKind == RefKind.Out);
+        if (key is not null && container is { Owner: not null, Absent.Length: > 0 } && method.ContainingType.Name == "ConcurrentDictionary")
+            S.Put(container = container with { Absent = default });
         var known = key is null ? null : KnownAt(container, key) ?? UnderOwnKey(container, key, call);
         var canFind = known is not null || (key is null ? container.IsEmpty != true && (!container.IsExact || container.AllItems.Any()) : !IsAbsent(container, key));
         var canFail = known is null && (key is not null || container.IsEmpty != false);

@@ -32,6 +32,14 @@ internal sealed partial class Evaluator
     /// <summary>The node at an end of the list; null where it is empty.</summary>
     private Value EndNode(ContainerObject list, bool isLast, IOperation at)
     {
+        // Entries are gone through from the start: none of them is an item by itself.
+        if (HasEntries(new ReferenceValue(list.Id)))
+        {
+            var id = Ids.Of(Frame, at.Syntax, "nodes");
+            Begin(id, AsEntries(new ReferenceValue(list.Id)), isPart: false);
+            return NextNode(new ReferenceValue(list.Id), id, at);
+        }
+
         var isEmpty = list.IsExact ? !list.AllItems.Any() : list.IsEmpty ?? !_choices.Either();
         if (isEmpty)
         {
@@ -48,7 +56,7 @@ internal sealed partial class Evaluator
     /// <summary>The node beside this one; null at the end. Elements that were not passed yet are left to come.</summary>
     private Value Step(TermValue node, IOperation at, bool isBack)
     {
-        if (S.Object<ContainerObject>(node[0]) is not { } list || !list.AllItems.Contains(node[1]))
+        if (S.Object<ContainerObject>(node[0]) is not { } list || !(list.AllItems.Contains(node[1]) || (HasEntries(node[0]) && node.Data is int running && node[1].Equals((S.Object(running) as IterationObject)?.Current))))
             return Unknown(at);
         if (node.Data is not int id || S.Object(id) is not IterationObject { Current: { } current } || !current.Equals(node[1]))
         {
@@ -64,12 +72,17 @@ internal sealed partial class Evaluator
             }
         }
 
+        return NextNode(node[0], id, at);
+    }
+
+    private Value NextNode(Value list, int id, IOperation at)
+    {
         // No variable may have the node: the list is gone through by `node.Next.Next`.
         var mark = _held;
-        Hold(new TermValue(TermKind.Enumerator, id, node[0]));
+        Hold(new TermValue(TermKind.Enumerator, id, list));
         var goesOn = MoveNext(id, at);
         Drop(mark);
-        return !S.IsDead && goesOn.Equals(Value.True) && S.Object(id) is IterationObject { Current: { } next } ? NodeOf(node[0], next, id) : Value.Null;
+        return !S.IsDead && goesOn.Equals(Value.True) && S.Object(id) is IterationObject { Current: { } next } ? NodeOf(list, next, id) : Value.Null;
     }
 
     /// <summary>Begins an iteration that stands at an element; false where there is no other.</summary>

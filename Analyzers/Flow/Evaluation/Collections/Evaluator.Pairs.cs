@@ -20,7 +20,19 @@ internal sealed partial class Evaluator
             : null;
     }
 
-    /// <summary>Elements of two sequences side by side, taken to be as long as each other.</summary>
+    /// <summary>The index of the element, of which nothing else is known, that a loop over all of them stands at: zero in its first round, and in no other. Null of any other value.</summary>
+    private Value? RoundOf(Value element)
+    {
+        if (element is not UnknownValue || S.Objects.Values.OfType<IterationObject>().FirstOrDefault(i => i is { IsPart: false, IsFirst: not null } && element.Equals(i.Current)) is not { } loop)
+            return null;
+        if (loop.IsFirst == true)
+            return Value.Zero;
+        var later = Anew(new UnknownValue(Ids.Of(null, loop.Id, "round")));
+        LearnRange(later, (1, long.MaxValue));
+        return later;
+    }
+
+    /// <summary>Elements of two sequences side by side.</summary>
     private Value? Zipped(IInvocationOperation call, Value[] values)
     {
         var mark = _held;
@@ -35,35 +47,39 @@ internal sealed partial class Evaluator
         {
             if (IsOfCopies(sides[first is null ? 0 : 1]))
                 return null;
-            pairs = either.AllItems.Select((item, i) => first is null ? Pair(NoCopy(call, i), item) : Pair(item, NoCopy(call, i))).ToArray();
+            return Paired(either, isFirst: second is null, isExact, isWhole: !IsCutShort(call.Arguments.ElementAtOrDefault(second is null ? 1 : 0)?.Value));
         }
         else
         {
-            if ((first.HoldsOnlyData || second.HoldsOnlyData) && !(first.IsExact && second.IsExact) && values.Length == 2)
-                return BesideData(call, sides, first, second);
-            var (left, right) = (first.AllItems.ToArray(), second.AllItems.ToArray());
             isExact &= second.IsExact;
+            if (!isExact && IsOfData(first) != IsOfData(second))
+                return Paired(IsOfData(first) ? second : first, isFirst: IsOfData(second), isExact: false, isWhole: AreAsLong(Underlying(sides[0]), Underlying(sides[1])));
+            var (left, right) = isExact ? (first.AllItems.ToArray(), second.AllItems.ToArray()) : (Summarize(first).ToArray(), Summarize((ContainerObject)S.Object(second.Id)!).ToArray());
             if (left.Length != right.Length || (!isExact && left.Length > 1))
                 return null;
             pairs = left.Zip(right, Pair).ToArray();
         }
 
-        if (values.Length > 2 && IsClosure(values[2]))
-            pairs = pairs.Select(pair => ForEveryOne(pair, one => InvokeClosure(values[2], ((TermValue)one).Arguments.ToArray(), call) ?? one)).ToArray();
-        return MakeContainer(call.Syntax, pairs, isExact, "zipped");
+        return Made(pairs, isExact);
 
         bool IsOfCopies(Value side) => HasElements(side) && !IsOfKeys(side);
+
+        static bool IsOfData(ContainerObject side) => (side with { Length = null, Filled = null }).HoldsOnlyData;
+
+        // Beside names or numbers: all of them where these are as many.
+        Value Paired(ContainerObject side, bool isFirst, bool isExact, bool isWhole)
+        {
+            var items = isWhole ? side.AllItems : Shown(side, new TermValue(TermKind.Slice, SliceKind.Part, new ReferenceValue(side.Id)), call);
+            return Made(items.Select((item, i) => isFirst ? Pair(item, NoCopy(call, i)) : Pair(NoCopy(call, i), item)).ToArray(), isExact && isWhole);
+        }
+
+        Value Made(Value[] pairs, bool isExact) => MakeContainer(
+            call.Syntax, values.Length > 2 && IsClosure(values[2]) ? [.. pairs.Select(pair => ForEveryOne(pair, one => InvokeClosure(values[2], [.. ((TermValue)one).Arguments], call) ?? one))] : pairs, isExact, "zipped");
     }
 
-    /// <summary>Copies beside names or numbers from another list: all of them where the lists are as long as each other.</summary>
-    private Value? BesideData(IInvocationOperation call, Value[] sides, ContainerObject first, ContainerObject second)
-    {
-        if (first.HoldsOnlyData == second.HoldsOnlyData)
-            return null;
-        var pairs = first.HoldsOnlyData ? second.AllItems.Select((item, i) => Pair(NoCopy(call, i), item)) : first.AllItems.Select((item, i) => Pair(item, NoCopy(call, i)));
-        var zipped = MakeContainer(call.Syntax, pairs.ToArray(), isExact: false, "zipped");
-        return AreAsLong(Underlying(sides[0]), Underlying(sides[1])) ? zipped : new TermValue(TermKind.Slice, SliceKind.Part, zipped);
-    }
+    /// <summary>A sequence of which nothing is known is taken to be as long as the copies beside it, unless the code cuts it short: <c>names.Skip(1)</c>.</summary>
+    private static bool IsCutShort(IOperation? sequence) =>
+        (sequence is IConversionOperation { OperatorMethod: null } conversion ? conversion.Operand : sequence) is IInvocationOperation { TargetMethod.Name: "Skip" or "SkipLast" };
 
     /// <summary>The same elements in groups, none of them empty. Of a copy's entries a group is part of the copy, as one entry is.</summary>
     private Value? Grouped(IInvocationOperation call, Value source, Value? selector = null)
@@ -79,7 +95,7 @@ internal sealed partial class Evaluator
             return new TermValue(TermKind.Projection, EntryShape.Group, IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, Underlying(all)) : Underlying(all), Over(all, AnyElement));
         if (S.Object<ContainerObject>(Underlying(all)) is not { } container || all is TermValue { Kind: TermKind.Projection })
             return null;
-        var groups = GroupsOf(container, call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));
+        var groups = GroupsOf(Loosened(container), call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));
         return IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, groups) : groups;
     }
 

@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -46,6 +47,8 @@ internal sealed partial class Evaluator
             return ofSelector;
         if (method.Name == "Select" && values.Length == 2 && values[1] is TermValue { Kind: TermKind.Closure } && source is UnknownValue or TermValue { Kind: TermKind.Member })
             return new TermValue(TermKind.Projection, null, source, values[1]);
+        if (method.Name == "Index" && source is UnknownValue or TermValue { Kind: TermKind.Member } && call.Syntax.Parent is CommonForEachStatementSyntax)
+            return new TermValue(TermKind.Projection, EntryShape.Indexed, source, Value.Null);
         if (method.Name == "SelectMany" && values.Length == 2 && IsClosure(values[1]) && source is UnknownValue or TermValue { Kind: TermKind.Member })
             return FlattenOnDemand(call, source, values[1]);
         if (source is UnknownValue or TermValue { Kind: TermKind.Member } && IsAcquiringClosure(values[values.Length - 1]) && QueryOfUnknown(call, method, source, values) is { } made)
@@ -120,7 +123,7 @@ internal sealed partial class Evaluator
                 return MakeContainer(call.Syntax, remaining, isExact: remaining.Length == 0, "remaining");
             case "Distinct" when values.Length == 1 && Distinct(call, source) is { } distinct:
                 return distinct;
-            case "Where" or "Skip" or "SkipWhile" or "SkipLast" or "TakeLast" or "Distinct" or "DistinctBy" or "Except" or "ExceptBy" or "Intersect" or "Slice":
+            case "Where" or "Skip" or "SkipWhile" or "SkipLast" or "TakeLast" or "Distinct" or "DistinctBy" or "Except" or "ExceptBy" or "Intersect" or "IntersectBy" or "Slice":
                 return new TermValue(TermKind.Slice, SliceKind.Part, source);
             case "Select" when values.Length == 2 && values[1] is TermValue { Kind: TermKind.Closure }:
                 return new TermValue(TermKind.Projection, null, source, values[1]) is { IsTooDeep: false } projection ? projection : Unknown(call);
@@ -136,6 +139,8 @@ internal sealed partial class Evaluator
                 return source;
             case "Concat" or "Append" or "Prepend" or "Union" when values.Length == 2:
                 return Concatenate(call, method.Name, source, values[1]);
+            case "UnionBy":
+                return new TermValue(TermKind.Slice, SliceKind.Part, Concatenate(call, "Union", source, values[1]));
             case "ToList" or "ToArray" or "ToHashSet" or "ToImmutableArray" or "ToImmutableList" or "ToFrozenSet" or "ToImmutableHashSet":
                 return method.Name.Contains("Set") && AsSetOfSizes(call, source) is { } sizes ? sizes : Materialize(call, source);
             case "ToListAsync" or "ToArrayAsync":

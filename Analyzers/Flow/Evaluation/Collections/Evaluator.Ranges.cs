@@ -288,6 +288,10 @@ internal sealed partial class Evaluator
         return segment?.Items.Items is [var only] && IsSingle(only) ? only : null;
     }
 
+    /// <summary>What stands a known number of steps before the first cut, <c>pages[^2]</c>, is one of those before it; null unless nothing is left to do for any of them.</summary>
+    private Value? DoneBefore(ContainerObject container, Value key) =>
+        container.Segments is [{ End: { } cut, Items: [var before] }, ..] && key is not ConstantValue && StepsBetween(key, cut) > 0 && S.Object<CopyObject>(before) is { IsBorrowed: false, IsDischarged: true, HasReport: true } ? before : null;
+
     /// <summary>What stands at the last position is one element: one of those that may stand there.</summary>
     private Segment OnlyOne(Segment segment)
     {

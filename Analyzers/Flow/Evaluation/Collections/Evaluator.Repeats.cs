@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -12,7 +13,7 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    private static readonly string[] s_unrepeating = ["Distinct", "DistinctBy", "Union", "UnionBy", "UnionWith", "Contains", "ContainsKey", "TryAdd", "Remove"];
+    private static readonly string[] s_unrepeating = ["Distinct", "DistinctBy", "Union", "UnionBy", "UnionWith", "TryAdd", "Remove"];
 
     private bool _hasRepeats;
 
@@ -24,8 +25,12 @@ internal sealed partial class Evaluator
 
     /// <summary>That many which are known by one name are the same ones again is sure only outside of loops; code that looks for such means to leave them out.</summary>
     private bool IsRepeatable(Value item, IOperation at) =>
-        CopyOfItem(item) is { IsPending: true, IsBorrowed: false, Whole: 0 } copy && ((!copy.IsMany && !IsEntries(item)) || !Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop)) &&
+        CopyOfItem(item) is { IsPending: true, IsBorrowed: false, Whole: 0 } copy && ((!copy.IsMany && !IsEntries(item)) || !ComesRound(at)) &&
+        !(NamesAfter(at.Syntax) with { From = 0 }).Overlaps(["Contains", "ContainsKey"]) &&
         !Frame.PlacesLeadingTo(at.Syntax).Any(place => (NamesAfter(place) with { From = place.Span.End }).Overlaps(s_unrepeating));
+
+    /// <summary>A loop comes to the operation again and again, here or around a call that leads here.</summary>
+    private bool ComesRound(IOperation at) => Frame.PlacesLeadingTo(at.Syntax).Any(place => LoopOf(place) is not null || (Loops.IsInLoop(place) && place.FirstAncestorOrSelf<CommonForEachStatementSyntax>()?.Expression.Contains(place) != true));
 
     private bool IsRepeat(Value item) => S.Object<CopyObject>(item) is { RepeatOf: not 0 };
 
@@ -40,20 +45,27 @@ internal sealed partial class Evaluator
     private Value Repeat(Value item, IOperation at)
     {
         var copy = CopyOfItem(item)!;
+        _hasRepeats = true;
+        return Recency.Moved(item, copy.Id, Echo(copy, at, copy.Id).Id);
+    }
+
+    /// <summary>Another object for the copy, or the entry, whose duties are somebody else's.</summary>
+    private ReferenceValue Echo(CopyObject copy, IOperation at, int repeatOf)
+    {
         var id = Ids.Derived(Ids.Of(Frame, at.Syntax, "repeats"), copy.Id, "repeat");
         if (S.Object(id) is null)
-            S.Put(copy.With(MemoryPortion.All, _ => PortionStates.Moved) with { Id = id, Release = ReleaseStates.Moved, RepeatOf = copy.Id });
-        _hasRepeats = true;
-        return Recency.Moved(item, copy.Id, id);
+            S.Put(copy.With(MemoryPortion.All, _ => PortionStates.Moved) with { Id = id, Release = ReleaseStates.Moved, Range = null, RepeatOf = repeatOf });
+        return new ReferenceValue(id);
     }
 
     /// <summary>The items, of which those that came before are repeats.</summary>
     private Value[] WithRepeats(IReadOnlyList<Value> items, IOperation at) =>
         [.. items.Select((item, place) => items.Take(place).Contains(item) && IsRepeatable(item, at) ? Repeat(item, at) : item)];
 
-    /// <summary>A collection whose elements were known one by one, and are about to be a set.</summary>
+    /// <summary>A collection whose elements are known one by one, before a change that keeps each of them once.</summary>
     private ContainerObject Loosened(ContainerObject container) =>
-        container is { IsExact: true, Owner: null, Length: null, Keyed.Length: 0, Items.Length: > 1 } && _currentOperation is { } at && !Frame.PlacesLeadingTo(at.Syntax).Any(Loops.IsInLoop)
+        container is { IsExact: true, Owner: null, Length: null, Keyed.Length: 0, Items.Length: > 1 } && container.Items.Where(IsOneCopy).GroupBy(item => item).Any(same => same.Skip(1).Any()) &&
+        _currentOperation is { } at && !ComesRound(at)
             ? container with { Items = WithRepeats(container.Items.Items, at).ToImmutableArray() }
             : container;
 

@@ -13,7 +13,7 @@ internal sealed partial class Evaluator
     private ImmutableArray<Value> Summarize(ContainerObject container, bool staysInLoop = false)
     {
         var groups = new List<Value>();
-        var items = Loosened(container).Anonymize(k => Rows.IsNumber(k.Item)).Totalled().Present.Where(i => i is not ConstantValue { IsNull: true }).Distinct().ToArray();
+        var items = WithSharesJoined(Loosened(container).Anonymize(k => Rows.IsNumber(k.Item)).Totalled().Present.Where(i => i is not ConstantValue { IsNull: true }).Distinct().ToArray());
         var isTold = KindsOf(items) <= MaximumGroups;
         var running = S.Objects.Values.OfType<IterationObject>().Where(i => staysInLoop && i is { Current: not null, HasGroups: true } && RunsOver(i, new ReferenceValue(container.Id))).ToArray();
         var others = S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container.Id && c.Items.Length > 0 && IsNamed(c.Id)).ToArray();
@@ -22,7 +22,7 @@ internal sealed partial class Evaluator
             var told = isTold ? ToldOf(item) : null;
             var index = IsApart(item) ? -1 : groups.FindIndex(g => !IsApart(g) && IsPassedWith(g, item) && IsHeldWith(g, item) && AreAlike(g, item) && (told is null || ToldOf(g) == told));
             if (index < 0 && groups.Count >= MaximumGroups)
-                index = groups.FindIndex(g => g.GetType() == item.GetType() && IsPassedWith(g, item));
+                index = groups.FindIndex(g => g.GetType() == item.GetType() && IsRepeat(g) == IsRepeat(item) && IsPassedWith(g, item));
             if (index < 0)
                 groups.Add(item);
             else

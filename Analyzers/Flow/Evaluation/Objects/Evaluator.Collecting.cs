@@ -22,7 +22,7 @@ internal sealed partial class Evaluator
         var gone = state.Objects.Values.Where(o => !reachable.Contains(o.Id)).ToArray();
         if (_hasRepeats)
         {
-            foreach (var repeat in state.Copies.Where(copy => copy.RepeatOf != 0 && reachable.Contains(copy.Id) && !reachable.Contains(copy.RepeatOf)).ToArray())
+            foreach (var repeat in state.Copies.Where(copy => copy is { RepeatOf: not 0, IsMany: false } && reachable.Contains(copy.Id) && !reachable.Contains(copy.RepeatOf)).ToArray())
                 ComeFirst(state, repeat.Id);
             gone = [.. gone.Select(item => state.Object(item.Id)!)];
         }

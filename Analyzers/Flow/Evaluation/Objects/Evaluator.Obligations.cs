@@ -95,7 +95,9 @@ internal sealed partial class Evaluator
             .Where(p => ((copy[p] & (PortionStates.AnyReport | PortionStates.Moved)) != 0 || IsPartReported(p)) && !copy.IsImprecise && !IsAnother(p))
             .Aggregate(MemoryPortion.None, (all, p) => all | p);
         record.Reported |= portion & ~twice;
-        if (twice != MemoryPortion.None)
+
+        // Of one that was found to be empty the numbers were zero; the copy itself is reported once at most all the same.
+        if (twice != MemoryPortion.None && (((copy.Dangling | copy.NonDangling) & (PortionStates.Reported | PortionStates.Moved)) != 0 || Assumptions.Bounds(S, SizeOf(new ReferenceValue(id))!).Maximum > 0))
             Verdict.Note(record.ReportedTwice, Where(at, copy.Site), S.Path, twice, string.Empty);
         if (AmountValue.Split(portion).Any(p => (copy[p] & PortionStates.Owned) != 0))
             copy = copy with { ReportedInPlace = NoteInPlace(copy, at.Syntax.GetLocation(), portion) };
@@ -114,7 +116,8 @@ internal sealed partial class Evaluator
                 Verdict.Note(wholeRecord.ReportedTwice, Where(at, whole.Site), S.Path, portion, string.Empty);
 
             // An entry of a page is one of the copy as well.
-            for (CopyObject? around = whole; around is not null; around = around.Whole == 0 ? null : S.Object(around.Whole) as CopyObject)
+            var seen = new HashSet<int>();
+            for (CopyObject? around = whole; around is not null && seen.Add(around.Id); around = around.Whole == 0 ? null : S.Object(around.Whole) as CopyObject)
                 S.Put(around with { IsPartlyReported = true });
         }
 
@@ -263,7 +266,7 @@ internal sealed partial class Evaluator
     {
         if (S.Object(collection) is not ContainerObject)
             return;
-        foreach (var copy in CopiesIn(new ReferenceValue(collection)).Where(c => c.IsPending && !c.IsBorrowed && c.Whole == 0))
+        foreach (var copy in CopiesIn(new ReferenceValue(collection)).Where(c => (c.IsPending || c.IsOwned) && !c.IsBorrowed && c.Whole == 0))
             Verdict.Note(Verdict.Of(copy.Site).OthersAmounts, WhereWritten(number, copy.Site), S.Path, MemoryPortion.All, "it is not a number of its bytes");
     }
 
