@@ -8,15 +8,6 @@ public sealed class ProofTests
 {
     private const int ProgramsPerTest = 100;
 
-    /// <summary>Seeds on which analyzers and runs are known to differ: none at present.</summary>
-    private static readonly HashSet<int> Known = [];
-
-    /// <summary>The same of the wider grammar: none at present.</summary>
-    private static readonly HashSet<int> KnownWide = [];
-
-    /// <summary>The same of the chains: an element that a query or a slot has twice, entries that are put back or taken off the end, a <c>Lazy</c> for each element.</summary>
-    private static readonly HashSet<int> KnownChains = [20, 26, 33, 37, 39, 62, 85, 176, 177, 194, 200];
-
     /// <summary>The first seed of each test.</summary>
     public static TheoryData<int> FirstSeeds => [.. Enumerable.Range(0, 20).Select(i => 1 + (i * ProgramsPerTest))];
 
@@ -25,16 +16,16 @@ public sealed class ProofTests
 
     [Theory]
     [MemberData(nameof(FirstSeeds))]
-    public Task Programs_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.Generate, Known);
+    public Task Programs_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.Generate);
 
     [Theory]
     [MemberData(nameof(FirstWideSeeds))]
-    public Task ProgramsOfTheWiderGrammar_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.GenerateWide, KnownWide);
+    public Task ProgramsOfTheWiderGrammar_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.GenerateWide);
 
     [Theory]
     [InlineData(1)]
     [InlineData(1 + ProgramsPerTest)]
-    public Task ChainsOfCollectionsAndQueries_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ChainGenerator.Generate, KnownChains);
+    public Task ChainsOfCollectionsAndQueries_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ChainGenerator.Generate);
 
     /// <summary>Owners are analysed only, so what the analyzers must say of them is known from how they are made.</summary>
     [Fact]
@@ -52,7 +43,48 @@ public sealed class ProofTests
         Assert.All(wrong, judgement => Assert.True(judgement.Truth is not null && !judgement.Findings.IsEmpty, Listing.Of(judgement)));
     }
 
-    private static async Task AgreeAsync(int firstSeed, Func<int, ProofProgram> generate, HashSet<int> known)
+    /// <summary>Else a false alarm about an amount would pass for agreement.</summary>
+    [Fact]
+    public async Task WrongAmount_OfACopyThatEveryRunReports_Disagrees()
+    {
+        const string Program = "public class C { public void M(Cache cache, Trace trace) { var batch = cache.Take(); trace.Add(batch.TotalBytes); } }";
+        var right = (await ProgramJudge.JudgeAsync([new ProofProgram("right", Program)], TestContext.Current.CancellationToken)).Single();
+        var site = right.Truth!.Sites.Keys.Single();
+
+        var disagreements = Comparison.Compare([new StaticFinding("MT1005", site, site, "an estimate")], right.Truth, [site]);
+
+        Assert.Empty(right.Disagreements);
+        Assert.Equal(DisagreementKind.FalseMissing, Assert.Single(disagreements).Kind);
+    }
+
+    /// <summary>The exception of the call says nothing of the second copy; the one that takes its place is the program's own.</summary>
+    [Fact]
+    public async Task ThrowInAFinally_WhileAnotherExceptionIsOnItsWay_MayLoseACopy()
+    {
+        const string Program = """
+            public class C
+            {
+                public void M(Cache cache, Trace trace, Sink sink)
+                {
+                    var first = cache.Take();
+                    var second = cache.Take();
+                    var isDone = false;
+                    try { sink.Own(first); isDone = true; }
+                    finally { if (!isDone) Save(); }
+                    trace.Report(second);
+
+                    void Save() { trace.Report(first); try { Sink.Use(1); } catch (IOException) { throw; } }
+                }
+            }
+            """;
+
+        var judgement = (await ProgramJudge.JudgeAsync([new ProofProgram("replaced", Program)], TestContext.Current.CancellationToken)).Single();
+
+        Assert.Equal("MT1002", Assert.Single(judgement.Findings).Id);
+        Assert.Empty(judgement.Disagreements);
+    }
+
+    private static async Task AgreeAsync(int firstSeed, Func<int, ProofProgram> generate)
     {
         var seeds = Enumerable.Range(firstSeed, ProgramsPerTest).ToArray();
         var halves = await Task.WhenAll(seeds.Chunk(ProgramsPerTest / 2).Select(half => Task.Run(
@@ -63,11 +95,9 @@ public sealed class ProofTests
         // The test would be empty if programs did not compile.
         Assert.True(judgements.Count(judgement => judgement.Truth is not null) > ProgramsPerTest * 9 / 10);
         Assert.Contains(judgements, judgement => judgement.Truth is { } truth && truth.Sites.Values.Any(site => site.Faults.Count > 0));
-        var wrong = judgements.Where((_, i) => !known.Contains(seeds[i])).FirstOrDefault(judgement => !judgement.Disagreements.IsEmpty);
+        var wrong = judgements.FirstOrDefault(judgement => !judgement.Disagreements.IsEmpty);
         if (wrong is not null)
             Assert.Fail(Listing.Of(await Shrinker.ShrinkAsync(wrong, wrong.Disagreements[0].Kind)));
-        foreach (var (judgement, seed) in judgements.Zip(seeds).Where(pair => known.Contains(pair.Second)))
-            Assert.False(judgement.Disagreements.IsEmpty, $"Seed {seed} is decided right now: it is no longer known to be wrong.");
     }
 
     [Fact]

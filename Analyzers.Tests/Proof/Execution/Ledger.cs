@@ -60,6 +60,13 @@ public sealed class Ledger
     public bool IsBeforeItsTurn(LedgerCopy copy) =>
         _uncaught.Count > 0 && !copy.IsTouched && _copies.Exists(other => other.Site == copy.Site && (other.IsTouched || other.HasNoBytes));
 
+    /// <summary>Whether the exception that ended the run is one that the program threw itself, or passed on from a handler: it has taken the place of any that was on its way.</summary>
+    public bool IsOwn(Exception? ending)
+    {
+        lock (_unwinding)
+            return ending is not null && !_uncaught.ContainsKey(ending);
+    }
+
     /// <summary>Enters a copy.</summary>
     /// <returns>The copy.</returns>
     /// <exception cref="OutOfFuelException">The run does not seem to end.</exception>

@@ -37,6 +37,8 @@ internal static class Comparison
             to.Add(new Disagreement(DisagreementKind.MissedMissing, site, "nothing", $"{shown.Missing} on {shown.Faults["missing"]}"));
         else if (shown.Missing is null && found is not null && isComplete && !shown.Arguable.Contains(found))
             to.Add(new Disagreement(DisagreementKind.FalseMissing, site, found, "reported in every run"));
+        else if (shown.Missing is null && said.Contains("MT1005") && isComplete && shown.Faults.Count == 0 && shown.Arguable.Count == 0)
+            to.Add(new Disagreement(DisagreementKind.FalseMissing, site, "MT1005", "reported in every run"));
         else if (shown.Missing is not null && !shown.Tells(found!) && isComplete)
             to.Add(new Disagreement(DisagreementKind.OtherMissing, site, found!, shown.Missing));
     }

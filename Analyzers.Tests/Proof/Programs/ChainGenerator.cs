@@ -4,7 +4,7 @@ using System.Text;
 namespace MemTrace.Analyzers.Tests.Proof.Programs;
 
 /// <summary>
-/// Programs that pass copies, or the entries of one, through a few of the framework's collections and queries, and report what comes out. Most steps keep all elements;
+/// Programs that pass copies, or the entries of one, through a few of the framework's collections and queries, and loops written by hand, and report what comes out. Most steps keep all elements;
 /// some lose one, or have it twice. The same seed makes the same program.
 /// </summary>
 /// <remarks>In a step <c>$</c> is the collection, <c>#</c> the type of its elements, <c>@</c> one that owes nothing and <c>%</c> a number of the element <c>e</c>.</remarks>
@@ -68,6 +68,27 @@ internal static class ChainGenerator
         ("(from e in $ let turn = 1 orderby turn select e)", Query), ("$.Aggregate(new List<#>(), (all, e) => { all.Add(e); return all; })", List), ("$.Select(e => new Lazy<#>(() => e)).Select(held => held.Value)", Query),
     ];
 
+    /// <summary>Steps that are written by hand: <c>£</c> is the collection that they make, and <c>§</c> stands before what a faulty one does for some elements only.</summary>
+    private static readonly (string Code, Kind Kind)[] Loops =
+    [
+        ("var £ = new List<#>(); foreach (var e in $) § £.Add(e);", List),
+        ("var £ = new List<#>(); foreach (var e in $) § £.Insert(0, e);", List),
+        ("var £ = new Queue<#>(); foreach (var e in $) § £.Enqueue(e);", Queue),
+        ("var £ = new Stack<#>(); using (var walk~ = $.AsEnumerable().GetEnumerator()) while (walk~.MoveNext()) § £.Push(walk~.Current);", Stack),
+        ("var from~ = $.ToList(); var £ = new List<#>(); for (var i = 0; i < from~.Count; i++) § £.Add(from~[i]);", List),
+        ("var from~ = new Queue<#>($); var £ = new List<#>(); while (from~.TryDequeue(out var e~)) § £.Add(e~);", List),
+        ("var from~ = new Stack<#>($); var £ = new List<#>(); while (from~.Count > 0) { var e = from~.Pop(); § £.Add(e); }", List),
+        ("List<#> £ = [], late~ = []; foreach (var e in $) { if (Sink.Flag()) £.Add(e); else § late~.Add(e); } £.AddRange(late~);", List),
+        ("static IEnumerable<#> Each~(IEnumerable<#> given) { foreach (var e in given) § yield return e; } var £ = Each~($).ToList();", List),
+        ("static void Fill~(IEnumerable<#> given, List<#> into) { foreach (var e in given) § into.Add(e); } var £ = new List<#>(); Fill~($, £);", List),
+        ("var rows~ = new List<(int Turn, # Held)>(); foreach (var e in $) § rows~.Add((rows~.Count, e)); var £ = rows~.Select(row => row.Held);", Query),
+        ("var map~ = new Dictionary<int, #>(); foreach (var e in $) § map~.Add(map~.Count, e); var £ = map~.Values;", Query),
+        ("var £ = new List<#>(); foreach (var page in $.Chunk(1)) § £.AddRange(page);", List),
+        ("var £ = new List<#>(); foreach (var group in $.GroupBy(e => %)) foreach (var e in group) § £.Add(e);", List),
+        ("var £ = new List<#>(); $.ToList().ForEach(e => { § £.Add(e); });", List),
+        ("var made~ = ImmutableList.CreateBuilder<#>(); foreach (var e in $) § made~.Add(e); var £ = made~.ToImmutable();", Immutable),
+    ];
+
     private static readonly string[] Losing = ["$.Skip(1)", "$.Take(1)", "$.SkipLast(1)", "$.TakeLast(1)", "$.Where(e => Sink.Flag())", "$.TakeWhile(e => Sink.Flag())", "$.SkipWhile(e => Sink.Flag())", "$.Concat($)", "$.Where((e, i) => i > 0)"];
 
     private static readonly (string Code, Kind Kind)[] Copies =
@@ -94,6 +115,14 @@ internal static class ChainGenerator
             if (changes.Length > 0 && random.Next(3) > 0)
             {
                 Write(random.Next(4) == 0 ? $"void Change~() {{ {Any(changes)} }} Change~();" : Any(changes));
+                continue;
+            }
+
+            if (random.Next(4) == 0)
+            {
+                (var loop, kind) = Any(Loops);
+                Write(loop.Replace("£", $"c{name + 1}", StringComparison.Ordinal).Replace("§ ", step == faulty ? "if (Sink.Flag()) " : string.Empty, StringComparison.Ordinal));
+                name++;
                 continue;
             }
 
