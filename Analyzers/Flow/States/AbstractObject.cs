@@ -125,6 +125,9 @@ internal sealed record CopyObject(
 
     public bool HasReport => ((Dangling | NonDangling) & PortionStates.AnyReport) != 0;
 
+    /// <summary>It stands for another copy once more, and has not been reported as that.</summary>
+    public bool IsUnreportedRepeat => RepeatOf != 0 && !HasReport;
+
     /// <summary>Something was done to it that whoever owns it does as well.</summary>
     public bool IsDoneInPlace => ReportedInPlace is not null || ReleasedInPlace is not null || StoredAgain is not null;
 

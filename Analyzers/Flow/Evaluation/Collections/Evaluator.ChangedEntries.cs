@@ -1,3 +1,4 @@
+using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
@@ -68,8 +69,7 @@ internal sealed partial class Evaluator
             return true;
         }
 
-        var left = container.AllItems.Distinct().Select(item => item is TermValue { Kind: TermKind.Entries } some && (known is null || known.Equals(item)) ? EntriesIn(Rest(ViewOf(some))) ?? item : item).ToImmutableArray();
-        S.Put(Changed(container) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
+        LeaveViews(container, container.AllItems.Distinct(), some => known is null || known.Equals(some) ? EntriesIn(Rest(ViewOf(some))) : null);
         return true;
 
         Value Rest(Value all) =>
@@ -112,9 +112,15 @@ internal sealed partial class Evaluator
         var predicate = isRemoved is null ? null : PredicateOf(isRemoved, at);
         if (S.Object<ContainerObject>(list) is not { } container)
             return;
-        var left = container.AllItems.Select(item => item is TermValue { Kind: TermKind.Entries } entries ? EntriesIn(Left(ViewOf(entries))) ?? item : item).ToImmutableArray();
-        S.Put(Changed(container) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
+        LeaveViews(container, container.AllItems, entries => EntriesIn(Left(ViewOf(entries))));
 
         Value Left(Value all) => predicate is null ? new TermValue(TermKind.Slice, SliceKind.Part, all) : new TermValue(TermKind.Slice, SliceKind.Part, all, Not(predicate));
+    }
+
+    /// <summary>The list has these items from here on, in no known places; of entries what is left of them, where that is less.</summary>
+    private void LeaveViews(ContainerObject list, IEnumerable<Value> items, Func<TermValue, Value?> leftOf)
+    {
+        var left = items.Select(item => item is TermValue { Kind: TermKind.Entries } entries ? leftOf(entries) ?? item : item).ToImmutableArray();
+        S.Put(Changed(list) with { Items = left, Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false, IsEmpty = null });
     }
 }

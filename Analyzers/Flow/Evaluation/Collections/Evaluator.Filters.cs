@@ -115,7 +115,7 @@ internal sealed partial class Evaluator
         S = saved;
 
         // Where several sequences were joined, the elements of each are asked for themselves. What was already reported of some must not come through with the rest.
-        if (groups.Length > 1 && !groups.SelectMany(ObjectsIn).All(id => summarized.Object(id) is CopyObject { IsPending: true } or CopyObject { RepeatOf: not 0, HasReport: false }))
+        if (groups.Length > 1 && !groups.SelectMany(ObjectsIn).All(id => summarized.Object(id) is CopyObject { IsPending: true } or CopyObject { IsUnreportedRepeat: true }))
             return false;
         settlesEach = true;
         foreach (var group in groups)

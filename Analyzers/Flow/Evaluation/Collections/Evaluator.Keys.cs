@@ -128,7 +128,7 @@ internal sealed partial class Evaluator
             if (groups.IsEmpty)
                 return Impossible();
         }
-        else if (groups.Where(g => CopiesIn(g).Any(c => c.IsPending || c.IsOwned || c is { RepeatOf: not 0, HasReport: false })).ToImmutableArray() is { IsEmpty: false } waiting)
+        else if (groups.Where(g => CopiesIn(g).Any(c => c.IsPending || c.IsOwned || c.IsUnreportedRepeat)).ToImmutableArray() is { IsEmpty: false } waiting)
             groups = waiting;
         if (groups.IsEmpty || _choices.From(() => groups) is not { } template)
             return null;

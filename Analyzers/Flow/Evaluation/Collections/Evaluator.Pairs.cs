@@ -41,26 +41,17 @@ internal sealed partial class Evaluator
         var containers = sides.Select(side => IsPartial(side) || IsOfKeys(side) ? null : S.Object<ContainerObject>(Underlying(side))).ToArray();
         if (containers is not [var first, var second] || (first ?? second) is not { } either)
             return null;
-        var isExact = either.IsExact;
-        Value[] pairs;
         if (first is null || second is null)
         {
-            if (IsOfCopies(sides[first is null ? 0 : 1]))
-                return null;
-            return Paired(either, isFirst: second is null, isExact, isWhole: !IsCutShort(call.Arguments.ElementAtOrDefault(second is null ? 1 : 0)?.Value));
-        }
-        else
-        {
-            isExact &= second.IsExact;
-            if (!isExact && IsOfData(first) != IsOfData(second))
-                return Paired(IsOfData(first) ? second : first, isFirst: IsOfData(second), isExact: false, isWhole: AreAsLong(Underlying(sides[0]), Underlying(sides[1])));
-            var (left, right) = isExact ? (first.AllItems.ToArray(), second.AllItems.ToArray()) : (Summarize(first).ToArray(), Summarize((ContainerObject)S.Object(second.Id)!).ToArray());
-            if (left.Length != right.Length || (!isExact && left.Length > 1))
-                return null;
-            pairs = left.Zip(right, Pair).ToArray();
+            var other = first is null ? 0 : 1;
+            return IsOfCopies(sides[other]) ? null : Paired(either, isFirst: second is null, either.IsExact, isWhole: !IsCutShort(call.Arguments.ElementAtOrDefault(other)?.Value));
         }
 
-        return Made(pairs, isExact);
+        var areExact = first.IsExact && second.IsExact;
+        if (!areExact && IsOfData(first) != IsOfData(second))
+            return Paired(IsOfData(first) ? second : first, isFirst: IsOfData(second), isExact: false, isWhole: AreAsLong(Underlying(sides[0]), Underlying(sides[1])));
+        var (left, right) = areExact ? (first.AllItems.ToArray(), second.AllItems.ToArray()) : (Summarize(first).ToArray(), Summarize((ContainerObject)S.Object(second.Id)!).ToArray());
+        return left.Length != right.Length || (!areExact && left.Length > 1) ? null : Made([.. left.Zip(right, Pair)], areExact);
 
         bool IsOfCopies(Value side) => HasElements(side) && !IsOfKeys(side);
 

@@ -72,7 +72,7 @@ internal sealed partial class Evaluator
     /// <summary>A repeat takes over the duties of the first, where nothing has been done about these.</summary>
     private static void ComeFirst(State state, int id)
     {
-        if (state.Object(id) is not CopyObject { RepeatOf: not 0, HasReport: false } repeat || state.Object(repeat.RepeatOf) is not CopyObject { IsPending: true, HasReport: false, IsPartlyReported: false } first ||
+        if (state.Object(id) is not CopyObject { IsUnreportedRepeat: true } repeat || state.Object(repeat.RepeatOf) is not CopyObject { IsPending: true, HasReport: false, IsPartlyReported: false } first ||
             first.IsMany != repeat.IsMany || !ReferenceEquals(first.Site, repeat.Site))
         {
             return;

@@ -19,14 +19,13 @@ internal sealed partial class Evaluator
             LeaveToOwner(state, variable);
         if (settled.Count > 0)
             unknowns.UnionWith(ForgetSettled(state, settled));
-        var gone = state.Objects.Values.Where(o => !reachable.Contains(o.Id)).ToArray();
         if (_hasRepeats)
         {
             foreach (var repeat in state.Copies.Where(copy => copy is { RepeatOf: not 0, IsMany: false } && reachable.Contains(copy.Id) && !reachable.Contains(copy.RepeatOf)).ToArray())
                 ComeFirst(state, repeat.Id);
-            gone = [.. gone.Select(item => state.Object(item.Id)!)];
         }
 
+        var gone = state.Objects.Values.Where(o => !reachable.Contains(o.Id)).ToArray();
         foreach (var copy in gone.OfType<CopyObject>())
             Judge(state, copy, at, thrown, id => !reachable.Contains(id));
         foreach (var item in gone)
