@@ -27,6 +27,11 @@ public sealed class ProofTests
     [InlineData(1 + ProgramsPerTest)]
     public Task ChainsOfCollectionsAndQueries_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ChainGenerator.Generate);
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(1 + ProgramsPerTest)]
+    public Task ListsThatAreDivided_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, PartGenerator.Generate);
+
     /// <summary>Owners are analysed only, so what the analyzers must say of them is known from how they are made.</summary>
     [Fact]
     public async Task Owners_AsMade_AreSilent_AndWithoutAReport_AreNot()
@@ -41,6 +46,16 @@ public sealed class ProofTests
 
         Assert.All(right, judgement => Assert.True(judgement.Truth is not null && judgement.Findings.IsEmpty, Listing.Of(judgement)));
         Assert.All(wrong, judgement => Assert.True(judgement.Truth is not null && !judgement.Findings.IsEmpty, Listing.Of(judgement)));
+    }
+
+    [Fact]
+    public async Task Program_ThatWaitsForEver_IsGivenUp()
+    {
+        const string Program = "public class C { public async Task M() => await new TaskCompletionSource().Task; }";
+
+        var judgement = (await ProgramJudge.JudgeAsync([new ProofProgram("waiting", Program)], TestContext.Current.CancellationToken)).Single();
+
+        Assert.False(judgement.Truth!.IsComplete);
     }
 
     /// <summary>Else a false alarm about an amount would pass for agreement.</summary>

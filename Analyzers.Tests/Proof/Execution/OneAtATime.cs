@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Tests.Proof.Execution;
 /// </summary>
 internal sealed class OneAtATime : SynchronizationContext, IDisposable
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
     private readonly ConcurrentQueue<Action> _posted = new();
     private readonly SynchronizationContext? _outer = Current;
 
@@ -17,15 +19,15 @@ internal sealed class OneAtATime : SynchronizationContext, IDisposable
     public override void Post(SendOrPostCallback d, object? state) => _posted.Enqueue(() => d(state));
 
     /// <summary>Goes on until the task has ended and nothing is left to run.</summary>
+    /// <exception cref="NeverEndsException">It waits for something that nobody does.</exception>
     public void Finish(Task task)
     {
-        var waiting = new SpinWait();
         while (!task.IsCompleted || !_posted.IsEmpty)
         {
             if (_posted.TryDequeue(out var next))
                 next();
-            else
-                waiting.SpinOnce();
+            else if (!SpinWait.SpinUntil(() => task.IsCompleted || !_posted.IsEmpty, Patience))
+                throw new NeverEndsException();
         }
     }
 

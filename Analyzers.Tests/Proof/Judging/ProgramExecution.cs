@@ -41,6 +41,12 @@ internal static class ProgramExecution
                 var ending = root.Run(ledger);
                 rootRuns++;
                 touched.UnionWith(ledger.Touched);
+                if (ending is NeverEndsException)
+                {
+                    isComplete = false;
+                    break;
+                }
+
                 if (ending is OutOfFuelException)
                 {
                     isComplete = false;

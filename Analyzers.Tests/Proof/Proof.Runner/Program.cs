@@ -13,13 +13,14 @@ using MemTrace.Analyzers.Tests.Robustness;
 // --constructed judges the mutants that are wrong by construction: of the corpus' programs without a finding, or of the files without one in the folders that follow.
 // --real analyses all source in the folders that follow, with common members of the framework marked, and says what crashed.
 // --rewrite compares what is found in the programs of N seeds with what is found in them rewritten, in all ways or those that are named.
-// --wide takes the seeds of the wider grammar, --chains those of the chains of collections and queries.
+// --wide takes the seeds of the wider grammar, --chains those of the chains of collections and queries, --parts those of the lists that are divided.
 // --rejected lists programs that do not compile or run, with the reason.
 var count = Option("--count", 1000);
 var seed = Option("--seed", 1);
 var shrink = Option("--shrink", 5);
+var parallel = new ParallelOptions { MaxDegreeOfParallelism = Option("--threads", Environment.ProcessorCount) };
 
-Func<int, ProofProgram> generate = args.Contains("--chains") ? ChainGenerator.Generate : args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
+Func<int, ProofProgram> generate = args.Contains("--chains") ? ChainGenerator.Generate : args.Contains("--parts") ? PartGenerator.Generate : args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
 
 if (args.Contains("--print"))
 {
@@ -65,7 +66,7 @@ if (args.Contains("--recall"))
     var recall = new Recall();
     var generated = Enumerable.Range(seed, count).Select(one => args.Contains("--wide") ? ProgramGenerator.GenerateWideCorrect(one) : ProgramGenerator.GenerateCorrect(one));
     var correct = args.Contains("--generated") ? generated : CorpusPrograms.All().Where((_, place) => place % Option("--every", 1) == seed % Option("--every", 1)).Concat(generated);
-    await Parallel.ForEachAsync(correct.Chunk(50), async (some, cancellation) => await recall.AddAsync(some, cancellation).ConfigureAwait(false)).ConfigureAwait(false);
+    await Parallel.ForEachAsync(correct.Chunk(50), parallel, async (some, cancellation) => await recall.AddAsync(some, cancellation).ConfigureAwait(false)).ConfigureAwait(false);
     Console.WriteLine(recall);
     foreach (var missed in recall.Missed.OrderBy(missed => missed.Program.Source.Length).Take(shrink))
         Console.WriteLine(Listing.Of(missed));
@@ -95,7 +96,6 @@ var log = new RunLog(args.SkipWhile(argument => argument != "--log").Skip(1).Fir
 var totals = new Totals();
 var found = new ConcurrentBag<Judgement>();
 var rejected = new ConcurrentBag<Judgement>();
-var parallel = new ParallelOptions { MaxDegreeOfParallelism = Option("--threads", Environment.ProcessorCount) };
 var only = args.SkipWhile(argument => argument != "--only").Skip(1).TakeWhile(argument => !argument.StartsWith('-')).Select(argument => int.Parse(argument, System.Globalization.CultureInfo.InvariantCulture)).ToArray();
 await Parallel.ForEachAsync((only.Length > 0 ? only : Enumerable.Range(seed, count)).Chunk(100).Where(seeds => !log.Has(seeds[0])), parallel, async (seeds, cancellation) =>
 {

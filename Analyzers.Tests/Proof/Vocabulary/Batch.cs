@@ -7,6 +7,10 @@ namespace Vocabulary;
 /// <summary>A copy without a release half; one half of its bytes is in each of its two records.</summary>
 public class Batch : LedgerCopy, IReadOnlyList<Record>
 {
+    private const long LeastIndex = 4;
+
+    private long? _firstIndex;
+
     /// <summary>Its dangling bytes.</summary>
     [MemoryBytes(MemoryPortion.Dangling)]
     public long DanglingBytes => Amount.Of(this, MemoryPortion.Dangling);
@@ -19,8 +23,8 @@ public class Batch : LedgerCopy, IReadOnlyList<Record>
     [MemoryBytes]
     public long TotalBytes => Amount.Of(this, MemoryPortion.All);
 
-    /// <summary>Index of its first record.</summary>
-    public long FirstIndex => 4;
+    /// <summary>Index of its first record: one of two, and nobody knows which before it is first asked.</summary>
+    public long FirstIndex => _firstIndex ??= LeastIndex * (1 + Ledger.Current.Choices.Next(2));
 
     /// <inheritdoc/>
     public int Count => HasRecords() ? 2 : 0;
@@ -33,7 +37,7 @@ public class Batch : LedgerCopy, IReadOnlyList<Record>
 
     /// <inheritdoc/>
     public Record this[int index] =>
-        new() { Index = FirstIndex + index, Term = 1, Size = index == 0 ? DanglingBytes : NonDanglingBytes };
+        new() { Index = (_firstIndex ?? LeastIndex) + index, Term = 1, Size = index == 0 ? DanglingBytes : NonDanglingBytes };
 
     /// <inheritdoc/>
     public IEnumerator<Record> GetEnumerator()

@@ -90,7 +90,7 @@ internal sealed partial class Evaluator
 
     private Value Combine(BinaryOperatorKind kind, Value left, Value right, IOperation at, bool isChecked)
     {
-        if ((BelowGreatest(kind, left, right, at) ?? CompareEnds(kind, left, right, at) ?? ComparePosition(kind, left, right, at) ?? CompareCut(kind, left, right, at) ?? AdvanceByIndex(kind, left, right, at)) is { } advanced)
+        if ((BelowGreatest(kind, left, right, at) ?? ChoosesPage(kind, left, right, at) ?? CompareEnds(kind, left, right, at) ?? ComparePosition(kind, left, right, at) ?? CompareCut(kind, left, right, at) ?? AdvanceByIndex(kind, left, right, at)) is { } advanced)
             return advanced;
         switch (kind)
         {
@@ -217,7 +217,7 @@ internal sealed partial class Evaluator
             }
         }
 
-        if (OfPageNumber(kind, left, right, at) is { } ofPage)
+        if ((OfPageNumber(kind, left, right, at) ?? (kind == BinaryOperatorKind.Add ? InPage(left, right) ?? InPage(right, left) : null)) is { } ofPage)
             return ofPage;
         switch (kind)
         {

@@ -140,7 +140,7 @@ internal sealed partial class Evaluator
         var size = SizeOf(value) ?? (list.LengthSymbol is { } length ? AsFound(value, length) : Unknown(list));
         NoteDeclaredThere(value, list);
         var result = And(list.InputType.IsValueType ? Value.True : Not(IsNull(value)), isSliced ? Not(LessThan(size, count, list)) : Equality(size, count));
-        if (S.Object<AbstractObject>(value) is ContainerObject or CopyObject || list.Patterns.Any(pattern => MarkedReader(list, pattern) is not null))
+        if (S.Object<AbstractObject>(Underlying(value)) is ContainerObject or CopyObject || list.Patterns.Any(pattern => MarkedReader(list, pattern) is not null))
         {
             // Elements are looked at only where there are as many.
             if (!Choose(result) || S.IsDead)

@@ -121,7 +121,7 @@ internal sealed partial class Evaluator
             };
         }
 
-        if (disjuncts.Add(state))
+        if (disjuncts.Add(state, isEntered: block > walk.Frame.Block))
             walk.Pending.Add(block);
         HasBlurred |= disjuncts.HasBlurred;
     }

@@ -103,14 +103,14 @@ internal readonly struct PageSteps
         if (length is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length", Expression: IdentifierNameSyntax page } && BeginningOf(page) is { } taken)
             return OfPage(taken);
         var computed = BeginningOf(length);
-        if (SmallerOf(computed ?? length) is var (one, other))
+        if ((computed ?? length).LesserOf is var (one, other))
             return IsRest(one) ? other : IsRest(other) ? one : null;
         return computed is null ? length : null;
     }
 
     /// <summary><c>Math.Min(start + 50, list.Count)</c>.</summary>
     private ExpressionSyntax? OfEnd(ExpressionSyntax end) =>
-        SmallerOf(BeginningOf(end) ?? end) is var (one, other) ? FromIndex(one) ?? FromIndex(other) : null;
+        (BeginningOf(end) ?? end).LesserOf is var (one, other) ? FromIndex(one) ?? FromIndex(other) : null;
 
     /// <summary><c>list.Skip(start).Take(50).ToList()</c>, <c>list.GetRange(start, size)</c> or <c>array[start..end]</c>.</summary>
     private ExpressionSyntax? OfPage(ExpressionSyntax page) => page switch
@@ -132,9 +132,6 @@ internal readonly struct PageSteps
     /// <summary><c>list.Count - start</c>.</summary>
     private bool IsRest(ExpressionSyntax length) =>
         (BeginningOf(length) ?? length) is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.SubtractExpression } left && IsIndex(left.Right);
-
-    private static (ExpressionSyntax One, ExpressionSyntax Other)? SmallerOf(ExpressionSyntax number) =>
-        number is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Min" }, ArgumentList.Arguments: [{ Expression: var one }, { Expression: var other }] } ? (one, other) : null;
 
     /// <summary>What the round's own local begins with; null of anything else.</summary>
     private ExpressionSyntax? BeginningOf(ExpressionSyntax name) => name is IdentifierNameSyntax local && Locals.ValueOf(local) is { } value && _loop.Contains(value) ? value : null;

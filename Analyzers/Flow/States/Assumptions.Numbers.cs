@@ -167,6 +167,8 @@ internal static partial class Assumptions
         state.Learn(less, outcome);
         if (IsName(left) && IsName(right))
             AssumeOrder(state, outcome ? new Order(left, right, IsStrict: true) : new Order(right, left, IsStrict: false));
+        else if (left is ConstantValue || right is ConstantValue)
+            BoundOthers(state, left is ConstantValue ? right : left);
     }
 
     /// <summary>Where a copy's bytes are no more than those of one portion, or of some entries, the others have none.</summary>

@@ -23,6 +23,19 @@ internal static partial class Assumptions
         }
     }
 
+    /// <summary>A number has got closer bounds: those above it are above its least, and those below it below its greatest.</summary>
+    private static void BoundOthers(State state, Value number)
+    {
+        foreach (var (low, high, isStrict) in state.Facts.Select(fact => OrderOf(fact.Key, fact.Value.Truth)).OfType<Order>().Where(order => order.Low.Equals(number) || order.High.Equals(number)).ToArray())
+        {
+            var (below, above, gap) = (Bounds(state, low), Bounds(state, high), isStrict ? 1 : 0);
+            if (low.Equals(number) && Sum(below.Minimum, gap) is { } least && least > above.Minimum)
+                Narrow(state, high, least, above.Maximum);
+            else if (high.Equals(number) && Sum(above.Maximum, -gap) is { } most && most < below.Maximum)
+                Narrow(state, low, below.Minimum, most);
+        }
+    }
+
     private static Order? OrderOf(Value condition, bool? truth) =>
         truth is { } isLess && condition is TermValue { Kind: TermKind.Less } less && IsName(less[0]) && IsName(less[1])
             ? isLess ? new Order(less[0], less[1], IsStrict: true) : new Order(less[1], less[0], IsStrict: false)

@@ -364,10 +364,11 @@ internal static partial class Assumptions
                 foreach (var term in amount.Terms)
                     Waive(state, term.Copy, term.Portion);
                 break;
-            case AmountValue { TellsEmpty: true } amount when maximum <= 0 && amount.Terms.All(t => !t.IsPart || t.Range is not null):
-                foreach (var term in amount.Terms)
+            case AmountValue { TellsEmpty: true } amount when maximum <= 0:
+                foreach (var term in amount.Terms.Where(t => !t.IsPart || t.Range is not null))
                     WaiveRange(state, term);
-                state.Rewrite(v => v.Equals(amount) ? Value.Zero : null);
+                if (amount.Terms.All(t => !t.IsPart || t.Range is not null))
+                    state.Rewrite(v => v.Equals(amount) ? Value.Zero : null);
                 break;
         }
     }

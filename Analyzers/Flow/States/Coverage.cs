@@ -7,7 +7,8 @@ namespace MemTrace.Analyzers.Flow;
 /// <param name="Totals">The places of the numbers that count every entry: <c>total += entry.Size;</c></param>
 /// <param name="Others">In how many other numbers, reports and collections each entry is: at most one, or <see cref="Unequal"/>.</param>
 /// <param name="Apart">The places of numbers that look at each entry and sum up none: <c>last = entry.Size;</c>, or the largest.</param>
-internal sealed record Coverage(EquatableArray<int> Totals, int Others, EquatableArray<int> Apart = default)
+/// <param name="Sorting">What tells the entries that are counted from the others; null where nothing does.</param>
+internal sealed record Coverage(EquatableArray<int> Totals, int Others, EquatableArray<int> Apart = default, Sorting? Sorting = null)
 {
     /// <summary>Some entry is in none of the others or in several: what they hold are parts that do not add up.</summary>
     public const int Unequal = 2;
@@ -22,7 +23,7 @@ internal sealed record Coverage(EquatableArray<int> Totals, int Others, Equatabl
         var apart = one.Apart.Union(other.Apart).OrderBy(place => place).ToImmutableArray();
         var totals = one.Totals.Where(other.Totals.Contains).Except(apart).ToImmutableArray();
         var (left, right) = (OthersOf(one), OthersOf(other));
-        return new(totals, left == right && left < Unequal ? left : Unequal, apart);
+        return new(totals, left == right && left < Unequal ? left : Unequal, apart, Sorting.Join(one.Sorting, other.Sorting));
 
         int OthersOf(Coverage side) => side.Others + side.Totals.Except(apart).Count() - totals.Length;
     }

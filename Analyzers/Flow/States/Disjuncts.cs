@@ -41,6 +41,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     private readonly Dictionary<int, HashSet<object>> _sampled = new();
     private readonly Dictionary<Variable, long> _floors = new();
     private Agreement _agreement = Agreement.AllButConditions;
+    private bool _isEntered;
 
     /// <summary>States were joined that differ in what is owed: a fault of one of them may not show.</summary>
     public bool HasBlurred => _agreement > Agreement.Duties;
@@ -49,8 +50,11 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     public bool TakesSamples { get; init; }
 
     /// <summary>Adds a state; false when it is covered already.</summary>
-    public bool Add(State state)
+    /// <param name="state">What is known.</param>
+    /// <param name="isEntered">At the head of a loop: the state comes from before the loop, not from a round of it.</param>
+    public bool Add(State state, bool isEntered = false)
     {
+        _isEntered = isEntered;
         if (isSteady is not null)
             Widen(state);
         if (TakesSamples)
@@ -298,7 +302,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
             if (values.Contains(value))
                 return;
             // What the loop does not change differs only in what it was entered with.
-            if (values.Count < MostOf(state, value) || (values.Count < DistinctValues && place.Owner is ISymbol local && isSteady!(local)))
+            if (values.Count < MostOf(state, value) || (values.Count < DistinctValues && place.Owner is ISymbol local && (_isEntered || isSteady!(local))))
             {
                 values.Add(value);
                 return;

@@ -11,6 +11,7 @@ namespace MemTrace.Analyzers.Flow;
 /// <param name="Maximum">Upper bound of a number, inclusive.</param>
 /// <param name="Excluded">Constants that the value is known not to be.</param>
 /// <param name="MayBeNull">A task, tuple or record that somebody else made, or nobody yet: <c>_pending ??= cache.TakeAsync()</c>. One that was made here is there.</param>
+/// <param name="IsOneOfSeveral">A collection that the state knows, but another one on each of the paths that were joined.</param>
 internal sealed record Fact(
     bool? Truth = null,
     bool? IsNull = null,
@@ -18,12 +19,13 @@ internal sealed record Fact(
     long Maximum = long.MaxValue,
     EquatableArray<Value> Excluded = default,
     Value? Exactly = null,
-    bool MayBeNull = false)
+    bool MayBeNull = false,
+    bool IsOneOfSeveral = false)
 {
     public static readonly Fact Nothing = new();
 
     public bool SaysNothing =>
-        Truth is null && IsNull is null && Minimum == long.MinValue && Maximum == long.MaxValue && Excluded.Length == 0 && Exactly is null && !MayBeNull;
+        Truth is null && IsNull is null && Minimum == long.MinValue && Maximum == long.MaxValue && Excluded.Length == 0 && Exactly is null && !MayBeNull && !IsOneOfSeveral;
 
     public Fact Excluding(Value constant) =>
         Excluded.Contains(constant) ? this : this with { Excluded = Excluded.Append(constant).OrderBy(c => c.GetHashCode()).ToImmutableArray() };
@@ -41,7 +43,8 @@ internal sealed record Fact(
             Math.Max(left.Maximum, right.Maximum),
             left.Excluded.Where(e => right.Excluded.Contains(e)).OrderBy(e => e.GetHashCode()).ToImmutableArray(),
             Equals(left.Exactly, right.Exactly) ? left.Exactly : null,
-            left.MayBeNull || right.MayBeNull);
+            left.MayBeNull || right.MayBeNull,
+            left.IsOneOfSeveral || right.IsOneOfSeveral);
 
         // A number that is above zero on one path, and below on the other, is still not zero.
         if (joined is { Minimum: <= 0, Maximum: >= 0 } && left.IsNotZero && right.IsNotZero)

@@ -88,11 +88,17 @@ internal static class StateJoin
 
         foreach (var pair in left.Variables)
         {
-            if (right.Get(pair.Key) is { } other && !other.Equals(pair.Value) && Assumptions.IsPlain(pair.Value) && Assumptions.IsPlain(other))
+            if (right.Get(pair.Key) is not { } other || other.Equals(pair.Value))
+                continue;
+            if (IsCollection(left, pair.Value) || IsCollection(right, other))
+                joined.Learn(unknownFor(pair.Key), Fact.Nothing with { IsOneOfSeveral = true });
+            else if (Assumptions.IsPlain(pair.Value) && Assumptions.IsPlain(other))
                 KeepSide(joined, unknownFor(pair.Key), Assumptions.Bounds(left, pair.Value), Assumptions.Bounds(right, other));
         }
 
         return joined;
+
+        static bool IsCollection(State side, Value value) => side.Object<ContainerObject>(value) is not null || side.FactOf(value).IsOneOfSeveral;
     }
 
     /// <summary>Of the bounds of two numbers only what says on which side of zero both are: there are only as many.</summary>

@@ -46,7 +46,7 @@ internal sealed partial class Evaluator
                 return values[0];
             case "Interlocked" or "Volatile" or "ImmutableInterlocked":
                 return KnownAtomic(call, method, arguments);
-            case "Math" when method.Name == "Min" && values.Length == 2 && (EndOfPage(values[0], values[1]) ?? LengthOfPage(values[0], values[1]) ?? CappedEnd(call, values[0], values[1])) is { } ofPage:
+            case "Math" when method.Name == "Min" && values.Length == 2 && (EndOfPage(values[0], values[1]) ?? LengthOfPage(values[0], values[1]) ?? CappedEnd(call, values[0], values[1]) ?? AmongFew(call, values[0], values[1])) is { } ofPage:
                 return ofPage;
             case "Math" when method.Name == "Min" && !values.Contains(s_greatest) && AsShare(values, call.Syntax) is { } share:
                 return share;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Flow;
@@ -32,11 +33,35 @@ internal sealed partial class Evaluator
         var id = iteration.Id;
         if (iteration.HasNext == false)
             return true;
+        if (width is ConstantValue { Content: 2L } && S.Object(NextEntryOf(id)) is not null)
+        {
+            FoldDone(id, NextEntryOf(id), Ids.Of(null, id, "entries done"), Underlying(iteration.Source));
+            S.Put(iteration = (IterationObject)S.Object(id)! with { HasNext = null, ToCome = default });
+            return true;
+        }
+
         if (width is not ConstantValue { Content: long and <= 4 and var step } || !iteration.HasGroups || S.Object<ContainerObject>(Underlying(iteration.Source)) is not { } container)
             return false;
         var passed = container.Keyed.Where(k => k.Key is TermValue { Kind: TermKind.NextIndex, Data: int own } ahead && own == id && (ahead.Arguments.IsEmpty || ahead[0] is ConstantValue { Content: long offset } && offset < step)).Select(k => k.Item).Distinct().ToArray();
         S.Put(iteration = iteration with { Done = iteration.Done.Concat(passed).Distinct().ToImmutableArray(), HasNext = null });
         return passed.Length >= step - 1;
+    }
+
+    private int NextEntryOf(int iteration) => Ids.Of(null, iteration, "next entry");
+
+    /// <summary>The second entry of a round that takes two, <c>batch[i + 1]</c>; null of any other.</summary>
+    /// <param name="met">The loop's own entry, where an index that comes from the end has met it.</param>
+    private Value? NextEntry(CopyObject copy, Value key, IOperation at, bool isProjected, Value? met) =>
+        key is TermValue { Kind: TermKind.NextIndex, Data: int id, Arguments.Length: 0 } && S.Object(id) is IterationObject { Width: null } iteration && RunsOver(iteration, new ReferenceValue(copy.Id)) &&
+        Loops.Around(at.Syntax) is { } loop && (CountingLoop.StepOf(loop)?.By == 2 || _meetings.TryGetValue(loop, out var takesBoth) && takesBoth == true)
+            ? met ?? iteration.ToCome.FirstOrDefault() ?? KeepNext(id, EntryOf(copy, NextEntryOf(id), at, isProjected: isProjected))
+            : null;
+
+    private Value? KeepNext(int iteration, Value? entry)
+    {
+        if (entry is not null)
+            S.Put((IterationObject)S.Object(iteration)! with { ToCome = ImmutableArray.Create(entry) });
+        return entry;
     }
 
     /// <summary>A loop within another that begins at, or behind, the element that the outer one stands at: <c>for (var j = i + 1; j &lt; pages.Count; j++)</c>.</summary>

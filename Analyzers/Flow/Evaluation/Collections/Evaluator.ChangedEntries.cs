@@ -74,8 +74,20 @@ internal sealed partial class Evaluator
 
         Value Rest(Value all) =>
             entries is TermValue && IsWhole(all) && (isLast || index.Equals(Value.Zero)) ? isLast ? SliceOf(all, Value.Zero, index, at) : SliceOf(all, Value.One, null, at)
-            : IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, all)
-            : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
+            : IsPartial(all) ? SomeOf(all) : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
+    }
+
+    /// <summary>The entries up to a position are removed, or those from one on: the list has the others.</summary>
+    private bool RemovesEnd(Value list, Value[] range, IOperation at)
+    {
+        if (AsEntries(list) is not TermValue all || !IsWhole(all) || EntriesIn(all) is null || ComesRound(at) || RangeOf(SliceOf(all, range, 0, at)) is not { } removed ||
+            SliceRange.Whole.Without(removed)?.ToArray() is not [var left] || S.Object<ContainerObject>(Changeable(list, at)) is not { } container)
+        {
+            return false;
+        }
+
+        LeaveViews(container, container.AllItems, _ => EntriesIn(SliceOf(all, left.From, left.To, at)));
+        return true;
     }
 
     /// <summary>An entry goes to a collection that has all the others of its copy: that has all again.</summary>
@@ -114,8 +126,12 @@ internal sealed partial class Evaluator
             return;
         LeaveViews(container, container.AllItems, entries => EntriesIn(Left(ViewOf(entries))));
 
-        Value Left(Value all) => predicate is null ? new TermValue(TermKind.Slice, SliceKind.Part, all) : new TermValue(TermKind.Slice, SliceKind.Part, all, Not(predicate));
+        Value Left(Value all) => predicate is null || IsPartial(all) ? SomeOf(all) : new TermValue(TermKind.Slice, SliceKind.Part, all, Not(predicate));
     }
+
+    /// <summary>Some of what a view shows. Some of some are no fewer, or a loop would make another view each round.</summary>
+    private static Value SomeOf(Value view) =>
+        view is TermValue { Kind: TermKind.Slice, Data: SliceKind.Part, Arguments.Length: 1 } ? view : new TermValue(TermKind.Slice, SliceKind.Part, view);
 
     /// <summary>The list has these items from here on, in no known places; of entries what is left of them, where that is less.</summary>
     private void LeaveViews(ContainerObject list, IEnumerable<Value> items, Func<TermValue, Value?> leftOf)

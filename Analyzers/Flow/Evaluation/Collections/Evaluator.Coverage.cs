@@ -27,16 +27,18 @@ internal sealed partial class Evaluator
         var isKept = numbers.Length == 0 && apart.IsEmpty && !isReported && HoldersOf(one).Length == 1;
         var count = others.Length + (isReported || isKept ? 1 : 0);
         var isUnequal = (count == 0 && totals.IsEmpty) || others.Any(n => n.Number.Terms.Any(t => t.Copy == entry && t.IsPart)) || (count > 0 && IsNoLongerCounted());
+        var isCounted = numbers.Length > 0 || isReported;
+        var sorting = !isKept && ConditionsFor(entry, whole, isCounted) is { IsEmpty: false } conditions ? new Sorting(conditions, isCounted, !isCounted) : null;
         S.Put(iteration with
         {
-            Coverage = Coverage.Join(iteration.Coverage, new(totals, isUnequal ? Coverage.Unequal : count, apart)),
+            Coverage = Coverage.Join(iteration.Coverage, new(totals, isUnequal ? Coverage.Unequal : count, apart, sorting)),
             HasKept = iteration.HasKept || isKept,
         });
 
         // An estimate, `largest = Math.Max(largest, entry.Size)`, or what counted all entries up to here and was written over: `last = entry.Size`.
         bool IsApart((int Place, AmountValue Number, System.Action<AmountValue> Set) number) =>
             number.Number.IsWrong ||
-            (iteration.Coverage?.Totals.Contains(number.Place) == true && S.Object(passed) is CopyObject { IsPending: true, IsImprecise: false } && !earlier.Exists(n => n.Place == number.Place));
+            (iteration.Coverage?.Totals.Contains(number.Place) == true && S.Object(passed) is CopyObject { IsPending: true, IsImprecise: false } && earlier.TrueForAll(n => n.Place != number.Place && (iteration.Coverage.Totals.Contains(n.Place) || iteration.Coverage.Apart.Contains(n.Place))));
 
         bool CountsAll(int place, AmountValue number) =>
             number.Terms.All(t => t.Copy != entry || t is { IsPart: false, Factor: > 0 }) &&

@@ -119,15 +119,34 @@ internal sealed partial class Evaluator
     private ImmutableArray<Value>? AsBefore(IterationObject drain) =>
         S.Object(drain.Copies) is IterationObject copies ? S.Object<ContainerObject>(copies.Source)?.Items.Items : EntriesIn(drain.Source) is { } all ? ImmutableArray.Create(all) : null;
 
-    /// <summary><c>while (queue.Count > 0)</c> around code that takes the next out asks whether there is one.</summary>
-    private Value? AdvanceDrain(IOperation at)
+    /// <summary><c>while (queue.Count > kept)</c> around code that takes the next out asks whether there is one; above a limit the loop may stop before any.</summary>
+    private Value? AdvanceDrain(BinaryOperatorKind kind, Value kept, IOperation at)
     {
-        if (at is not IBinaryOperation { Subject: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } || !IsLoopCondition(at) ||
-            (!at.Syntax.Parent!.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(member => member.Name.Identifier.ValueText is "Dequeue" or "Pop") && !ListEnds.IsEmptiedFromOne(at.Syntax.Parent, queue.Syntax)))
+        var isToEnd = kept.Equals(Value.Zero);
+        if (!(kind == BinaryOperatorKind.GreaterThan || (kind == BinaryOperatorKind.NotEquals && isToEnd)) || at is not IBinaryOperation { Subject: IPropertyReferenceOperation { Property.Name: "Count", Instance: { } queue } } ||
+            Loops.Around(at.Syntax) is not { } loop || Loops.ConditionOf(loop)?.Contains(at.Syntax) != true ||
+            (!loop.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(member => member.Name.Identifier.ValueText is "Dequeue" or "Pop") && !ListEnds.IsEmptiedFromOne(loop, queue.Syntax)) ||
+            S.Object<ContainerObject>(Changeable(Evaluate(queue), at)) is not { } entries)
         {
             return null;
         }
 
-        return S.Object<ContainerObject>(Changeable(Evaluate(queue), at)) is { } entries && IsOneAhead(entries, at) is { } isThere ? Value.Boolean(isThere) : null;
+        if (isToEnd)
+            return IsOneAhead(entries, at) is { } isThere ? Value.Boolean(isThere) : null;
+        return !HasEntries(new ReferenceValue(entries.Id)) ? null : !_choices.Either() ? Value.False : IsOneAhead(entries, at) is not { } isAbove ? null : isAbove ? Value.True : Impossible();
+    }
+
+    /// <summary>Code behind a loop that took out some entries goes through the queue: those were the entries up to some position, and the queue has the ones from there on.</summary>
+    private void StopDrain(Value queue, IOperation at)
+    {
+        if (S.Object<ContainerObject>(queue) is not { } container || S.Object(DrainOf(container.Id)) is not IterationObject { IsAhead: false, IsPart: false, Copies: 0 } drain || !IsWhole(drain.Source) ||
+            at.Syntax.Ancestors().Any(around => Loops.ConditionOf(around) is not null && (TakesNext(around) || around.DescendantTokens().Any(token => token.Text == "RemoveAt"))))
+        {
+            return;
+        }
+
+        var position = Unknown(at, "drained up to");
+        EndAt(drain, position, isCurrentDone: true, at);
+        LeaveViews(container, container.AllItems, _ => EntriesIn(SliceOf(Underlying(drain.Source), position, null, at)));
     }
 }

@@ -62,6 +62,7 @@ internal sealed partial class Evaluator
             TermValue { Kind: TermKind.Member, Data: Question question } => NamesAfter(place).Contains(question.Name),
             TermValue { Kind: TermKind.Size } => NamesAfter(place).Overlaps(s_sizes),
             TermValue { Kind: TermKind.KeyOf } => true,
+            AmountValue when S.Variables.Any(v => v.Key.Owner is ISymbol sizes && IsOneToOne(v.Value) && NamesAfter(place).Contains(sizes.Name)) => true,
             AmountValue amount => amount.Terms.Any(t => S.Object(t.Copy) is CopyObject copy && copy.Site.Type.GetMembers().Any(m => Contracts.For(m).Bytes is not null && NamesAfter(place).Contains(m.Name))),
             _ => false,
         });
@@ -213,11 +214,11 @@ internal sealed partial class Evaluator
 
     private static bool IsNumberOf(Value item, Value element) => item is TermValue { Subject: { } subject } && subject.Equals(element);
 
-    /// <summary>What the collection that the loop stands at holds is entered wherever else it is: the elements of a page in the list that has all pages.</summary>
-    private void EnterPage(int iteration, Value group)
+    /// <summary>What a collection holds that a loop stands at, or that was looked up, is entered wherever else it is: the elements of a page in the list that has all pages.</summary>
+    private void EnterPage(int place, Value group, string role)
     {
         foreach (var element in OnPage(group))
-            EnterElsewhere(group, element, new ReferenceValue(Ids.Derived(iteration, element.Id, Identities.Current)));
+            EnterElsewhere(group, element, new ReferenceValue(Ids.Derived(place, element.Id, role)));
     }
 
     private ReferenceValue[] OnPage(Value group) =>

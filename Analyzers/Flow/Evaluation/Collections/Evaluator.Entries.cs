@@ -25,6 +25,7 @@ internal sealed partial class Evaluator
             Verdict.Of(copy.Site).AnyEntry = true;
         Fresh(id);
         S.Put(copy with { Id = id, IsMany = false, Whole = copy.Id, IsPartlyReported = false, Version = 0, Range = range, Counted = default });
+        TellOfEntry(new ReferenceValue(copy.Id), new ReferenceValue(id));
         return new ReferenceValue(id);
     }
 
@@ -139,7 +140,7 @@ internal sealed partial class Evaluator
             return null;
         if (Drained(call, method, target, values) is { } next)
             return next;
-        if (method.Name == "RemoveAt" && !IsAnsweredAnew(method) && RemovesOne(target, values[0], call))
+        if (!IsAnsweredAnew(method) && (method.Name == "RemoveAt" ? RemovesOne(target, values[0], call) : method.Name == "RemoveRange" && values.Length == 2 && RemovesEnd(target, values, call)))
             return Value.Null;
         if (method.Name is "RemoveAt" or "RemoveAll" or "RemoveRange" or "RemoveWhere" or "Remove" or "RemoveFirst" or "RemoveLast" or "SetItem" && IsOfEntries(target))
         {
@@ -288,12 +289,11 @@ internal sealed partial class Evaluator
     private void EndOfCopy(IterationObject iteration, CopyObject copy)
     {
         var range = RangeOf(iteration.Source);
+        NoteKinds(iteration, new ReferenceValue(copy.Id));
         if (!iteration.HasPassed)
         {
             if (!iteration.IsPart)
                 Assumptions.BecomeEmpty(S, new ReferenceValue(copy.Id));
-            else
-                CountQuietly(copy.Id, range);
             return;
         }
 
@@ -306,7 +306,7 @@ internal sealed partial class Evaluator
         PutTogether(iteration, copy, passed, shares);
         Share(passed, shares);
         if (shares.TryGetValue(ReportedAtOnce, out var reported))
-            Count(copy.Id, MemoryPortion.All, reported);
+            CountQuietly(copy.Id, reported);
         if (!iteration.IsPart)
         {
             var whole = (CopyObject)S.Object(copy.Id)!;

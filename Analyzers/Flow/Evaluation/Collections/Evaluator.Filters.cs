@@ -102,7 +102,7 @@ internal sealed partial class Evaluator
     private bool DropsNothing(Value source, Value predicate, IOperation at, out bool settlesEach, bool dropped = false)
     {
         settlesEach = false;
-        if (predicate is TermValue { Kind: TermKind.Closure } && S.Object<CopyObject>(Underlying(source)) is { IsBorrowed: false } copy)
+        if (predicate is TermValue { Kind: TermKind.Closure } && S.Object<CopyObject>(Underlying(source)) is { IsBorrowed: false, IsPending: true } copy)
             return !DropsAny(S.Clone(), () => EntryOf(copy, Ids.Of(Frame, at.Syntax, "filtered entry"), at, isProjected: true) ?? new ReferenceValue(copy.Id), source, predicate, at, out _, dropped);
         if (dropped && IsClosure(predicate) && IsMadeOnDemand(source))
             return !DropsAny(S.Clone(), () => ElementOnDemand(source, at), Value.Null, predicate, at, out _, dropped);
@@ -159,14 +159,14 @@ internal sealed partial class Evaluator
     private const int MaximumAsked = 4;
 
     private bool IsFew(Value source) =>
-        S.Object<ContainerObject>(source) is { Acquires: null, IsExact: true, Keyed.Length: 0, Items.Length: > 0 and <= MaximumAsked };
+        S.Object<ContainerObject>(source) is { Acquires: null, IsExact: true } few && few.Present.Count() is > 0 and <= MaximumAsked;
 
     /// <summary>Few elements that are known one by one are asked one by one: those that pass, in their order. Null where they are many, or not all known.</summary>
     private Value? PassingOf(IInvocationOperation call, Value source, Value predicate)
     {
         if (!IsFew(source))
             return null;
-        var items = S.Object<ContainerObject>(source)!.Items;
+        var items = S.Object<ContainerObject>(source)!.Present;
         var (query, isOver) = (call.TargetMethod.Name, false);
         var mark = _held;
         var asked = items.Select(Hold).ToArray();

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -105,7 +106,7 @@ internal sealed partial class Evaluator
     /// <summary>Another collection with the same elements holds those of both halves.</summary>
     private void HoldElsewhere(Dictionary<int, int> halves, Func<Value, Value?> renamed, int container)
     {
-        foreach (var other in S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container && c.Items.Any(IsHalved)).ToArray())
+        foreach (var other in S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container && !halves.ContainsKey(c.Id) && c.Items.Any(IsHalved)).ToArray())
             S.Put(other with { Items = other.Items.Concat(other.Items.Where(IsHalved).Select(item => item.Rewrite(renamed))).Distinct().ToImmutableArray() });
 
         bool IsHalved(Value item) => item.Contains(part => part is ReferenceValue reference && halves.ContainsKey(reference.Id));
@@ -144,6 +145,35 @@ internal sealed partial class Evaluator
             if (counted.FirstOrDefault(id => S.Object(id) is CopyObject { IsMany: true } && AreAlike(new ReferenceValue(id), new ReferenceValue(latest))) is not 0 and var elders)
                 Recency.Fold(S, latest, elders);
         }
+    }
+
+    /// <summary>Methods of a list that has a number for each copy; null of any other.</summary>
+    private Value? KnownOfSizes(IInvocationOperation call, IMethodSymbol method, TermValue sizes, Passed[] arguments, Value[] values) => method.Name switch
+    {
+        "GetRange" or "Slice" when values.Length > 0 => SliceOf(sizes, values, 0, call),
+        "FindAll" when values is [var condition] => Filtered(sizes, condition, call),
+        "RemoveAll" when values is [var condition] && Filtered(sizes, condition, call) is TermValue removed && removed[0] is ReferenceValue copies =>
+            RemoveSizes(OwnCopies(sizes, call), copies, call),
+        "RemoveAt" or "RemoveRange" or "Clear" when OwnCopies(sizes, call) is var own =>
+            KnownCollectionCall(call, method, own, S.Object<ContainerObject>(own)!, arguments, values),
+        _ => null,
+    };
+
+    private Value RemoveSizes(Value copies, ReferenceValue removed, IOperation at)
+    {
+        RemoveSlice(copies, removed, at);
+        return Unknown(at);
+    }
+
+    /// <summary>The copies of a list of sizes that is about to change, in a collection that nothing else leads to.</summary>
+    private Value OwnCopies(TermValue sizes, IOperation at)
+    {
+        if (!S.Variables.Values.Contains(sizes[0]))
+            return sizes[0];
+        var own = new ReferenceValue(Fresh(Ids.Of(Frame, at.Syntax, "measured")));
+        S.Put(S.Object<ContainerObject>(sizes[0])! with { Id = own.Id, Owner = null });
+        S.Rewrite(value => value.Equals(sizes) ? Over(sizes, own) : null);
+        return own;
     }
 
     /// <summary>A number for each copy in a collection, <c>batches.Select(batch => batch.TotalBytes)</c>: what is done to some of the numbers is done to as many copies.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -40,7 +41,7 @@ internal sealed partial class Evaluator
             // Under a new key a dictionary gets another element.
             if (access.Parent is AssignmentExpressionSyntax write && write.Left == access && model.GetTypeInfo(access.Expression).Type is INamedTypeSymbol { TypeArguments.Length: 2 })
                 continue;
-            if (Indexed(access.Expression, model) is ReferenceValue value && S.Object(value.Id) is CopyObject or ContainerObject { Acquires: null } && !found.Contains(value))
+            if (Indexed(access.Expression, model) is { } all && (Writes.IsTarget(access) || S.Object<ContainerObject>(all)?.Length is not null ? all : IsOneToOne(all) ? Underlying(all) : Bare(AsEntries(all))) is ReferenceValue value && S.Object(value.Id) is CopyObject or ContainerObject { Acquires: null } && !found.Contains(value))
                 found.Add(value);
         }
 

@@ -55,11 +55,11 @@ internal sealed partial class Evaluator
         if (kind == BinaryOperatorKind.GreaterThanOrEqual && right is ConstantValue { Content: 1L } && IsLoopCondition(at))
             (kind, right) = (BinaryOperatorKind.GreaterThan, Value.Zero);
 
-        if (kind is BinaryOperatorKind.GreaterThan or BinaryOperatorKind.NotEquals && right.Equals(Value.Zero) && AdvanceDrain(at) is { } isLeft)
+        if (AdvanceDrain(kind, right, at) is { } isLeft)
             return isLeft;
 
-        // An index that an earlier loop has brought to the end.
-        if (left.Equals(right))
+        // An index that an earlier loop has brought to the end, or to the last element.
+        if (left.Equals(right) || (right.Equals(Value.OneAbove(left)) && kind == BinaryOperatorKind.LessThan && !Loops.IsInLoop(at.Syntax)))
             return null;
         if (kind == BinaryOperatorKind.LessThan && (left is not TermValue { Kind: TermKind.Index or TermKind.NextIndex } || IsFirstOfPage(left)) && LimitBeside(at) is { } limit && !limit.Equals(right))
         {
@@ -113,6 +113,12 @@ internal sealed partial class Evaluator
             case BinaryOperatorKind.LessThan when left is TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int running } &&
                                                   (S.Object(running) as IterationObject)?.To?.Equals(right) == true:
                 return Continue((TermValue)left, null);
+            case BinaryOperatorKind.LessThan when PageCountedBy(left, right, at) is { Base: { } all, Id: var paged }:
+                return left is TermValue inPage
+                    ? Continue(inPage, null)
+                    : Start(all, IndexVariable(left, at)!.Value, isPart: !left.Equals(Value.Zero), new TermValue(TermKind.Index, paged), new TermValue(TermKind.NextIndex, paged, right), right);
+            case BinaryOperatorKind.LessThan when StopsEarlier(left, right, at):
+                return _choices.Either() ? Continue((TermValue)left, null) : Value.False;
             case BinaryOperatorKind.LessThan when IsFirstOfPage(left) && PagedBy(right is TermValue { Kind: TermKind.Subtract } before ? before[0] : right) is { Base: { } all } && IndexVariable(left, at) is not null:
                 return Up(left, all, right);
             case BinaryOperatorKind.LessThan when IsFixed(left) && (IsFixed(right) || right is TermValue { Kind: TermKind.Index, Arguments.Length: 0 }) && IsLoopCondition(at) && !MovesEnd(at) && IndexVariable(left, at) is { } local && IndexedBy(local, at) is { } indexed && !IsFilledLater(indexed):
@@ -155,11 +161,7 @@ internal sealed partial class Evaluator
                 ? DownTo(source, variable, count)
                 : null;
 
-            // What the lists in a part of an array hold is not told apart.
-            Value? DownTo(Value all, Variable variable, Value size) =>
-                S.Object<ContainerObject>(all)?.Present.Any(item => S.Object<ContainerObject>(item) is not null) == true
-                    ? Start(all, variable, isPart: !lowest.Equals(Value.Zero), Value.Zero, null, size, isDown: true)
-                    : Start(all, variable, isPart: false, lowest, null, size, isDown: true);
+            Value? DownTo(Value all, Variable variable, Value size) => Start(all, variable, isPart: false, lowest, null, size, isDown: true);
         }
 
         Value? Start(Value source, Variable variable, bool isPart, Value from, Value? to, Value bound, bool isDown = false, Value? width = null, bool isAll = false)

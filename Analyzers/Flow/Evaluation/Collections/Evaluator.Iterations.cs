@@ -25,7 +25,8 @@ internal sealed partial class Evaluator
     private Value BeginEnumeration(Value source, IOperation at)
     {
         Use(source, at);
-        source = FewOfRange(ReadFirst(source, at), at);
+        StopDrain(source, at);
+        source = FewOfRange(ReadFirst(AsEntries(source), at), at);
         var id = Ids.Of(Frame, at.Syntax, "iteration");
         if (!BeginSteps(id, source, at))
             Begin(id, source = Force(source, at), isPart: false);
@@ -167,7 +168,7 @@ internal sealed partial class Evaluator
 
     private bool CanGoOn(IterationObject iteration, Value source) =>
         iteration.HasGroups ? iteration.ToCome.Length > 0
-            : S.Object<ContainerObject>(source) is not { IsEmpty: true } && (S.Object<CopyObject>(source) is null || Assumptions.Bounds(S, SizeOf(source)!).Maximum > 0);
+            : S.Object<ContainerObject>(source) is not { IsEmpty: true } && (S.Object<CopyObject>(source) is null || (Assumptions.Bounds(S, SizeOf(source)!).Maximum > 0 && ShowsAny(iteration.Source) != false));
 
     /// <param name="isLast">Only those that surely are still to come are entered.</param>
     private void Enter(IterationObject iteration, Value source, IOperation at, bool isLast)
@@ -195,7 +196,7 @@ internal sealed partial class Evaluator
             if (!isSingle)
             {
                 EnterElsewhere(source, group, current);
-                EnterPage(iteration.Id, group);
+                EnterPage(iteration.Id, group, Identities.Current);
             }
 
             iteration = (IterationObject)S.Object(iteration.Id)!;
@@ -203,7 +204,7 @@ internal sealed partial class Evaluator
         }
         else if (S.Object<CopyObject>(source) is { } copy)
         {
-            current = EntryOf(copy, Ids.Of(null, iteration.Id, "entry"), at, isProjected: IsProjected(iteration.Source) || IsOfKeys(iteration.Source));
+            current = AsLeftIn(iteration.Source, EntryOf(copy, Ids.Of(null, iteration.Id, "entry"), at, isProjected: IsProjected(iteration.Source) || IsOfKeys(iteration.Source)));
         }
 
         else if (source is UnknownValue or TermValue { Kind: TermKind.Member } && IsFiltered(iteration.Source) && _choices.Either())
@@ -392,7 +393,7 @@ internal sealed partial class Evaluator
     private int DoneBy(int iteration, int group, int element, int source, SyntaxNode loop)
     {
         var passed = Of(element);
-        MakeRoom(passed, held => S.Object(held) is CopyObject { IsImprecise: false } ? Of(held) : held);
+        MakeRoom(passed, held => S.Object(held) is CopyObject { IsImprecise: false } or InstanceObject ? Of(held) : held);
         return passed;
 
         int Of(int id) => Ids.Done(iteration, group, MembershipOf(id, source) + DutiesOf(id) + FlagsOf(id) + ToldOf(id, loop), CountsOf(id));

@@ -35,6 +35,8 @@ internal sealed partial class Evaluator
             return ofEntries;
         if (method.Name == "Contains" && call.Instance is IPropertyReferenceOperation { Property.Name: "Keys" } && target is TermValue { Data: SliceKind.Keys } keys && values.Length == 1 && S.Object<ContainerObject>(keys[0]) is { Acquires: null } byKey)
             return ContainsKey(byKey, values[0], call);
+        if (target is not null && IsOneToOne(target) && KnownOfSizes(call, method, (TermValue)target, arguments, values) is { } ofSizes)
+            return ofSizes;
         if (target is TermValue { Kind: TermKind.Slice } part && KnownOfPart(call, method, part, values) is { } ofPart)
             return ofPart;
         if (S.Object<ContainerObject>(target) is not { } container)

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -30,7 +31,7 @@ internal sealed partial class Evaluator
     }
 
     /// <remarks>An entry of a copy stands for several as well.</remarks>
-    private Value PagesOf(Value source, IOperation at) => S.Object<ContainerObject>(source) is { } container ? GroupsOf(container, at.Syntax) : source;
+    private Value PagesOf(Value source, IOperation at) => S.Object<ContainerObject>(source) is { } container ? GroupsOf(container.IsExact ? container : Forget(container), at.Syntax) : source;
 
     /// <summary>What the expression says before the loop begins; null where pages of that width are none.</summary>
     private Value? WidthAt(ExpressionSyntax step)
@@ -51,9 +52,10 @@ internal sealed partial class Evaluator
     {
         return name.Ancestors().TakeWhile(node => node is not StatementSyntax).Any(IsStart);
 
-        static bool IsStart(SyntaxNode node) => node switch
+        bool IsStart(SyntaxNode node) => node switch
         {
             EqualsValueClauseSyntax { Parent.Parent.Parent: ForStatementSyntax } or RangeExpressionSyntax => true,
+            BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression, Parent.Parent: BracketedArgumentListSyntax } sum => CountingLoop.Around(sum).Take(1).Any(inner => StartBeside(sum, inner.Counter) == name),
             ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetRange" or "Slice" or "Skip" or "AsSpan" or "AsMemory" or "RemoveRange" } } } => true,
             _ => false,
         };
@@ -83,10 +85,37 @@ internal sealed partial class Evaluator
             : new TermValue(TermKind.Slice, SliceKind.Part, page);
     }
 
+    /// <summary><c>list.Skip(start).Take(size)</c>, also of a number for each element; null where that is no page.</summary>
+    private Value? PageFrom(Value rest, Value size, IOperation at) => rest switch
+    {
+        TermValue { Kind: TermKind.Slice, Data: SliceKind.Part, Arguments: [var all, var start] } => PageAt(all, start, Arithmetic(BinaryOperatorKind.Add, start, size, at)),
+        TermValue { Kind: TermKind.Projection, Data: null or Written } each when PageFrom(each[0], size, at) is { } page => new TermValue(each.Kind, each.Data, each.Arguments.SetItem(0, page)),
+        _ => null,
+    };
+
     /// <summary><c>start += page.Count;</c> goes on by the whole page.</summary>
     private bool IsWidthOf(IterationObject paged, Value length) => length.Equals(paged.Width) ||
         length is TermValue { Kind: TermKind.Size } size && S.Object<ContainerObject>(size[0]) is { } taken && S.Object<ContainerObject>(paged.Current ?? Value.Null) is { } page &&
         (taken.Id == page.Id || taken.AllItems.ToImmutableHashSet().SetEquals(page.AllItems));
+
+    /// <summary>The iteration over pages within which a loop counts from zero to their width: <c>for (var j = 0; j &lt; size; j++) Report(list[start + j]);</c></summary>
+    private IterationObject? PageCountedBy(Value index, Value width, IOperation at) =>
+        IsLoopCondition(at) && IsIndex(index) && PagedBy(index) is null && IndexVariable(index, at)?.Owner is ILocalSymbol counter
+            ? at.Syntax.Parent!.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Select(access => StartBeside(access.ArgumentList.Arguments[0].Expression, counter.Name))
+                .SelectMany(start => S.Variables.Where(v => start is not null && IsNamed(start, v.Key.Owner))).Select(start => PagedBy(start.Value)).FirstOrDefault(paged => width.Equals(paged?.Width))
+            : null;
+
+    private static ExpressionSyntax? StartBeside(ExpressionSyntax index, string counter) =>
+        index.Meant is not BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum ? null : sum.Right.Text == counter ? sum.Left : sum.Left.Text == counter ? sum.Right : null;
+
+    /// <summary>Where a page begins and how far a loop has counted within it are the index of that loop's element; null of other numbers.</summary>
+    private Value? InPage(Value start, Value offset) =>
+        offset is TermValue { Kind: TermKind.Index, Data: int id } && PagedBy(start) is not null && start.Equals((S.Object(id) as IterationObject)?.From) ? offset : null;
+
+    /// <summary>A loop within another that goes on with its index, to the end or less far: <c>for (var end = Math.Min(i + 32, list.Count); i &lt; end; i++)</c>.</summary>
+    private bool StopsEarlier(Value index, Value end, IOperation at) =>
+        index is TermValue { Kind: TermKind.NextIndex, Data: int id } && S.Object(id) is IterationObject { Width: null, IsDown: false, Base: { } all } && IsLoopCondition(at) &&
+        !S.Variables.Values.Contains(new TermValue(TermKind.Index, id)) && at.Syntax is BinaryExpressionSyntax { Bound.Meant.LesserOf: not null } && end is TermValue { Arguments: var sides } && sides.Any(side => IsSizeOf(side, all));
 
     /// <summary>The copy whose entries were all taken out.</summary>
     private static Value Bare(Value source) => IsWhole(source) ? Underlying(source) : source;
@@ -101,6 +130,12 @@ internal sealed partial class Evaluator
         var (end, size) = PagedBy(one) is not null ? (one, other) : (other, one);
         return end is TermValue { Kind: TermKind.NextIndex } && PagedBy(end) is { Base: { } all } && IsSizeOf(size, all) ? end : null;
     }
+
+    /// <summary>Of <c>left &lt; size ? left : size</c> the side is taken that stands for each page, the last one too; null of any other comparison.</summary>
+    private Value? ChoosesPage(BinaryOperatorKind kind, Value left, Value right, IOperation at) =>
+        at.Syntax.Parent is ConditionalExpressionSyntax { LesserOf: not null } && (EndOfPage(left, right) ?? LengthOfPage(left, right) ?? AmongFew(at, left, right)) is { } lesser
+            ? Value.Boolean((lesser.Equals(left) || (!lesser.Equals(right) && right is ConstantValue)) == kind is BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual)
+            : null;
 
     /// <summary><c>Math.Min(size, list.Count - start)</c>: how many there are on the page.</summary>
     private Value? LengthOfPage(Value one, Value other)

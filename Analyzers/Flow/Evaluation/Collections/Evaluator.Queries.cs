@@ -24,6 +24,7 @@ internal sealed partial class Evaluator
         values = values.Select((value, i) => IsMethodGroup(value) ? AsMadeAt((TermValue)value, PlaceOfGroup(call), (IMethodSymbol)((TermValue)value).Data!) : value).ToArray();
         if (method.Name == "SelectMany" && values is [_, TermValue { Kind: TermKind.Closure } inner, var ofBoth] && IsClosure(ofBoth))
             values = new[] { values[0], WithResults(inner, ofBoth) };
+        StopDrain(values[0], call);
         var source = values[0] = AsEntries(values[0]);
         if (source is AmountValue && method.Name == "Sum" && values.Length == 1)
             return source;
@@ -97,8 +98,7 @@ internal sealed partial class Evaluator
                 return filter;
             case "Where" when values.Length == 2:
                 return Filtered(source, values[1], call);
-            case "Take" when values.Length == 2 && source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Part, Arguments: [var whole, var start] } &&
-                             PageAt(whole, start, Arithmetic(BinaryOperatorKind.Add, start, values[1], call)) is { } page:
+            case "Take" when values.Length == 2 && PageFrom(source, values[1], call) is { } page:
                 return page;
             case "Take" when values.Length == 2 && HasPositions(source) && method.Parameters[^1].Type.Name != "Range":
                 return SliceOf(source, Value.Zero, values[1], call);
@@ -109,7 +109,7 @@ internal sealed partial class Evaluator
             case "TakeLast" or "SkipLast" when values.Length == 2 && HasPositions(source) && SizeOf(source) is { } length:
                 var cut = Arithmetic(BinaryOperatorKind.Subtract, length, values[1], call);
                 return method.Name == "TakeLast" ? SliceOf(source, cut, null, call) : SliceOf(source, Value.Zero, cut, call);
-            case "TakeWhile" or "SkipWhile" when values.Length == 2 && source is ReferenceValue && !IsAcquiring(source):
+            case "TakeWhile" or "SkipWhile" when values.Length == 2 && (IsWhole(source) || IsOneToOne(source)) && !IsAcquiring(source):
                 return Filtered(source, values[1], call, holds => method.Name == "TakeWhile" ? UpToThere(holds) : Not(UpToThere(holds)));
             case "TakeWhile" when IsAcquiring(source) || Underlying(source) is UnknownValue or TermValue { Kind: TermKind.Member }:
                 // The first that does not pass was made all the same.

@@ -43,6 +43,8 @@ internal sealed partial class Evaluator
     {
         if (PageAt(source, from, to) is { } page)
             return page;
+        source = AsEntries(source);
+        (from, to) = (Stopped(from, at), to is null ? null : Stopped(to, at));
         if (IsOneToOne(source))
             return Over(source, SliceOf(((TermValue)source)[0], from, to, at));
         (from, to) = (Uncapped(source, from), to is null ? null : Uncapped(source, to));
@@ -224,8 +226,8 @@ internal sealed partial class Evaluator
                 : null;
         }
 
-        var isOfCopies = container.AllItems.All(item => S.Object<CopyObject>(item) is not null);
-        if ((isOfCopies || container.AllItems.All(item => item is ConstantValue { IsNull: true } || S.Object<CopyObject>(item) is not null)) && IsKnownAround(container, from, to))
+        var isOfCopies = container.AllItems.All(IsCopyOrRow);
+        if ((isOfCopies || container.AllItems.All(item => item is ConstantValue { IsNull: true } || IsCopyOrRow(item))) && IsKnownAround(container, from, to))
             return MakeContainer(at.Syntax, container.Items, isExact: false, part: "slice");
         container = Forget(Rejoin(container.Whole()));
         if (container.Keyed.Length > 0)
@@ -264,6 +266,10 @@ internal sealed partial class Evaluator
         return MakeContainer(at.Syntax, segments.Skip(first).Take(last - first).SelectMany(g => g.Items).Distinct(), isExact: false, part: "slice");
     }
 
+    /// <summary>A copy, or a tuple or an object with copies and no collections in it.</summary>
+    private bool IsCopyOrRow(Value item) =>
+        !IsEntries(item) && ObjectsIn(item).ConvertAll(S.Object) is var parts && parts.Exists(part => part is CopyObject) && !parts.Exists(part => part is ContainerObject);
+
     /// <summary>Each element in front of the slice and behind it is known by its place, and no other: what else there is, is the slice.</summary>
     private bool IsKnownAround(ContainerObject container, Value from, Value? to)
     {
@@ -300,7 +306,8 @@ internal sealed partial class Evaluator
         foreach (var id in segment.Items.Where(item => !item.Equals(last)).SelectMany(ObjectsIn).Except(ObjectsIn(last)).ToArray())
             Recency.Remove(S, id);
 
-        S.Put(((CopyObject)S.Object(((ReferenceValue)last).Id)!) with { IsMany = false });
+        foreach (var id in ObjectsIn(last))
+            S.Put(S.Object(id)! with { IsMany = false });
         return segment with { Items = ImmutableArray.Create(last) };
     }
 

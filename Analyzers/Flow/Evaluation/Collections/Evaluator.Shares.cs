@@ -60,12 +60,13 @@ internal sealed partial class Evaluator
             places.Insert(0, ReportedAtOnce);
         if (iteration.Uncovered)
         {
+            var sorted = places.Count == 1 ? iteration.Coverage!.Sorting?.Conditions[0] : null;
             foreach (var place in places)
-                shares[place] = SliceRange.Where(End(place));
+                shares[place] = SliceRange.Where(sorted ?? End(place));
 
             // What is taken from one number, `left -= entry.Size`, is what another counts, or what was reported.
             foreach (var place in PlacesWith(factor => factor < 0))
-                shares[place] = SliceRange.Where(End(places.Count == 1 ? places[0] : place));
+                shares[place] = SliceRange.Where(sorted ?? End(places.Count == 1 ? places[0] : place));
             return shares;
         }
 

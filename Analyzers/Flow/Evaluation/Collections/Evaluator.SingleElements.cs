@@ -93,7 +93,7 @@ internal sealed partial class Evaluator
     private Value Folded(IInvocationOperation call, Value source, Value step)
     {
         var mark = _held;
-        var items = S.Object<ContainerObject>(source)!.Items.Select(Hold).ToArray();
+        var items = S.Object<ContainerObject>(source)!.Present.Select(Hold).ToArray();
         for (var i = 1; i < items.Length && !S.IsDead; i++)
         {
             var next = InvokeClosure(step, new[] { S.Get(items[0]) ?? Value.Null, S.Get(items[i]) ?? Value.Null }, call) ?? Unknown(call);

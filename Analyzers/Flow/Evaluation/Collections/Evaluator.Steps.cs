@@ -19,11 +19,13 @@ internal sealed partial class Evaluator
     /// <summary>Those under even indexes, or under odd ones: the two halves are all elements.</summary>
     private Value? SecondsFrom(Value source, Value from, Variable index, IOperation at)
     {
-        if (from is not ConstantValue { Content: 0L or 1L } || !TakesEverySecond(index, at) || S.Object<ContainerObject>(source) is not { IsSummarized: true } container || !container.Items.Any())
+        if (from is not ConstantValue { Content: 0L or 1L } || !TakesEverySecond(index, at))
             return null;
-        var isEven = IsUnderEven(AnyElement);
         var isFromFirst = from.Equals(Value.Zero);
-        if (HalfOf(container, isFromFirst ? isEven : Not(isEven), at, EverySecond) is not { } half)
+        var isTaken = isFromFirst ? IsUnderEven(AnyElement) : Not(IsUnderEven(AnyElement));
+        if (S.Object<CopyObject>(source) is not null)
+            return new TermValue(TermKind.Slice, SliceKind.Part, source, isTaken);
+        if (S.Object<ContainerObject>(source) is not { IsSummarized: true } container || !container.Items.Any() || HalfOf(container, isTaken, at, EverySecond) is not { } half)
             return null;
         if (isFromFirst && S.Object<ContainerObject>(half) is { } first)
             S.Put(first with { IsEmpty = container.IsEmpty });
@@ -40,7 +42,7 @@ internal sealed partial class Evaluator
             : null;
 
     private bool IsOfSeconds(IterationObject iteration, IOperation at) =>
-        iteration.Source is ReferenceValue half && half.Id == Ids.Of(Frame, at.Syntax, "container", EverySecond);
+        iteration.Source is ReferenceValue half ? half.Id == Ids.Of(Frame, at.Syntax, "container", EverySecond) : RangeOf(iteration.Source)?.AsPredicate().Contains(IsUnderEven(AnyElement).Equals) == true;
 
     /// <summary>The loop looks at no other element beside its own: not at <c>pages[i + 1]</c>.</summary>
     private static bool TakesEverySecond(Variable index, IOperation at) =>
@@ -106,8 +108,9 @@ internal sealed partial class Evaluator
             return isThere;
         if (isThere.Equals(Value.True) || isLast)
         {
-            S.Set(low, new TermValue(TermKind.Index, id));
-            S.Set(high, takesBoth && !isLast ? FromEnd(id) : new TermValue(TermKind.Index, id));
+            var place = isLast && S.Object(id) is IterationObject left && S.Object<CopyObject>(left.Source) is not null ? EndBeforeLast(left, at) : new TermValue(TermKind.Index, id);
+            S.Set(low, place);
+            S.Set(high, takesBoth && !isLast ? FromEnd(id) : place);
             return isThere;
         }
 
@@ -121,9 +124,11 @@ internal sealed partial class Evaluator
     /// <summary><c>for (; i + 1 &lt; pages.Length; i += 2)</c> goes on where two are left, and may leave the last one.</summary>
     private Value? AdvanceByPairs(BinaryOperatorKind kind, Value right, IOperation at)
     {
-        if (kind != BinaryOperatorKind.LessThan || at.Syntax is not BinaryExpressionSyntax { Parent: { } loop } condition || Loops.ConditionOf(loop) != condition || at is not IBinaryOperation { Subject: var left })
+        if (kind is not (BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual) || at.Syntax is not BinaryExpressionSyntax { Parent: { } loop } condition || Loops.ConditionOf(loop) != condition || at is not IBinaryOperation { Subject: var left })
             return null;
-        var (counter, size) = left is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, LeftOperand: ILocalReferenceOperation above, RightOperand.ConstantValue: { HasValue: true, Value: 1 } } ? (above, right) : (left as ILocalReferenceOperation, Value.OneAbove(right));
+        var (counter, size) = left is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, LeftOperand: ILocalReferenceOperation above, RightOperand.ConstantValue: { HasValue: true, Value: int ahead } }
+            ? (above, ahead == (kind == BinaryOperatorKind.LessThan ? 1 : 2) ? right : null)
+            : (left as ILocalReferenceOperation, kind == BinaryOperatorKind.LessThan ? Value.OneAbove(right) : null);
         if (counter is null || size is null || !StepsByTwo(loop, counter.Local.Name))
             return null;
         var (id, index) = (Ids.Of(Frame, at.Syntax, "iteration"), Variable.Of(counter.Local));
@@ -132,7 +137,7 @@ internal sealed partial class Evaluator
         var (isThere, isLast) = MoveByTwo(id, takesBoth: true, leavesLast: true, at);
         if (S.IsDead || S.Object(id) is not IterationObject iteration)
             return isThere;
-        S.Set(index, isThere.Equals(Value.True) || isLast ? new TermValue(TermKind.Index, id) : After(iteration));
+        S.Set(index, isLast && S.Object<CopyObject>(iteration.Source) is not null ? EndBeforeLast(iteration, at) : isThere.Equals(Value.True) || isLast ? new TermValue(TermKind.Index, id) : After(iteration));
         if (!isThere.Equals(Value.True))
         {
             var rest = new TermValue(TermKind.Operator, BinaryOperatorKind.Remainder, size, new ConstantValue(2L));
@@ -142,6 +147,14 @@ internal sealed partial class Evaluator
         return isThere;
     }
 
+    /// <summary>A loop over a copy's entries has come to all but one, which is taken to be the last; the result is its index.</summary>
+    private Value EndBeforeLast(IterationObject iteration, IOperation at)
+    {
+        var last = Arithmetic(BinaryOperatorKind.Subtract, SizeOf(iteration.Source)!, Value.One, at);
+        EndAt(iteration, last, isCurrentDone: false, at);
+        return last;
+    }
+
     private static bool StepsByTwo(SyntaxNode loop, string name) => Writes.In(loop, name).Any(write => write.Node.Increment?.By == 2);
 
     private bool IsRunning(int id, Variable index) =>
@@ -149,7 +162,7 @@ internal sealed partial class Evaluator
 
     private bool BeginByTwo(int id, Variable index, Value size, IOperation at)
     {
-        if (!Value.Zero.Equals(S.Get(index)) || IndexedBy(index, at) is not { } source || !IsSizeOf(size, source) || S.Object<ContainerObject>(source) is not { Acquires: null } container || IteratesExactly(container))
+        if (!Value.Zero.Equals(S.Get(index)) || IndexedBy(index, at) is not { } source || !IsSizeOf(size, source) || S.Object<ContainerObject>(source) is { } container && (container.Acquires is not null || IteratesExactly(container)))
             return false;
         Begin(id, source, isPart: false);
         if (S.Object(id) is IterationObject begun)

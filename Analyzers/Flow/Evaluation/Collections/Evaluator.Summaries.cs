@@ -16,13 +16,13 @@ internal sealed partial class Evaluator
         var items = WithSharesJoined(Loosened(container).Anonymize(k => Rows.IsNumber(k.Item)).Totalled().Present.Where(i => i is not ConstantValue { IsNull: true }).Distinct().ToArray());
         var isTold = KindsOf(items) <= MaximumGroups;
         var running = S.Objects.Values.OfType<IterationObject>().Where(i => staysInLoop && i is { Current: not null, HasGroups: true } && RunsOver(i, new ReferenceValue(container.Id))).ToArray();
-        var others = S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container.Id && c.Items.Length > 0 && IsNamed(c.Id)).ToArray();
+        var others = S.Objects.Values.OfType<ContainerObject>().Where(c => c.Id != container.Id && c.Present.Any() && IsNamed(c.Id)).ToArray();
         foreach (var item in items)
         {
             var told = isTold ? ToldOf(item) : null;
             var index = IsApart(item) ? -1 : groups.FindIndex(g => !IsApart(g) && IsPassedWith(g, item) && IsHeldWith(g, item) && AreAlike(g, item) && (told is null || ToldOf(g) == told));
             if (index < 0 && groups.Count >= MaximumGroups)
-                index = groups.FindIndex(g => g.GetType() == item.GetType() && IsRepeat(g) == IsRepeat(item) && IsPassedWith(g, item));
+                index = groups.FindIndex(g => g.GetType() == item.GetType() && IsRepeat(g) == IsRepeat(item) && IsPassedWith(g, item) && (groups.Count >= 2 * MaximumGroups || IsHeldWith(g, item)));
             if (index < 0)
                 groups.Add(item);
             else
@@ -33,10 +33,13 @@ internal sealed partial class Evaluator
             S.Put(now with { Items = groups.ToImmutableArray(), Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false });
         return groups.ToImmutableArray();
 
-        bool IsApart(Value item) => IsInHand(item) || running.Any(i => item.Equals(i.Current));
+        bool IsApart(Value item) => IsInHand(item) || running.Any(i => item.Equals(i.Current)) || (staysInLoop && IsCountedFirst(item));
+
+        // A sum has begun with it: `var bytes = pages[0].TotalBytes;`.
+        bool IsCountedFirst(Value item) => item is ReferenceValue one && container.Keyed.Contains(new KeyedItem(Value.Zero, item)) && NumbersOf(one.Id).Count > 0;
 
         // Elements of `hot.Concat(cold)` are still to be told apart by the list that each came from.
-        bool IsHeldWith(Value one, Value other) => others.All(c => c.Items.Contains(one) == c.Items.Contains(other));
+        bool IsHeldWith(Value one, Value other) => others.All(c => c.Present.Contains(one) == c.Present.Contains(other));
 
         bool IsPassedWith(Value one, Value other) => running.All(i => i.ToCome.Contains(one) == i.ToCome.Contains(other));
     }
@@ -77,7 +80,9 @@ internal sealed partial class Evaluator
     private static bool IsOwnType(Value value) => value is ConstantValue { Content: ITypeSymbol };
 
     /// <summary>The group is one element that surely is there, not a summary; numbers that are summed up are one.</summary>
-    private bool IsSingle(Value group) => Rows.IsNumber(group) || ObjectsIn(group) is { Count: > 0 } ids && ids.All(id => S.Object(id) is { IsMany: false });
+    private bool IsSingle(Value group) => Rows.IsNumber(group) || IsListOfNumbers(group) || ObjectsIn(group) is { Count: > 0 } ids && ids.All(id => S.Object(id) is { IsMany: false });
+
+    private bool IsListOfNumbers(Value group) => S.Object<ContainerObject>(group) is { } list && list.Present.Any() && list.Present.All(Rows.IsNumber);
 
     private Value Unify(Value left, Value right)
     {
@@ -116,9 +121,10 @@ internal sealed partial class Evaluator
         {
             if (S.Object(id) is not ContainerObject container)
                 continue;
+            S.Put(container = WithoutPast(container));
             if (!container.IsExact && container.Keyed.Any(IsUnderArithmetic))
                 S.Put(container = container.Anonymize(IsUnderArithmetic));
-            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().GroupBy(KindOf).Where(g => g.Skip(1).Any()).ToArray();
+            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().Where(item => !IsGoneThrough(item)).GroupBy(item => (KindOf(item), SegmentOf(item, container))).Where(g => g.Skip(1).Any()).ToArray();
             if (nested.Length == 0)
                 continue;
             S.Put(container.Anonymize(IsForgotten) with { IsExact = false });
@@ -130,6 +136,10 @@ internal sealed partial class Evaluator
 
         object KindOf(Value item) => S.Object<InstanceObject>(item)?.Type ?? (object)typeof(ContainerObject);
 
+        bool IsGoneThrough(Value item) => iterated.Any(all => S.Object<ContainerObject>(all)?.Items.Contains(item) == true);
+
+        static int SegmentOf(Value item, ContainerObject container) => container.Segments.TakeWhile(segment => !segment.Items.Contains(item)).Count();
+
         bool IsForgotten(KeyedItem keyed) => IsNested(keyed.Item) && keyed.Key.Contains(part => part is ReferenceValue reference && !IsNamed(reference.Id));
 
         // `entries[(low + high) / 2]`; the last element stays the last, and one under an index that is still the same stays there.
@@ -139,6 +149,23 @@ internal sealed partial class Evaluator
                 ? v.Value.Contains(part => part.Equals(computed))
                 : v.Value.Equals(computed) && (v.Key.Owner is not ISymbol local || isSteady(local)));
     }
+
+    /// <summary>How often the collection has changed tells nothing once none of its sizes is kept, nor does a part of it that was found to be empty.</summary>
+    private ContainerObject WithoutPast(ContainerObject container)
+    {
+        if (container.Version > 1 && !S.Holds(IsSize))
+        {
+            S.Forget(key => key.Contains(IsSize));
+            container = container with { Version = 1 };
+        }
+
+        return container.IsExact || container.Items.All(StandsForNone) || !container.Items.Any(StandsForNone) ? container : InEach(container, items => items.Where(item => !StandsForNone(item)));
+
+        bool IsSize(Value value) => value is TermValue { Kind: TermKind.Size } size && size[0] is ReferenceValue measured && measured.Id == container.Id;
+    }
+
+    private bool StandsForNone(Value item) =>
+        IsCopyOrRow(item) && ObjectsIn(item).ConvertAll(S.Object).OfType<CopyObject>().All(copy => copy is { IsMany: true, IsBorrowed: false, Dangling: PortionStates.None, NonDangling: PortionStates.None, Release: ReleaseStates.None });
 
     private List<int> ObjectsIn(Value value)
     {

@@ -23,16 +23,17 @@ internal sealed partial class Evaluator
         }
     }
 
-    /// <summary>The value goes into something; where that is the callers', so are the copies that it holds, or whose bytes it counts.</summary>
+    /// <summary>The value goes into something; where that is the callers', so are the copies that it holds, or whose bytes it counts. No more is said of them where a join has lost which collection it is.</summary>
     private void LeaveToCallers(Value? into, Value value)
     {
-        if (_callers.Count == 0 || S.IsDead || into?.Contains(_callers.Contains) != true)
+        var isJoined = into is not null && S.FactOf(into).IsOneOfSeveral;
+        if (S.IsDead || !(isJoined || (_callers.Count > 0 && into?.Contains(_callers.Contains) == true)))
             return;
 
         var copies = CountedWithin(value).Select(S.Object).OfType<CopyObject>().Union(CopiesWithin(value)).Where(c => !c.IsBorrowed && c.Site.Kind != SiteKind.OwnedField).ToArray();
 
         // Where a handler puts a copy, nobody who is followed looks.
-        if (copies.Length == 0 || (value is not AmountValue && (Frame.Root.IsRunByOthers || new PassedConstants(Context).IsNeverCalled(Frame.Root.Method!))))
+        if (copies.Length == 0 || (!isJoined && value is not AmountValue && (Frame.Root.IsRunByOthers || new PassedConstants(Context).IsNeverCalled(Frame.Root.Method!))))
             return;
         foreach (var copy in copies)
         {

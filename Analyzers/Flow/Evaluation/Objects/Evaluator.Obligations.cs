@@ -201,7 +201,11 @@ internal sealed partial class Evaluator
                     continue;
                 if (term.IsPart)
                 {
-                    ReportPart(whole.Id, term.Portion, call, term.Factor == 1 ? term.Range : null);
+                    // One entry that is counted again and again stands in the place of others.
+                    var range = term is { Factor: > 1, Range: { To: { } end } one } && StepsBetween(one.From, end) == 1 ? null : term.Range;
+                    ReportPart(whole.Id, term.Portion, call, range);
+                    if (term.Factor > 1 && range is not null && !copy.IsImprecise)
+                        Verdict.Note(Verdict.Of(whole.Site).ReportedTwice, Where(call, whole.Site), S.Path, term.Portion, string.Empty);
                     continue;
                 }
 

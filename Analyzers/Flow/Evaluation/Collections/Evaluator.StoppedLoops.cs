@@ -1,0 +1,37 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Flow;
+
+/// <summary>A loop over a copy's entries that stops before their end has gone through a range of them; code behind it may take the rest: <c>batch.Skip(i)</c>.</summary>
+internal sealed partial class Evaluator
+{
+    /// <summary>The index of such a loop, behind it, as a position like any other; any other number as it is.</summary>
+    private Value Stopped(Value index, IOperation at)
+    {
+        if (index is not TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int id, Arguments.Length: 0 } stands || LoopAround(at) is not null ||
+            S.Object(id) is not IterationObject { IsPart: false, IsDown: false, IsFromPast: false, Width: null, Copies: 0 } iteration || !IsWhole(iteration.Source) ||
+            S.Object<CopyObject>(Underlying(iteration.Source)) is null || S.Object<CopyObject>(iteration.Current) is not { } current)
+        {
+            return index;
+        }
+
+        // Where the entry under the index is counted already, what follows begins behind it.
+        var isDone = stands.Kind == TermKind.NextIndex || current.HasReport || NumbersOf(current.Id).Count > 0;
+        var position = new UnknownValue(Ids.Of(null, id, "stopped at"));
+        var next = Arithmetic(BinaryOperatorKind.Add, position, Value.One, at);
+        S.Rewrite(value => value.Equals(new TermValue(TermKind.Index, id)) ? position : value.Equals(new TermValue(TermKind.NextIndex, id)) ? next : null);
+        EndAt((IterationObject)S.Object(id)!, isDone ? next : position, isDone, at);
+        return stands.Kind == TermKind.Index ? position : next;
+    }
+
+    /// <summary>The iteration has gone through the entries in front of the position, and goes no further.</summary>
+    private void EndAt(IterationObject iteration, Value position, bool isCurrentDone, IOperation at)
+    {
+        var copy = Underlying(iteration.Source);
+        if (isCurrentDone)
+            FoldCurrent(ref iteration, copy, at.Syntax);
+        End(iteration with { Source = iteration.IsPart ? iteration.Source : SliceOf(copy, Value.Zero, position, at), IsPart = true, HasPassed = iteration.Done.Length > 0 }, copy);
+        Finish(iteration.Id);
+    }
+}
