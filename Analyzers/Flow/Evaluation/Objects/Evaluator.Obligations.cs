@@ -201,11 +201,7 @@ internal sealed partial class Evaluator
                     continue;
                 if (term.IsPart)
                 {
-                    // One entry that is counted again and again stands in the place of others.
-                    var range = term is { Factor: > 1, Range: { To: { } end } one } && StepsBetween(one.From, end) == 1 ? null : term.Range;
-                    ReportPart(whole.Id, term.Portion, call, range);
-                    if (term.Factor > 1 && range is not null && !copy.IsImprecise)
-                        Verdict.Note(Verdict.Of(whole.Site).ReportedTwice, Where(call, whole.Site), S.Path, term.Portion, string.Empty);
+                    ReportPart(whole.Id, term.Portion, call, term.Range);
                     continue;
                 }
 
@@ -219,6 +215,10 @@ internal sealed partial class Evaluator
                 if (term.Factor > 1 && !copy.IsImprecise)
                     Verdict.Note(Verdict.Of(whole.Site).ReportedTwice, Where(call, whole.Site), S.Path, term.Portion, string.Empty);
             }
+
+            // Where a part is missing, entries that are counted again stand in its place.
+            if (group.Any(t => t is { Factor: > 1, Range: not null }) && S.Object(whole.Id) is CopyObject { IsPending: false, IsImprecise: false })
+                Verdict.Note(Verdict.Of(whole.Site).ReportedTwice, Where(call, whole.Site), S.Path, portion, string.Empty);
         }
     }
 
