@@ -101,7 +101,7 @@ internal sealed class FindingWriter(AnalysisContext context, Frame frame)
     /// </summary>
     private bool IsOnCountedPath(Loss loss, SiteRecord record, AcquisitionSite site) =>
         loss.Thrown is null || loss.Thrown.IsExplicit || loss.Thrown.IsCaught ||
-        loss.Thrown.Finallies.Any(f => record.Finallies.Contains(f) || (record.FinalliesOfOne.Contains(f) ? !loss.IsMany : frame.Body.Discharges(f, site.Name, context.Contracts)));
+        loss.Thrown.Finallies.Any(f => record.Finallies.Contains(f) || (record.FinalliesOfOne.Contains(f) ? !loss.IsMany : (!loss.IsMany || frame.Body.Repeats(f)) && frame.Body.Discharges(f, site.Name, context.Contracts)));
 
     /// <summary>What is given back and never added was meant to be added.</summary>
     private static bool IsSubtractedForAdded(SiteRecord record) => record.SubtractedForAdded.Count != 0 && !record.AnyReport && !record.AnyMove;

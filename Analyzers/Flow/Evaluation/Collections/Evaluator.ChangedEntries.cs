@@ -74,7 +74,8 @@ internal sealed partial class Evaluator
 
         Value Rest(Value all) =>
             entries is TermValue && IsWhole(all) && (isLast || index.Equals(Value.Zero)) ? isLast ? SliceOf(all, Value.Zero, index, at) : SliceOf(all, Value.One, null, at)
-            : IsPartial(all) ? SomeOf(all) : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
+            : IsPartial(all) ? SomeOf(all)
+            : new TermValue(TermKind.Slice, SliceKind.Part, all, s_allButOne);
     }
 
     /// <summary>The entries up to a position are removed, or those from one on: the list has the others.</summary>

@@ -137,7 +137,8 @@ internal sealed partial class Evaluator
             return beside;
         if (S.Object<ContainerObject>(collection) is { } container)
             return OneEntry(NumberInStep(container, key) ?? ItemAt(container, key, at), at)!;
-        if (S.Object<CopyObject>(collection) is { } copy && (NextEntry(copy, AsNext(key, out var met), at, isProjected, met) ?? EntryOf(copy, Ids.Of(Frame, at.Syntax, "some entry"), at, RangeOfEntry(copy, key, at), isProjected)) is { } entry)
+        if (S.Object<CopyObject>(collection) is { } copy &&
+            (NextEntry(copy, AsNext(key, out var met), at, isProjected, met) ?? EntryOf(copy, Ids.Of(Frame, at.Syntax, "some entry"), at, RangeOfEntry(copy, key, at), isProjected)) is { } entry)
         {
             return entry;
         }

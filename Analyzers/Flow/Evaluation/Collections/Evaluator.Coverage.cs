@@ -35,10 +35,11 @@ internal sealed partial class Evaluator
             HasKept = iteration.HasKept || isKept,
         });
 
-        // An estimate, `largest = Math.Max(largest, entry.Size)`, or what counted all entries up to here and was written over: `last = entry.Size`.
+        // An estimate, `largest = Math.Max(largest, entry.Size)`, or what counted all entries up to here and was written over, `last = entry.Size`, with no other number taking them.
         bool IsApart((int Place, AmountValue Number, System.Action<AmountValue> Set) number) =>
             number.Number.IsWrong ||
-            (iteration.Coverage?.Totals.Contains(number.Place) == true && S.Object(passed) is CopyObject { IsPending: true, IsImprecise: false } && earlier.TrueForAll(n => n.Place != number.Place && (iteration.Coverage.Totals.Contains(n.Place) || iteration.Coverage.Apart.Contains(n.Place))));
+            (iteration.Coverage?.Totals.Contains(number.Place) == true && S.Object(passed) is CopyObject { IsPending: true, IsImprecise: false } &&
+             earlier.TrueForAll(n => n.Place != number.Place && (iteration.Coverage.Totals.Contains(n.Place) || iteration.Coverage.Apart.Contains(n.Place))));
 
         bool CountsAll(int place, AmountValue number) =>
             number.Terms.All(t => t.Copy != entry || t is { IsPart: false, Factor: > 0 }) &&

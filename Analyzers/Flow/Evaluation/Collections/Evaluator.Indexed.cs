@@ -41,7 +41,8 @@ internal sealed partial class Evaluator
             // Under a new key a dictionary gets another element.
             if (access.Parent is AssignmentExpressionSyntax write && write.Left == access && model.GetTypeInfo(access.Expression).Type is INamedTypeSymbol { TypeArguments.Length: 2 })
                 continue;
-            if (Indexed(access.Expression, model) is { } all && (Writes.IsTarget(access) || S.Object<ContainerObject>(all)?.Length is not null ? all : IsOneToOne(all) ? Underlying(all) : Bare(AsEntries(all))) is ReferenceValue value && S.Object(value.Id) is CopyObject or ContainerObject { Acquires: null } && !found.Contains(value))
+            if (Indexed(access.Expression, model) is { } all && (Writes.IsTarget(access) ? all : ElementsOf(all)) is ReferenceValue value &&
+                S.Object(value.Id) is CopyObject or ContainerObject { Acquires: null } && !found.Contains(value))
                 found.Add(value);
         }
 
@@ -56,6 +57,9 @@ internal sealed partial class Evaluator
             _ => argument as IdentifierNameSyntax,
         };
     }
+
+    /// <summary>What has the elements of a list in the same places: the copy whose entries it has, the copies whose sizes it has. An array may be longer.</summary>
+    private Value ElementsOf(Value list) => S.Object<ContainerObject>(list)?.Length is not null ? list : IsOneToOne(list) ? Underlying(list) : Bare(AsEntries(list));
 
     private Value? Indexed(ExpressionSyntax collection, SemanticModel model) => model.GetSymbolInfo(collection).Symbol switch
     {

@@ -115,7 +115,8 @@ internal sealed partial class Evaluator
     /// <summary>A loop within another that goes on with its index, to the end or less far: <c>for (var end = Math.Min(i + 32, list.Count); i &lt; end; i++)</c>.</summary>
     private bool StopsEarlier(Value index, Value end, IOperation at) =>
         index is TermValue { Kind: TermKind.NextIndex, Data: int id } && S.Object(id) is IterationObject { Width: null, IsDown: false, Base: { } all } && IsLoopCondition(at) &&
-        !S.Variables.Values.Contains(new TermValue(TermKind.Index, id)) && at.Syntax is BinaryExpressionSyntax { Bound.Meant.LesserOf: not null } && end is TermValue { Arguments: var sides } && sides.Any(side => IsSizeOf(side, all));
+        !S.Variables.Values.Contains(new TermValue(TermKind.Index, id)) && at.Syntax is BinaryExpressionSyntax { Bound.Meant.LesserOf: not null } &&
+        end is TermValue { Arguments: var sides } && sides.Any(side => IsSizeOf(side, all));
 
     /// <summary>The copy whose entries were all taken out.</summary>
     private static Value Bare(Value source) => IsWhole(source) ? Underlying(source) : source;

@@ -79,7 +79,7 @@ internal sealed partial class Evaluator
 
     private static bool IsOwnType(Value value) => value is ConstantValue { Content: ITypeSymbol };
 
-    /// <summary>The group is one element that surely is there, not a summary; numbers that are summed up are one.</summary>
+    /// <summary>The group is one element that surely is there, not a summary; numbers that are summed up are one, and so are lists of them.</summary>
     private bool IsSingle(Value group) => Rows.IsNumber(group) || IsListOfNumbers(group) || ObjectsIn(group) is { Count: > 0 } ids && ids.All(id => S.Object(id) is { IsMany: false });
 
     private bool IsListOfNumbers(Value group) => S.Object<ContainerObject>(group) is { } list && list.Present.Any() && list.Present.All(Rows.IsNumber);

@@ -67,7 +67,7 @@ internal sealed partial class Evaluator
     {
         var mark = _held;
         var (passing, others) = (new List<Variable>(), new List<Variable>());
-        foreach (var held in S.Object<ContainerObject>(source)!.Items.Select(Hold).ToArray())
+        foreach (var held in S.Object<ContainerObject>(source)!.Present.Select(Hold).ToArray())
         {
             var passes = InvokeClosure(condition, new[] { S.Get(held) ?? Value.Null }, call) is { } answer ? Choose(answer) : _choices.Either();
             (passes ? passing : others).Add(held);
