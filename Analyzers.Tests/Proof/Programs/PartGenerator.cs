@@ -137,6 +137,6 @@ internal static partial class PartGenerator
     /// <param name="Discharge">Does what is owed for it.</param>
     /// <param name="Size">Its bytes; null where reporting these is not what is owed.</param>
     /// <param name="Sources">Ways to make the list.</param>
-    /// <param name="NotBy">Pieces of the divisions that no run takes both ways, or that the analysis is known not to follow for it; the corpus has those as <c>known</c>.</param>
+    /// <param name="NotBy">Pieces of the divisions that no run takes both ways, or that the analysis is known not to follow for it.</param>
     private sealed record Element(string Type, string Condition, string Key, string Discharge, string? Size, string[] Sources, string[]? NotBy = null);
 }
