@@ -67,6 +67,30 @@ public sealed class TerminationTests
         Assert.Equal(source.LastIndexOf("cache.Take()", StringComparison.Ordinal), finding.Location.SourceSpan.Start);
     }
 
+    /// <summary>Rows with one copy and different numbers beside it are left by joins; a filter makes one of them, and must not do so for ever.</summary>
+    [Fact]
+    public void Analysis_OfRowsThatAreFilteredRoundAfterRound_ComesToRest()
+    {
+        const string Source = """
+            class Subject
+            {
+                [OwnsMemory(MemoryPortion.None)] private readonly List<(int Key, Lease Copy)> _rows = [];
+                public void Run(Cache cache, int key, int n)
+                {
+                    for (var round = 0; round < n; round++)
+                    {
+                        var copy = cache.RentReported();
+                        foreach (var one in _rows.Where(row => row.Key == key).Select(row => row.Copy)) one.Dispose();
+                        _rows.RemoveAll(row => row.Key == key);
+                        _rows.Add((key, copy));
+                        if (Sink.Flag()) { for (var i = 0; i < _rows.Count; i++) _rows[i] = (_rows[i].Key + 1, _rows[i].Copy); }
+                    }
+                }
+            }
+            """;
+        AssertComesToRest(Source);
+    }
+
     private static int Seeds(int blocks) => blocks < 100 ? 10 : 2;
 
     private static void AssertComesToRest(string source)

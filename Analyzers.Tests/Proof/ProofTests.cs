@@ -14,6 +14,8 @@ public sealed class ProofTests
     /// <summary>The first seed of each test of the wider grammar.</summary>
     public static TheoryData<int> FirstWideSeeds => [.. Enumerable.Range(0, 3).Select(i => 1 + (i * ProgramsPerTest))];
 
+    public static TheoryData<string> Grammars => [.. Grammar.Names];
+
     [Theory]
     [MemberData(nameof(FirstSeeds))]
     public Task Programs_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.Generate);
@@ -32,7 +34,33 @@ public sealed class ProofTests
     [InlineData(1 + ProgramsPerTest)]
     public Task ListsThatAreDivided_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, PartGenerator.Generate);
 
-    /// <summary>Owners are analysed only, so what the analyzers must say of them is known from how they are made.</summary>
+    [Theory]
+    [MemberData(nameof(Grammars))]
+    public Task ProgramsOfAGrammar_AnalyzedAndRun_Agree(string grammar) => AgreeAsync(1, Grammar.Named(grammar).Generate);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("_held = null;", false)]
+    public async Task Owner_ThatReportsWhatItKeeps_IsShownWrongByALife(string clearing, bool isWrong)
+    {
+        var source = $$"""
+            public sealed class Keeper(Cache cache, Trace trace, Sink sink) : IDisposable
+            {
+                [OwnsMemory] private Batch? _held;
+                public void Put() => _held ??= cache.Take();
+                public void Flush() { if (_held is not null) trace.Report(_held); {{clearing}} }
+                public void Dispose() { if (_held is not null) sink.Own(_held); }
+            }
+            """;
+
+        var judgement = (await ProgramJudge.JudgeAsync([new ProofProgram("keeper", source, IsJudgedAsOne: true)], TestContext.Current.CancellationToken)).Single();
+        var contrary = Comparison.CompareAsOne(isWrong ? [] : [new StaticFinding("MT1004", 0, 0, "twice")], judgement.Truth!, isAllRun: true);
+
+        Assert.Empty(judgement.Disagreements);
+        Assert.Equal(isWrong ? DisagreementKind.MissedTwice : DisagreementKind.FalseTwice, Assert.Single(contrary).Kind);
+    }
+
+    /// <summary>The owners of the wider grammar are analysed only, so what the analyzers must say of them is known from how they are made.</summary>
     [Fact]
     public async Task Owners_AsMade_AreSilent_AndWithoutAReport_AreNot()
     {

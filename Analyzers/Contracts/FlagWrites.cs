@@ -86,6 +86,7 @@ internal static class FlagWrites
     {
         LiteralExpressionSyntax literal => literal.RawKind is (int)SyntaxKind.FalseLiteralExpression or (int)SyntaxKind.NullLiteralExpression or (int)SyntaxKind.DefaultLiteralExpression || literal.Token.Value is 0 or 0L,
         DefaultExpressionSyntax => true,
+        PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression, Operand: var forgiven } => IsDefault(forgiven, type),
         AssignmentExpressionSyntax { Right: var last } => IsDefault(last, type),
         MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } when type?.TypeKind == TypeKind.Enum => IsMember(type, name, isFirst: true),
         _ => false,

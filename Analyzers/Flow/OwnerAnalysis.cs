@@ -96,9 +96,9 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
     private Finding NotDischarged(ISymbol member, INamedTypeSymbol type, Location at, string where)
     {
         var portion = context.Contracts.For(member).Owns!.Value.Portion;
-        var shape = context.Shapes.Of(member.HeldType());
-        while (shape.Inner is { } inner)
-            shape = inner;
+        var shape = context.Shapes.OfOwned(member.HeldType()).Innermost;
+        if (shape.Kind == ShapeKind.Holder)
+            shape = shape.Parts.FirstOrDefault().Shape?.Innermost ?? shape;
         var duty = portion == MemoryPortion.None ? "released" : context.Contracts.HasReleaseHalf(shape.Type) ? "reported and released" : "reported";
         return new Finding(
             FindingKind.ContractNotKept, at, member.Name, type.Name, portion, $": it is not {duty} {where}",
@@ -170,7 +170,9 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
 
         void JudgeAll(State begin, ISymbol[] members)
         {
-            var exits = evaluator.Run(frame, new[] { begin }).Normal;
+            // A member that only throws is not written yet.
+            var result = evaluator.Run(frame, new[] { begin });
+            var exits = result.Normal.Count == 0 ? [] : result.Normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit).Select(exit => exit.State)).ToList();
             foreach (var member in members)
                 results[member] = Judge(type, method, member, exits);
         }

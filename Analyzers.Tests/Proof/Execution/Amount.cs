@@ -22,6 +22,9 @@ internal static class Amount
         return ((portion.HasFlag(MemoryPortion.Dangling) ? 1L : 0) + (portion.HasFlag(MemoryPortion.NonDangling) ? 1L << BitsPerDigit : 0)) << (2 * BitsPerDigit * number);
     }
 
+    /// <summary>The copies whose bytes are in the sum.</summary>
+    public static IEnumerable<LedgerCopy> CopiesIn(long bytes) => Ledger.Current.Copies.Take(MaxCopies).Where((_, number) => ((bytes >> (2 * BitsPerDigit * number)) & DigitsOfOne) != 0);
+
     /// <summary>Reports each copy whose bytes are in the sum, as often as they are.</summary>
     public static void Report(long bytes)
     {
@@ -39,11 +42,7 @@ internal static class Amount
     /// <summary>Releases each copy whose bytes are in the sum: a copy with a release half that was reported as a number is released as one.</summary>
     public static void Release(long bytes)
     {
-        foreach (var copy in Ledger.Current.Copies)
-        {
-            if ((bytes & DigitsOfOne) != 0 && copy.HasReleaseHalf)
-                copy.Release(asNumber: true);
-            bytes >>= 2 * BitsPerDigit;
-        }
+        foreach (var copy in CopiesIn(bytes).Where(copy => copy.HasReleaseHalf))
+            copy.Release(asNumber: true);
     }
 }

@@ -24,6 +24,15 @@ public static class Instrumented
         copy?.HandOver();
     }
 
+    /// <summary>The program blocks on a task, which needs this thread to end.</summary>
+    /// <returns>The task, once it has ended; anything else as it is.</returns>
+    public static T Ended<T>(T value)
+    {
+        if (value is Task task && SynchronizationContext.Current is OneAtATime turns)
+            turns.RunUntil(() => task.IsCompleted);
+        return value;
+    }
+
     /// <summary>A catch block is entered.</summary>
     public static void EnterCatch(Exception exception) => Ledger.Current.EnterCatch(exception);
 
@@ -45,7 +54,17 @@ public static class Instrumented
     }
 
     /// <summary>The same, of a task's result.</summary>
-    public static async Task<T> Returned<T>(Task<T> result, int site, int start, int end) => Returned(await result.ConfigureAwait(false), site, start, end);
+    public static async Task<T> Returned<T>(Task<T> result, int site, int start, int end) => Returned(await result.ConfigureAwait(true), site, start, end);
+
+    /// <summary>The same, of each element that an iterator gives.</summary>
+    public static IAsyncEnumerable<T> Returned<T>(IAsyncEnumerable<T> result, int site, int start, int end) => result.Select(element => Returned(element, site, start, end));
+
+    /// <summary>Stands for <c>Task.WhenAny</c>: any of them may be the first to end.</summary>
+    public static async Task<Task<T>> WhenAny<T>(params IEnumerable<Task<T>> tasks)
+    {
+        var all = tasks.ToArray();
+        return await Task.WhenAny(all.Length < 2 ? all : [all[Ledger.Current.Choices.Next(all.Length)]]).ConfigureAwait(true);
+    }
 
     /// <summary>A try block runs until the result is disposed.</summary>
     public static Scope Try(bool hasFinally, params Func<Exception>[] caught)

@@ -14,7 +14,7 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
     private const string Target = "global::MemTrace.Analyzers.Tests.Proof.Execution.Instrumented.";
 
     // Members of the vocabulary throw by themselves, where they may.
-    private static readonly HashSet<string> KnownReceivers = ["cache", "trace", "sink", "Sink", "_cache", "_trace", "_sink"];
+    private static readonly HashSet<string> KnownReceivers = ["cache", "trace", "sink", "Sink", "_cache", "_trace", "_sink", "Interlocked", "Volatile"];
     private static readonly HashSet<string> KnownNames = ["ReportSelf", "Named", "Slice", "Trim", "Dispose", "DisposeAsync", "Invoke"];
 
     /// <summary>Puts something into a collection that refuses nothing; a dictionary refuses keys.</summary>
@@ -64,10 +64,22 @@ internal sealed class Instrumenter : CSharpSyntaxRewriter
     }
 
     /// <inheritdoc/>
+    public override SyntaxNode? VisitMemberAccessExpression(MemberAccessExpressionSyntax node)
+    {
+        var visited = (MemberAccessExpressionSyntax)base.VisitMemberAccessExpression(node)!;
+        return node.Name.Identifier.ValueText switch
+        {
+            "Result" or "GetAwaiter" => visited.WithExpression(ParseExpression($"{Target}Ended({visited.Expression})").WithTriviaFrom(visited.Expression)),
+            "WhenAny" => ParseExpression(Target + "WhenAny").WithTriviaFrom(visited),
+            _ => visited,
+        };
+    }
+
+    /// <inheritdoc/>
     public override SyntaxNode? VisitMethodDeclaration(MethodDeclarationSyntax node)
     {
-        // What becomes of a copy in its owner's hands is the owner's business; a run sees that it was taken over.
-        if (node.ParameterList.Parameters is [{ AttributeLists: [{ Attributes: [{ Name: IdentifierNameSyntax { Identifier.ValueText: "OwnsMemory" } }] }] } owned])
+        // What becomes of a copy in its owner's hands is the owner's business; a run sees that it was taken over, unless it is a life of that owner.
+        if (!Judging.Life.IsLivedBy(node.SyntaxTree.GetRoot()) && node.ParameterList.Parameters is [{ AttributeLists: [{ Attributes: [{ Name: IdentifierNameSyntax { Identifier.ValueText: "OwnsMemory" } }] }] } owned])
             return node.WithBody(Block(ParseStatement($"{Target}HandOver({owned.Identifier.ValueText});")));
         var visited = (MethodDeclarationSyntax)base.VisitMethodDeclaration(node)!;
         return (visited.Body ?? AsBlock(visited.ExpressionBody, node.ReturnType, node.Modifiers)) is { } body ? visited.WithExpressionBody(null).WithSemicolonToken(default).WithBody(Bounded(body)) : visited;

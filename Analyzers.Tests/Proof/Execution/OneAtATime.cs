@@ -18,15 +18,25 @@ internal sealed class OneAtATime : SynchronizationContext, IDisposable
 
     public override void Post(SendOrPostCallback d, object? state) => _posted.Enqueue(() => d(state));
 
-    /// <summary>Goes on until the task has ended and nothing is left to run.</summary>
+    /// <summary>Goes on until nothing is left to run, and the task that a method may have returned has ended.</summary>
+    /// <returns>What the method returned, or the result of its task.</returns>
     /// <exception cref="NeverEndsException">It waits for something that nobody does.</exception>
-    public void Finish(Task task)
+    public object? ResultOf(object? returned)
     {
-        while (!task.IsCompleted || !_posted.IsEmpty)
+        var task = returned is ValueTask light ? light.AsTask() : returned as Task ?? Task.FromResult(returned);
+        RunUntil(() => task.IsCompleted && _posted.IsEmpty);
+        task.GetAwaiter().GetResult();
+        return task.GetType().GetProperty("Result")?.GetValue(task);
+    }
+
+    /// <exception cref="NeverEndsException">Nobody makes it so.</exception>
+    public void RunUntil(Func<bool> isOver)
+    {
+        while (!isOver())
         {
             if (_posted.TryDequeue(out var next))
                 next();
-            else if (!SpinWait.SpinUntil(() => task.IsCompleted || !_posted.IsEmpty, Patience))
+            else if (!SpinWait.SpinUntil(() => isOver() || !_posted.IsEmpty, Patience))
                 throw new NeverEndsException();
         }
     }

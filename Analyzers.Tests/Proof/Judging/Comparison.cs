@@ -30,6 +30,23 @@ internal static class Comparison
         return disagreements.ToImmutable();
     }
 
+    /// <summary>Whether there is a finding where there is a fault, and none where there is none.</summary>
+    /// <param name="findings">What the analyzers say.</param>
+    /// <param name="truth">What the runs show.</param>
+    /// <param name="isAllRun">What no run has shown does not happen. Not so of a spoilt owner: its short lives may not come to the fault.</param>
+    public static ImmutableArray<Disagreement> CompareAsOne(ImmutableArray<StaticFinding> findings, ProgramTruth truth, bool isAllRun)
+    {
+        var said = findings.FirstOrDefault(finding => finding.Id != "MT2002");
+        var (site, (fault, path)) = truth.Sites.SelectMany(site => site.Value.Faults.Select(fault => (site.Key, fault))).FirstOrDefault();
+        if (fault is not null && said is null)
+            return [new Disagreement(KindOf(fault, DisagreementKind.MissedMissing, DisagreementKind.MissedTwice, DisagreementKind.MissedRelease), site, "nothing", $"{fault} on {path}")];
+        if (fault is null && said is not null && isAllRun && truth is { IsComplete: true, HasVoidRuns: false } && truth.Sites.Values.All(site => site.Arguable.Count == 0))
+            return [new Disagreement(KindOf(said.Id, DisagreementKind.FalseMissing, DisagreementKind.FalseTwice, DisagreementKind.FalseRelease), said.Position, said.Id, "right in every run")];
+        return [];
+
+        static DisagreementKind KindOf(string id, DisagreementKind missing, DisagreementKind twice, DisagreementKind release) => id == "MT1004" ? twice : ReleaseRules.Contains(id) ? release : missing;
+    }
+
     private static void Missing(int site, HashSet<string> said, SiteTruth shown, bool isComplete, ImmutableArray<Disagreement>.Builder to)
     {
         var found = MissingRules.FirstOrDefault(said.Contains) ?? (said.Contains("MT1005") ? shown.Missing : null);

@@ -12,7 +12,7 @@ internal static class ProgramExecution
 
     /// <summary>
     /// What the runs of <c>C.M</c> in this namespace show, and those of each private method: nobody promises how it is called, so the copies it makes must be
-    /// right whatever comes in.
+    /// right whatever comes in. Of a program that is an owner, what its lives show.
     /// </summary>
     /// <param name="assembly">Where the program was compiled into.</param>
     /// <param name="space">Its namespace.</param>
@@ -27,18 +27,15 @@ internal static class ProgramExecution
         var runs = 0;
         var hasVoidRuns = false;
         var isComplete = true;
-        var type = assembly.GetType(space + ".C");
-        foreach (var method in type?.GetMethods(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly) ?? [])
+        foreach (var (name, run, judged) in RootsIn(assembly, space, bodies))
         {
-            if (!bodies.TryGetValue(method.Name, out var body) || Root.Of(type!, method) is not { } root)
-                continue;
             var choices = new ChoicePath();
             var rootRuns = 0;
             do
             {
                 var ledger = new Ledger(choices);
                 Ledger.Current = ledger;
-                var ending = root.Run(ledger);
+                var ending = run(ledger);
                 rootRuns++;
                 touched.UnionWith(ledger.Touched);
                 if (ending is NeverEndsException)
@@ -58,8 +55,8 @@ internal static class ProgramExecution
                 }
                 else
                 {
-                    var copies = ledger.Copies.Where(copy => root.IsEntry || body.Contains(copy.Site)).ToArray();
-                    outcomes.AddRange(copies.Select(copy => new CopyOutcome(copy, ledger.Unwound, ledger.IsBeforeItsTurn(copy), ledger.IsOwn(ending), $"{method.Name} {choices}")));
+                    var copies = ledger.Copies.Where(copy => judged?.Contains(copy.Site) != false).ToArray();
+                    outcomes.AddRange(copies.Select(copy => new CopyOutcome(copy, ledger.Unwound, ledger.IsBeforeItsTurn(copy), ledger.IsOwn(ending), $"{name} {choices}")));
                     foreach (var group in copies.GroupBy(copy => copy.Site))
                         SiteOf(group.First()).Count(group.Count());
                 }
@@ -82,6 +79,23 @@ internal static class ProgramExecution
             if (!sites.TryGetValue(copy.Site, out var site))
                 sites.Add(copy.Site, site = new SiteTruth());
             return site;
+        }
+    }
+
+    /// <summary>What is run, and where the copies are made that these runs speak of; null for all.</summary>
+    private static IEnumerable<(string Name, Func<Ledger, Exception?> Run, TextSpan? Judged)> RootsIn(Assembly assembly, string space, IReadOnlyDictionary<string, TextSpan> bodies)
+    {
+        if (assembly.GetType(space + ".C") is { } type)
+        {
+            foreach (var method in type.GetMethods(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly))
+            {
+                if (bodies.TryGetValue(method.Name, out var body) && Root.Of(type, method) is { } root)
+                    yield return (method.Name, root.Run, root.IsEntry ? null : body);
+            }
+        }
+        else if (assembly.GetType($"{space}.{Life.ClassName}") is { } keeper)
+        {
+            yield return (Life.ClassName, ledger => Life.Run(keeper, ledger), null);
         }
     }
 }

@@ -52,7 +52,10 @@ internal static class ProgramJudge
                 if (truths[i].Truth is not { } truth)
                     return new Judgement(program, truths[i].Errors, [], null, []);
                 var sites = SitesIn(roots[i]).Select(site => site.SpanStart).Order().ToImmutableArray();
-                return new Judgement(program, [], findings[i], truth, Comparison.Compare(findings[i], truth, sites)) { Sites = sites };
+                var disagreements = program.IsJudgedAsOne
+                    ? Comparison.CompareAsOne(findings[i], truth, isAllRun: !(program.IsSpoilt && Life.IsLivedBy(roots[i])))
+                    : Comparison.Compare(findings[i], truth, sites);
+                return new Judgement(program, [], findings[i], truth, disagreements) { Sites = sites };
             }),
         ];
     }

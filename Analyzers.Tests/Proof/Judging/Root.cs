@@ -39,15 +39,8 @@ internal sealed class Root
             var constructor = ConstructorOf(_type)!;
             var instance = constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, [.. constructor.GetParameters().Select(parameter => Argument(parameter.ParameterType, false, ledger.Choices))], null);
             var arguments = _parameters.Select(parameter => Argument(parameter.Type, parameter.IsNullable, ledger.Choices)).ToArray();
-            var result = _method.Invoke(_method.IsStatic ? null : instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
-            turns.Finish(result as Task ?? Task.CompletedTask);
-            if (result is Task task)
-            {
-                task.GetAwaiter().GetResult();
-                result = task.GetType().GetProperty("Result")?.GetValue(task);
-            }
-
-            foreach (var copy in CopiesIn.Value(result))
+            var result = turns.ResultOf(_method.Invoke(_method.IsStatic ? null : instance, BindingFlags.DoNotWrapExceptions, null, arguments, null));
+            foreach (var copy in result is long bytes ? Amount.CopiesIn(bytes) : CopiesIn.Value(result))
             {
                 if (_isMarked)
                     copy.HandOver();

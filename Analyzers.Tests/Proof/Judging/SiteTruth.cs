@@ -10,6 +10,7 @@ internal sealed class SiteTruth
     private bool _isMissing;
     private bool _isPartlyReported;
     private bool _isEverReported;
+    private bool _isEverReturned;
     private bool _isEmptyReported;
     private bool _isTouchedInVain;
     private int _most;
@@ -21,13 +22,15 @@ internal sealed class SiteTruth
     public IReadOnlySet<string> Arguable => _arguable;
 
     /// <summary>The rule that tells most of what is not reported; null when everything is.</summary>
-    public string? Missing => !_isMissing ? null : _isPartlyReported ? "MT1003" : _isEverReported ? "MT1002" : "MT1001";
+    public string? Missing => !_isMissing ? null : _isPartlyReported ? "MT1003" : _isEverReported || _isEverReturned ? "MT1002" : "MT1001";
 
     /// <summary>Whether a rule about missing reports tells what is missing.</summary>
     public bool Tells(string id) =>
         id == Missing ||
         // A copy that is reported only where it has no bytes: reported on some path, or never.
         (Missing == "MT1001" && _isEmptyReported && id == "MT1002") ||
+        // Private code returns the number of its bytes, and no caller reports that.
+        (Missing == "MT1002" && !_isEverReported && id == "MT1001") ||
         // Only runs that are cut short come to a report.
         (Missing == "MT1001" && _isTouchedInVain) ||
         // Of many copies that one call makes, some reported and others not: some paths, or a part of all there is.
@@ -54,7 +57,10 @@ internal sealed class SiteTruth
         // That an opaque call throws in the middle of a loop says nothing of the copies whose round never came: only paths with exceptions = all ask for them.
         var counts = !outcome.IsBeforeItsTurn && outcome.Unwound.All(blocks => blocks.Any(block => touched.Contains((block, copy.Site))));
         var mayCount = counts || outcome.EndsByThrow || outcome.Unwound.All(blocks => blocks.Any(block => touched.Contains((block, copy.Site)) || idle.Contains(block)));
-        _isEverReported |= dangling || copy.NonDangling > 0 || copy.IsInCallersHands;
+        _isEverReported |= dangling || copy.NonDangling > 0;
+        _isEverReturned |= copy.IsInCallersHands;
+        if (counts && (copy.Dangling > 1 || (copy.NonDangling > 1 && !copy.OwesDanglingOnly)))
+            _faults.TryAdd("MT1004", outcome.Path);
         if (copy.IsInCallersHands)
             return;
         if (counts && !(dangling && nonDangling))
@@ -66,19 +72,19 @@ internal sealed class SiteTruth
 
         if (mayCount && !counts && !(dangling && nonDangling))
             _arguable.UnionWith(["MT1001", "MT1002", "MT1003"]);
-        if (counts && (copy.Dangling > 1 || (copy.NonDangling > 1 && !copy.OwesDanglingOnly)))
-            _faults.TryAdd("MT1004", outcome.Path);
         if (copy.HasReleaseHalf)
             AddRelease(outcome, dangling, nonDangling, counts, mayCount);
     }
 
-    /// <summary>Adds a copy of a run that the runtime has cut short. That is no path: what is left undone on it need not be named, but may.</summary>
+    /// <summary>Adds a copy of a run that the runtime has cut short. That is no path: what is left undone on it need not be named, but may, and so may a second release by the index that was out of range.</summary>
     public void AddCutShort(LedgerCopy copy)
     {
         if (!copy.IsReported)
             _arguable.UnionWith(["MT1001", "MT1002", "MT1003"]);
         if (copy is { HasReleaseHalf: true, IsTouched: true, Releases: 0 })
             _arguable.Add("MT2001");
+        if (copy.HasReleaseHalf)
+            _arguable.Add("MT2003");
         _isTouchedInVain |= copy.IsTouched;
     }
 

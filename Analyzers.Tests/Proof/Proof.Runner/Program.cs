@@ -13,14 +13,15 @@ using MemTrace.Analyzers.Tests.Robustness;
 // --constructed judges the mutants that are wrong by construction: of the corpus' programs without a finding, or of the files without one in the folders that follow.
 // --real analyses all source in the folders that follow, with common members of the framework marked, and says what crashed.
 // --rewrite compares what is found in the programs of N seeds with what is found in them rewritten, in all ways or those that are named.
-// --wide takes the seeds of the wider grammar, --chains those of the chains of collections and queries, --parts those of the lists that are divided.
+// --wide takes the seeds of the wider grammar, --chains those of the chains of collections and queries, --parts those of the lists that are divided, --grammar NAME those of a file in Grammars.
 // --rejected lists programs that do not compile or run, with the reason.
 var count = Option("--count", 1000);
 var seed = Option("--seed", 1);
 var shrink = Option("--shrink", 5);
 var parallel = new ParallelOptions { MaxDegreeOfParallelism = Option("--threads", Environment.ProcessorCount) };
 
-Func<int, ProofProgram> generate = args.Contains("--chains") ? ChainGenerator.Generate : args.Contains("--parts") ? PartGenerator.Generate : args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
+Func<int, ProofProgram> generate = args.SkipWhile(argument => argument != "--grammar").Skip(1).FirstOrDefault() is { } grammar ? Grammar.Named(grammar).Generate
+    : args.Contains("--chains") ? ChainGenerator.Generate : args.Contains("--parts") ? PartGenerator.Generate : args.Contains("--wide") ? ProgramGenerator.GenerateWide : ProgramGenerator.Generate;
 
 if (args.Contains("--print"))
 {

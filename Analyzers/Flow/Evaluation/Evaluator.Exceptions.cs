@@ -79,6 +79,8 @@ internal sealed partial class Evaluator
                 thrown = thrown with { Finallies = thrown.Finallies.Add(region) };
             var unwinding = state.Clone();
             unwinding.Unwinding = thrown with { IsCaught = MayBeCaught(group.EnclosingRegion, thrown), Finallies = thrown.Finallies.AddRange(FinalliesAround(group)) };
+            if (unwinding.Unwinding is { IsExplicit: false, IsCaught: false } && Frame.Body.IsHandWritten(region))
+                Within(unwinding, NoteThoseToCome);
             states = RunRegion(region, new List<State> { unwinding });
         }
 
@@ -88,6 +90,17 @@ internal sealed partial class Evaluator
                 Raise(result, enclosing, thrown);
             else
                 LeaveBody(result, thrown);
+        }
+    }
+
+    /// <summary>Of the copies that one place has made, those that a loop has not come to are alike, whether they are known one by one or not.</summary>
+    private void NoteThoseToCome()
+    {
+        foreach (var loop in S.Objects.Values.OfType<IterationObject>().Where(loop => loop.Current is not null).ToArray())
+        {
+            var toCome = loop.HasGroups ? loop.ToCome : S.Object<ContainerObject>(Underlying(loop.Source))?.AllItems.Skip(loop.Position) ?? [];
+            foreach (var copy in toCome.SelectMany(CopiesIn).Where(copy => !copy.IsMany && CopiesIn(loop.Current).Exists(current => current.Site == copy.Site)).ToArray())
+                S.Put(copy with { IsBeforeItsTurn = true });
         }
     }
 

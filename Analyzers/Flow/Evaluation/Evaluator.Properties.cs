@@ -66,8 +66,8 @@ internal sealed partial class Evaluator
 
     private bool IsReadThrough(IPropertySymbol property, Value? instance)
     {
-        // What a record computes of its own parts, which are known here, is no secret.
-        var isOfParts = instance is TermValue { Kind: TermKind.Tuple } && property is { IsVirtual: false, IsOverride: false };
+        // What a record or a holder computes of its own parts, which are known here, is no secret.
+        var isOfParts = (instance is TermValue { Kind: TermKind.Tuple } || S.Object<InstanceObject>(instance) is { IsHolder: true }) && property is { IsVirtual: false, IsOverride: false };
         return OwnPropertyOf(instance, property).GetMethod is { } getter && (isOfParts || IsFollowed(getter, instance)) && HasBody(getter);
     }
 

@@ -1,4 +1,6 @@
+using System.Linq;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -19,8 +21,31 @@ internal sealed partial class Evaluator
         return ends is [var first, var last] ? And(Not(LessThan(values[0], first, at)), Not(LessThan(last, values[0], at))) : null;
     }
 
-    /// <summary><c>Math.Min(a, b) == b</c> is <c>a >= b</c>; null of any other equality.</summary>
+    /// <summary><c>n.CompareTo(0) > 0</c> is <c>n > 0</c>, and so with <c>int.IsPositive(n)</c>; null of any other method, and of numbers that may be none.</summary>
+    private Value? AskedOfNumber(IInvocationOperation call, Value[] numbers) => call.TargetMethod switch
+    {
+        not { ContainingType.SpecialType: >= SpecialType.System_Int32 and <= SpecialType.System_UInt64 } => null,
+        _ when !numbers.All(Assumptions.IsPlain) => null,
+        { Name: "IsNegative" } => LessThan(numbers[0], Value.Zero, call),
+        { Name: "IsPositive" } => Not(LessThan(numbers[0], Value.Zero, call)),
+        { Name: "CompareTo" } when call.Parent is IBinaryOperation =>
+            new ConstantValue(Choose(LessThan(numbers[0], numbers[1], call)) ? -1L : Choose(LessThan(numbers[1], numbers[0], call)) ? 1L : 0L),
+        _ => null,
+    };
+
+    /// <summary><c>new[] { a, b }.All(flag => flag)</c> is <c>a &amp;&amp; b</c>; null where the values are many, or have to do with copies.</summary>
+    private Value? AnswerOfFew(IInvocationOperation call, Value source, Value predicate)
+    {
+        if (!IsFew(source) || S.Object<ContainerObject>(source)!.Present.ToArray() is var values && !values.All(Assumptions.IsPlain) || !IsOneExpression(predicate))
+            return null;
+        var isOfAll = call.TargetMethod.Name == "All";
+        return Value.Boolean(values.All(value => S.IsDead || Choose(InvokeClosure(predicate, [value], call) ?? Unknown(call)) == isOfAll) == isOfAll);
+    }
+
+    /// <summary><c>Math.Min(a, b) == b</c> is <c>a >= b</c>, and <c>Math.Clamp(n, a, b) == n</c> that it is between them; null of any other equality.</summary>
     private Value? IsPicked(Value picked, Value number) =>
+        picked is TermValue { Data: IMethodSymbol { ContainingType.Name: "Math", Name: "Clamp" }, Arguments: [var clamped, var least, var most] } && clamped.Equals(number)
+            ? And(Not(Simplify(new TermValue(TermKind.Less, null, number, least))), Not(Simplify(new TermValue(TermKind.Less, null, most, number)))) :
         picked is TermValue { Data: IMethodSymbol { ContainingType.Name: "Math", Name: ("Min" or "Max") and var function }, Arguments: [var one, var other] } && number is not ConstantValue && (one.Equals(number) ? other : other.Equals(number) ? one : null) is { } rival
             ? Not(Simplify(function == "Min" ? new TermValue(TermKind.Less, null, rival, number) : new TermValue(TermKind.Less, null, number, rival)))
             : null;

@@ -25,6 +25,14 @@ internal sealed partial class Evaluator
             LearnThere(value);
     }
 
+    /// <summary>A text that was put together is never null.</summary>
+    private Value AsThere(Value text)
+    {
+        if (Assumptions.DecideNull(S, text) is null)
+            S.Learn(text, S.FactOf(text) with { IsNull = false });
+        return text;
+    }
+
     /// <summary>The expression that such a variable is set to, or that a loop over nodes begins with: <c>for (var node = first; node != null; node = node.Next)</c></summary>
     private ExpressionSyntax? SetBy(ISimpleAssignmentOperation assignment) => assignment.Syntax switch
     {

@@ -202,7 +202,12 @@ internal sealed partial class Evaluator
     private TermValue SlotOf(IInvocationOperation call)
     {
         var held = EvaluateEach(call.Arguments.Where(a => a.Parameter?.RefKind != RefKind.Out).Select(a => a.Value).ToImmutableArray());
-        if (S.Object<ContainerObject>(held[0]) is { } container && KnownAt(container, held[1]) is null && call.Arguments.FirstOrDefault()?.Value.Type is INamedTypeSymbol { TypeArguments: [_, var type] })
+        var output = call.Arguments.FirstOrDefault(a => a.Parameter?.RefKind == RefKind.Out)?.Value;
+        if (output is not null && S.Object<ContainerObject>(held[0]) is { } filled && KnownAt(filled, held[1]) is not null)
+        {
+            Assign(output, Value.True, call);
+        }
+        else if (S.Object<ContainerObject>(held[0]) is { } container && KnownAt(container, held[1]) is null && call.Arguments.FirstOrDefault()?.Value.Type is INamedTypeSymbol { TypeArguments: [_, var type] })
         {
             var exists = container.IsEmpty != true && _choices.Either();
             var value = exists ? SomeItem(container, held[1], call) ?? Borrow(type, null, call.Syntax, call) : Value.Null;
@@ -213,8 +218,8 @@ internal sealed partial class Evaluator
                 S.Put(WithKeyed(Changed(now), held[1], value));
             }
 
-            if (call.Arguments.FirstOrDefault(a => a.Parameter?.RefKind == RefKind.Out) is { } output)
-                Assign(output.Value, Value.Boolean(exists), call);
+            if (output is not null)
+                Assign(output, Value.Boolean(exists), call);
         }
 
         return new TermValue(TermKind.ElementPlace, null, held[0], held[1]);
@@ -438,6 +443,8 @@ internal sealed partial class Evaluator
         var variable = Variable.Of(instance, member);
         if (Contracts.For(member).Owns is not { } owns)
         {
+            if (AssignHeld(instance, member, value, at))
+                return;
             if (IsClosure(value) && !IsPrivate(member))
                 GiveAway(value);
             Recount(instance, member, value, at);

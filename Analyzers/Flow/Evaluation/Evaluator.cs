@@ -207,7 +207,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
             case IDiscardOperation:
                 return Unknown(operation);
             case IInterpolatedStringOperation { Parent: not IInterpolatedStringHandlerCreationOperation } text:
-                return EvaluateInterpolated(text);
+                return AsThere(EvaluateInterpolated(text));
             case IInterpolatedStringHandlerCreationOperation or IInterpolatedStringOperation or IDynamicInvocationOperation
                 or IDynamicObjectCreationOperation or IDynamicMemberReferenceOperation or IDynamicIndexerAccessOperation:
                 EvaluateChildren(operation);

@@ -38,6 +38,15 @@ internal static class SlotWrites
             _ => null,
         }) is { } place && IsCounted(place, store.Ancestors().Where(Loops.IsLoop).ToArray());
 
+    /// <summary>Each slot of the new array is a variable of its own, <c>done[1]</c>, <c>done[^1]</c>: nothing writes one by another way.</summary>
+    public static bool AreNamedByConstants(SyntaxNode creation) =>
+        Locals.Given(creation) is { Identifier.ValueText: var name } declarator && declarator.FirstAncestorOrSelf<BlockSyntax>() is { } block && Locals.NamesIn(block, name).All(use => use.Parent switch
+        {
+            ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var index }] } => index is LiteralExpressionSyntax or PrefixUnaryExpressionSyntax { Operand: LiteralExpressionSyntax },
+            MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Any" or "All" or "Length" } => true,
+            _ => false,
+        });
+
     /// <summary>The new array only counts, <c>counts[kind]++</c>: which slot has which number is not worth a state.</summary>
     public static bool OnlyCount(SyntaxNode creation)
     {

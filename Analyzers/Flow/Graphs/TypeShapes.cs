@@ -26,6 +26,12 @@ internal enum ShapeKind
 
     /// <summary>Tuple, record or anonymous type: named parts.</summary>
     Tuple,
+
+    /// <summary>An object of a class or struct with copies in its members, or an owner; only what is owned has this shape.</summary>
+    Holder,
+
+    /// <summary>A node of a linked list with the inner shape; only what is owned has this shape.</summary>
+    Node,
 }
 
 /// <summary>Where the copies are inside values of a type.</summary>
@@ -33,20 +39,26 @@ internal sealed record Shape(ShapeKind Kind, ITypeSymbol Type, Shape? Inner, Imm
 {
     public bool HasCopies => Kind != ShapeKind.None;
 
+    /// <summary>What is in all the collections and tasks.</summary>
+    public Shape Innermost => Inner?.Innermost ?? this;
+
+    public bool HasHolders => Innermost.Kind == ShapeKind.Holder || Innermost.Parts.Any(part => part.Shape.HasHolders);
+
     /// <summary>A struct that may be none: <c>Page?</c>.</summary>
     public bool MayBeNull { get; init; }
 }
 
 /// <summary>Finds the shape of types: which part of a value is the copy.</summary>
 /// <param name="isReleased">What can only be released is a copy as well: <c>[TracksMemory(None)] List&lt;Session&gt; Open()</c>, where no report takes a session.</param>
-internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = false)
+/// <param name="isOwned">What an owned field holds is looked into: <c>[OwnsMemory] List&lt;Node&gt; _nodes</c>, where a node has a copy.</param>
+internal sealed partial class TypeShapes(MemoryContracts contracts, bool isReleased = false, bool isOwned = false)
 {
     private const int MaximumDepth = 4;
 
     private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
 
     /// <summary>For types in which nothing can be reported.</summary>
-    private readonly TypeShapes? _released = isReleased ? null : new(contracts, isReleased: true);
+    private readonly TypeShapes? _released = isReleased ? null : new(contracts, isReleased: true, isOwned);
 
     /// <summary>The shape of the type; where nothing inside qualifies, nothing.</summary>
     public Shape Of(ITypeSymbol? type)
@@ -121,7 +133,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
                 depth);
         }
 
-        return Empty(type);
+        return isOwned ? OfHolder(named, depth) : Empty(type);
     }
 
     /// <summary>The record's properties and those of the records that it derives from; a name counts once.</summary>

@@ -83,6 +83,7 @@ internal abstract record AbstractObject(int Id, bool IsMany, bool IsNotNull);
 /// <param name="RepeatOf">It stands for the second time that a collection has another copy, whose id this is: <c>pages.Concat(pages)</c>. Else 0.</param>
 /// <param name="IsDueAsNumber">Reported as a number to somebody who also takes such copies, and takes numbers back: releasing the copy gives nothing back.</param>
 /// <param name="Shares">Amounts computed from its bytes that were reported, and may be shares that add up to them.</param>
+/// <param name="IsBeforeItsTurn">An exception has ended a loop that was still to come to it.</param>
 /// <param name="IsImprecise">Paths that differ were joined; only what holds for all of them may be said.</param>
 internal sealed record CopyObject(
     int Id,
@@ -106,7 +107,8 @@ internal sealed record CopyObject(
     bool IsCounted = false,
     bool IsDueAsNumber = false,
     int RepeatOf = 0,
-    EquatableArray<ReportedShare> Shares = default) : AbstractObject(Id, IsMany, IsNotNull)
+    EquatableArray<ReportedShare> Shares = default,
+    bool IsBeforeItsTurn = false) : AbstractObject(Id, IsMany, IsNotNull)
 {
     private const int MaximumCounted = 8;
 
@@ -314,7 +316,9 @@ internal sealed record LazyAcquisition(ITypeSymbol ElementType, PortionContract 
 internal sealed record OwnedPlace(ISymbol Symbol, MemoryPortion Portion);
 
 /// <summary>An object made here whose members are followed: <c>new Holder { Batch = batch }</c>.</summary>
-internal sealed record InstanceObject(int Id, bool IsMany, bool IsNotNull, ITypeSymbol? Type) : AbstractObject(Id, IsMany, IsNotNull);
+/// <param name="IsHolder">An owned field holds it, or did, for the copies in its members: these go where it goes.</param>
+/// <param name="Owner">The owned field that holds it now: what is stored in its members becomes that field's duty.</param>
+internal sealed record InstanceObject(int Id, bool IsMany, bool IsNotNull, ITypeSymbol? Type, bool IsHolder = false, OwnedPlace? Owner = null) : AbstractObject(Id, IsMany, IsNotNull);
 
 /// <summary>
 /// One iteration over a collection or over a copy's entries. Elements are in three groups: those to come, the current one, and those

@@ -264,6 +264,8 @@ internal static partial class Assumptions
     {
         if (state.Object(reference.Id) is ContainerObject missing)
             WaiveAll(state, missing.AllItems.ToArray(), new HashSet<int>());
+        else if (state.Object(reference.Id) is InstanceObject { IsHolder: true })
+            WaiveAll(state, [reference], new HashSet<int>());
         Recency.Remove(state, reference.Id);
         state.Rewrite(value => value switch
         {

@@ -312,8 +312,12 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
         }
 
         // A loop in another is entered again with what it was entered with before: that is not counted up yet.
-        if (!values[0].Equals(value))
-            set(AnyNumber(state, place, value, least));
+        if (values[0].Equals(value))
+            return;
+        var any = AnyNumber(state, place, value, least);
+        if (place.Owner is ILocalSymbol { Type.OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } && Assumptions.DecideNull(state, value) == false)
+            state.Learn(any, state.FactOf(any) with { IsNull = false });
+        set(any);
     }
 
     /// <summary>The number may be any from here on; one that only grew stays above what it was.</summary>

@@ -183,6 +183,7 @@ internal static class StateJoin
                     ReleasedInPlace = Earlier(one.ReleasedInPlace, other.ReleasedInPlace),
                     StoredAgain = Earlier(one.StoredAgain, other.StoredAgain),
                     TakenAt = Earlier(one.TakenAt, other.TakenAt),
+                    IsBeforeItsTurn = one.IsBeforeItsTurn && other.IsBeforeItsTurn,
                     IsCounted = one.IsCounted && other.IsCounted,
                     RepeatOf = Math.Max(one.RepeatOf, other.RepeatOf),
                     IsDueAsNumber = one.IsDueAsNumber && other.IsDueAsNumber,
@@ -234,7 +235,14 @@ internal static class StateJoin
                     Gathered = one.Gathered.Where(other.Gathered.Contains).ToImmutableArray(),
                 };
             case (InstanceObject one, InstanceObject other):
-                return one with { IsMany = many, IsNotNull = notNull, Type = SymbolEqualityComparer.Default.Equals(one.Type, other.Type) ? one.Type : null };
+                return one with
+                {
+                    IsMany = many,
+                    IsNotNull = notNull,
+                    Type = SymbolEqualityComparer.Default.Equals(one.Type, other.Type) ? one.Type : null,
+                    IsHolder = one.IsHolder || other.IsHolder,
+                    Owner = one.Owner ?? other.Owner,
+                };
             default:
                 return left with { IsMany = many, IsNotNull = notNull };
         }

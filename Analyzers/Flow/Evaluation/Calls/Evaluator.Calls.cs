@@ -96,7 +96,7 @@ internal sealed partial class Evaluator
             {
                 if (question is not null && inlined is ConstantValue { Content: bool answer })
                     S.Learn(question, answer);
-                return inlined;
+                return TakeUpDue(inlined, invocation);
             }
 
             if (question is not null)

@@ -135,11 +135,13 @@ internal sealed partial class Evaluator
 
     private Value CombineDelegates(BinaryOperatorKind kind, Value left, Value right, IOperation at)
     {
+        if (kind == BinaryOperatorKind.Add && left is not ConstantValue && right is TermValue { Kind: TermKind.Several, Arguments: [var first, var second] })
+            return CombineDelegates(kind, CombineDelegates(kind, left, first, at), second, at);
         if (kind == BinaryOperatorKind.Add)
         {
             left = TakenTogether(left);
             var both = new TermValue(TermKind.Several, null, left, right);
-            return left is ConstantValue ? right : right is ConstantValue ? left : both.IsTooDeep ? Unknown(at) : both;
+            return left is ConstantValue ? right : right is ConstantValue ? left : both.IsTooDeep ? GivenUp(both, at) : both;
         }
 
         if (kind != BinaryOperatorKind.Subtract)
@@ -148,6 +150,14 @@ internal sealed partial class Evaluator
             : left is not TermValue { Kind: TermKind.Several } several ? left
             : several[1].Equals(right) ? several[0]
             : CombineDelegates(BinaryOperatorKind.Add, CombineDelegates(kind, several[0], right, at), several[1], at);
+    }
+
+    /// <summary>Delegates that are too many within one another to be followed: nothing is said of the copies that they keep.</summary>
+    private Value GivenUp(Value delegates, IOperation at)
+    {
+        foreach (var copy in CopiesOfDelegates(delegates).Where(copy => copy.IsPending).Distinct())
+            Move(new ReferenceValue(copy.Id), copy.Missing, at.Syntax.GetLocation());
+        return Unknown(at);
     }
 
     /// <summary>Delegates that a loop adds, <c>undo += () => trace.Report(batch);</c>: those of earlier rounds are one that stands for many, as their copies are.</summary>
@@ -162,10 +172,10 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A delegate in a variable will come to the object: others that the place made are not meant.</summary>
-    private bool IsInDelegate(int id) => S.Variables.Any(variable => IsDelegate(variable.Value) && variable.Value.Contains(part => part is ReferenceValue reference && reference.Id == id));
+    private bool IsInDelegate(int id) => S.Variables.Any(variable => IsDelegate(variable.Value) && ObjectsIn(variable.Value).Contains(id));
 
     /// <summary>One of these delegates was made for each of the objects that it mentions.</summary>
-    private bool IsOfMany(Value function) => IsClosure(function) && function.Contains(part => S.Object<CopyObject>(part) is { IsMany: true });
+    private bool IsOfMany(Value function) => IsClosure(function) && ObjectsIn(function).Exists(id => S.Object(id) is CopyObject { IsMany: true });
 
     /// <summary>An event of the own type, or of a private one, is a variable with a delegate; what others subscribe to theirs runs when they like.</summary>
     private Value Subscribe(IEventAssignmentOperation subscription)

@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -15,7 +16,16 @@ internal sealed partial class Evaluator
 {
     private const string Waiting = "waiting";
 
+    /// <summary>How deep in calls the consumer was started.</summary>
+    private const string StartedIn = "started in";
+
+    /// <summary>A producer that was called has said that it is done.</summary>
+    private const string Due = "due";
+
+    private static readonly string[] s_endings = ["Complete", "TryComplete", "CompleteAdding", "SetResult", "TrySetResult"];
+
     private bool _takesUp;
+    private bool _hasDue;
 
     /// <summary>Keeps what was started for later, where it waits for something that the code after it puts in.</summary>
     /// <returns>Its task; null where there is nothing to wait for.</returns>
@@ -30,6 +40,7 @@ internal sealed partial class Evaluator
             return null;
         var passed = method.Parameters.Zip(arguments, (parameter, value) => (Value)new TermValue(TermKind.Captured, parameter, value));
         S.Set(new Variable(new ReferenceValue(read.Id), Waiting), new TermValue(TermKind.Closure, method, (receiver is null ? passed : passed.Prepend(receiver)).ToImmutableArray()));
+        S.Set(new Variable(new ReferenceValue(read.Id), StartedIn), new ConstantValue((long)Frame.Depth));
         return new TermValue(TermKind.Task, null, Unknown(at));
 
         ContainerObject? Holder(Value value) => S.Object<ContainerObject>(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
@@ -44,13 +55,34 @@ internal sealed partial class Evaluator
         var place = new Variable(source, Waiting);
         if (S.Get(place) is not TermValue consumer)
             return;
-        S.Remove(place);
+        // What a producer has made is its caller's only once it has returned.
+        if (S.Get(new Variable(source, StartedIn)) is ConstantValue { Content: long depth } && depth < Frame.Depth && Frame.Call is IInvocationOperation { TargetMethod: var called } && SymbolEqualityComparer.Default.Equals(called, Frame.Method))
+        {
+            S.Set(new Variable(source, Due), Value.True);
+            _hasDue = true;
+            return;
+        }
+
+        foreach (var part in new[] { Waiting, StartedIn, Due })
+            S.Remove(new Variable(source, part));
         var (outer, finallies) = (_takesUp, _finallies);
 
         // That a finally tells it to go on does not make it a part of that.
         (_takesUp, _finallies) = (true, _finallies.Clear());
         InvokeClosure(consumer, Array.Empty<Value>(), at);
         (_takesUp, _finallies) = (outer, finallies);
+    }
+
+    /// <summary>A call has returned: the consumers go on that it has told to.</summary>
+    /// <returns>Its result, as it is named after that.</returns>
+    private Value TakeUpDue(Value result, IOperation at)
+    {
+        if (!_hasDue || S.IsDead)
+            return result;
+        var held = Hold(result);
+        foreach (var due in S.Variables.Keys.Where(variable => variable.Member is Due).ToArray())
+            TakeUp(due.Instance!, at);
+        return S.Get(held) ?? result;
     }
 
     /// <summary>What a delegate was bound to beforehand, in the order of the parameters.</summary>
@@ -60,13 +92,16 @@ internal sealed partial class Evaluator
         return bound.Length == 0 ? arguments : bound.Select(a => a[0]).Concat(arguments).Take(method.Parameters.Length).ToArray();
     }
 
-    /// <summary>Whether the code after the place, in the function that awaits what was started there, says that there is no more to come.</summary>
-    private static bool EndsLater(SyntaxNode started)
+    /// <summary>Whether the code after the place, in the function that awaits what was started there, says that there is no more to come, itself or by private code.</summary>
+    private bool EndsLater(SyntaxNode started)
     {
         var function = FunctionOf(started);
         var isAwaited = started.Parent is AwaitExpressionSyntax || started.Parent?.Parent is AwaitExpressionSyntax;
         return started.Ancestors().OfType<MemberDeclarationSyntax>().FirstOrDefault()?.DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Any(name => name.SpanStart > started.Span.End && name.Identifier.ValueText is "Complete" or "TryComplete" or "CompleteAdding" or "SetResult" or "TrySetResult" && !(isAwaited && FunctionOf(name) == function)) == true;
+            .Any(name => name.SpanStart > started.Span.End && !(isAwaited && FunctionOf(name) == function) && (s_endings.Contains(name.Identifier.ValueText) || IsProducer(name))) == true;
+
+        bool IsProducer(IdentifierNameSyntax name) => name.Qualified.Parent is InvocationExpressionSyntax &&
+            Context.Graphs.ModelOf(name.SyntaxTree).GetSymbolInfo(name, Context.CancellationToken).Symbol is IMethodSymbol called && IsPrivate(called) && Context.Graphs.NamesReachedFrom(called).Overlaps(s_endings);
     }
 
     /// <summary>Whether the body takes something out of what the name stands for, or awaits it.</summary>

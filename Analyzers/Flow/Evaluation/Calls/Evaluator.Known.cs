@@ -65,7 +65,7 @@ internal sealed partial class Evaluator
                 if (type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "CreateRange" && values.Length > 0)
                     return Materialize(call, values[values.Length - 1]);
                 return type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "Create"
-                    ? MakeContainer(call.Syntax, values.Length == 1 && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems : values)
+                    ? MakeContainer(call.Syntax, method.OriginalDefinition.Parameters is [{ Type: not ITypeParameterSymbol }] && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems : values)
                     : KnownQuery(call, method, values) is { } answer ? AsPair(answer, method.ReturnType) : KnownCollection(call, method, receiver, arguments, values);
             case "Object" when method is { Name: "ReferenceEquals", IsStatic: true }:
                 return Equality(values[0], values[1]);
@@ -77,6 +77,8 @@ internal sealed partial class Evaluator
                 return Composite(s_pair, values.ToImmutableArray(), call);
             case "Tuple" or "ValueTuple" when method.Name == "Create":
                 return Composite(values.Select((_, i) => "Item" + (i + 1)).ToArray(), values.ToImmutableArray(), call);
+            case "TupleExtensions" when method.Name is "ToValueTuple" or "ToTuple":
+                return values[0];
             case "Channel" when method.Name.StartsWith("Create", StringComparison.Ordinal):
                 var channel = MakeContainer(call.Syntax, Array.Empty<Value>());
                 if (method.Name == "CreateUnbounded" && S.Object<ContainerObject>(channel) is { } unbounded)
@@ -119,6 +121,10 @@ internal sealed partial class Evaluator
                 return Equality(one, other);
             case var _ when method.Name == "Equals" && receiver is not null && values.Length == 1 && IsNumeric(type):
                 return Equality(receiver, values[0]);
+            case "Boolean" when method is { Name: "Equals", Parameters: [{ Type.SpecialType: SpecialType.System_Boolean }] }:
+                return Not(new TermValue(TermKind.ExclusiveOr, null, receiver!, values[0]));
+            case var _ when AskedOfNumber(call, receiver is null ? values : [receiver, .. values]) is { } compares:
+                return compares;
             case var _ when method is { Name: "ToString", IsStatic: false } && receiver is not null && IsNumeric(type):
                 return Shown(method, values.Prepend(receiver).ToArray(), call);
             case var _ when (IsNumeric(type) || type.Name == "BitOperations") && IsPure(method) && method.IsStatic && method.Name != "Parse":
@@ -243,7 +249,7 @@ internal sealed partial class Evaluator
     /// <summary>Invokes a delegate once for every element, as a loop would.</summary>
     private bool ForEach(Value source, Value closure, IOperation at, Action<Value>? look = null)
     {
-        if (closure is not TermValue { Kind: TermKind.Closure })
+        if (!IsDelegate(closure))
             return false;
 
         // One round may find out that a copy which the closure has captured is null: the next one begins with that.

@@ -22,6 +22,8 @@ internal sealed partial class Evaluator
                 return Composite(s_pair, values.ToImmutableArray(), creation);
             case "ValueTask`1" when values.Length == 1:
                 return AsTask(values[0]);
+            case "LinkedListNode`1":
+                return LooseNode(values[0]);
             case "Lazy`1" or "ThreadLocal`1":
                 return MakeContainer(creation.Syntax, values.Take(1).Where(value => type.Name == "Lazy" || IsClosure(value)));
             case "TaskCompletionSource`1":

@@ -43,6 +43,13 @@ internal sealed partial class Evaluator
 
     private Value MakeArray(SyntaxNode place, ITypeSymbol? element, Value[] sizes)
     {
+        if (element?.SpecialType == SpecialType.System_Boolean && sizes is [ConstantValue { Content: long and <= MaximumTallies and var flags }] && SlotWrites.AreNamedByConstants(place))
+        {
+            var named = MakeContainer(place, Enumerable.Repeat<Value>(Value.False, (int)flags));
+            S.Put(S.Object<ContainerObject>(named)! with { Length = sizes[0] });
+            return named;
+        }
+
         _hasFlags |= element?.SpecialType == SpecialType.System_Boolean;
 
         // Rounds of a loop are summed up from the third on, and with them the slots that they fill.

@@ -207,12 +207,12 @@ internal sealed partial class Evaluator
     {
         if (StoresRunningSum(container, value, at) || StoresKey(new ReferenceValue(container.Id), key, value, at) || IsTallied(container, value) || MovesToFront(container, value, at) || IsSwappedByHand(container, value, at))
             return;
-        value = WithoutCounts(value, at);
+        value = container.Owner is not null && value is TermValue { Kind: TermKind.Node } ? LooseNode(ElementOf(value)) : WithoutCounts(value, at);
         if (IsInFullArray(container, at) && container.Keyed.Any(k => k.Item.Equals(value) && !MayBeSameKey(k.Key, key)) && IsRepeatable(value, at))
             value = Repeat(value, at);
         var isFilling = IsFilledBy(container, key);
         key = SettledIndex(container, FromStart(container, InRing(new ReferenceValue(container.Id), InGrid(new ReferenceValue(container.Id), AsCompared(container.Id, key)))));
-        key = container.Keyed.FirstOrDefault(k => IsSameKey(k.Key, key)).Key ?? key;
+        key = container.Keyed.FirstOrDefault(k => IsSameKey(k.Key, key) || (key is TermValue { Kind: TermKind.KeyOf } own && own[0].Equals(k.Item))).Key ?? key;
         key = SettleSlot(container, key, value, at);
         if (S.IsDead)
             return;
@@ -342,7 +342,8 @@ internal sealed partial class Evaluator
         if (!isExact && IsAddedAgain(container, value, at))
             value = Repeat(value, at);
         var count = CountAfterAdding(container, at);
-        S.Put(Changed(container) with { IsExact = isExact, IsTally = container.IsTally && value is ConstantValue, IsEmpty = IsEntries(value) && container.IsEmpty != false ? null : false, Count = IsEntries(value) ? null : count });
+        // What a filter has let through is not all that it would now.
+        S.Put(Changed(container) with { IsExact = isExact, IsTally = container.IsTally && value is ConstantValue, IsEmpty = IsEntries(value) && container.IsEmpty != false ? null : false, Count = IsEntries(value) ? null : count, Halves = default });
         var longer = (ContainerObject)S.Object(container.Id)!;
         S.Put(isLast && SizeOf(collection) is TermValue { Kind: TermKind.Size } size
             ? WithKeyed(longer, new TermValue(TermKind.Subtract, null, size, Value.One), value)

@@ -75,10 +75,10 @@ internal sealed partial class Evaluator
     /// <summary>The last element: one that was looked at under an index, which then is the last index, or another.</summary>
     private (Value? Item, Value? Key) LastOf(ContainerObject array, IOperation at)
     {
-        var looked = array.Keyed.Where(k => k.Key is not ConstantValue && k.Item is not ConstantValue).ToArray();
+        var looked = array.Keyed.Where(k => k.Key is not ConstantValue).ToArray();
         S.Put(array with { Keyed = array.Keyed.Except(looked).ToImmutableArray() });
         var groups = Summarize((ContainerObject)S.Object(array.Id)!);
-        var last = _choices.From(() => groups.AddRange(looked.Select(k => k.Item)));
+        var last = _choices.From(() => groups.AddRange(looked.Select(k => k.Item).Where(item => item is not ConstantValue)));
         var place = looked.FirstOrDefault(k => k.Item.Equals(last)).Key;
         var (item, held) = Beside(looked, () => last is null || place is not null || IsSingle(last) ? last : Instantiate(last, Ids.Of(Frame, at.Syntax, "taken"), "item"));
         if (S.Object(array.Id) is ContainerObject now)

@@ -144,11 +144,11 @@ internal sealed partial class Evaluator
     private void RemoveWhere(Value collection, Value isRemoved, IOperation at)
     {
         // What a query has told apart by the condition, `foreach (var page in pages.Where(IsOld)) …`, stays apart.
-        if (S.Object<ContainerObject>(collection) is { IsSummarized: true, Halves.Length: > 0 } halved && (halved.Owner is null || !CopiesIn(collection).Any(copy => (copy.Release & ReleaseStates.Released) != 0)) && PredicateOf(isRemoved, at) is { } condition &&
+        if (S.Object<ContainerObject>(collection) is { IsSummarized: true, Halves.Length: > 0 } halved && PredicateOf(isRemoved, at) is { } condition && (halved.Owner is null || !ReadsReleased(condition, collection)) &&
             halved.Halves.Any(half => condition.Equals(half.End) || Not(condition).Equals(half.End)) && HalfOf(halved, condition, at, "removed") is ReferenceValue removed)
         {
             // A predicate that reads a released copy reads it all the same.
-            if (CopiesIn(removed).Any(copy => (copy.Release & ReleaseStates.Released) != 0))
+            if (ReadsReleased(condition, removed))
                 Accumulate(removed, at, Value.Null, (_, element) => InvokeClosure(isRemoved, new[] { element }, at) ?? Value.Null);
             if (!S.IsDead)
                 RemoveSlice(collection, removed, at);
@@ -177,6 +177,11 @@ internal sealed partial class Evaluator
                 RemoveItem(container, item => item.Equals(element), at);
         }
     }
+
+    /// <summary>A condition on any element looks at copies of which some are released; one on the number beside the copy in a row does not.</summary>
+    private bool ReadsReleased(Value condition, Value collection) => CopiesIn(collection).Any(copy => (copy.Release & ReleaseStates.Released) != 0) &&
+        (S.Object<ContainerObject>(collection)!.AllItems.Any(item => S.Object<CopyObject>(item) is not null) ||
+         condition.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol member and (IFieldSymbol or IPropertySymbol) } && Context.Shapes.Of(member.HeldType()).HasCopies));
 
     /// <summary>Removes what stands between two positions.</summary>
     private void RemoveSlice(Value collection, ReferenceValue slice, IOperation at)
@@ -295,6 +300,9 @@ internal sealed partial class Evaluator
                 foreach (var item in items.OfType<ReferenceValue>())
                 {
                     var condition = term.Rewrite(part => part.Equals(element) ? item : null);
+                    // Groups that are found to be empty hold no copies.
+                    if (S.Object<ContainerObject>(item) is not null && condition.Rewrite(part => AsSize(part, item)) is var ofSize && !ofSize.Equals(condition))
+                        _ = Assumptions.Assume(S, ofSize, outcome).Count();
 
                     // Of a number that it has, `batch.FirstIndex > 9`, the bounds tell what later conditions ask.
                     if (condition is TermValue { Kind: not TermKind.Member, Arguments: var sides } && sides.Any(side => side is ConstantValue) && sides.Any(side => side is TermValue { Kind: TermKind.Member }))
@@ -308,6 +316,9 @@ internal sealed partial class Evaluator
                 break;
         }
     }
+
+    private Value? AsSize(Value part, Value collection) =>
+        part is TermValue { Kind: TermKind.Member, Data: ISymbol { Name: "Count" or "Length" }, Subject: { } subject } && subject.Equals(collection) ? SizeOf(collection) : null;
 
     /// <summary>What is known of a summary is known of each one of it.</summary>
     private void TellOfEach(IReadOnlyDictionary<int, int> map)

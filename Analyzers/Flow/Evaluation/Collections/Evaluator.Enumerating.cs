@@ -79,6 +79,8 @@ internal sealed partial class Evaluator
         if (source is TermValue { Kind: TermKind.Slice } slice)
         {
             var sliced = Enumerate(slice[0], at);
+            if (slice.Data is SliceKind.Filter && S.Object<ContainerObject>(sliced) is not null)
+                return Passing(sliced, slice[1], at);
             return sliced.Equals(slice[0]) && slice.Data is not SliceKind.Filter ? slice
                 : new TermValue(TermKind.Slice, slice.Data is SliceKind.Filter or SliceKind.Range ? SliceKind.Part : slice.Data, sliced);
         }

@@ -79,6 +79,8 @@ internal sealed partial class Evaluator
         // Within the loop the index is below where it ends.
         if (kind is BinaryOperatorKind.GreaterThanOrEqual or BinaryOperatorKind.Equals && left is TermValue { Kind: TermKind.Index, Data: int inner } && S.Object(inner) is IterationObject { To: { } highest, IsDown: false, IsFromPast: false } && highest.Equals(right))
             return Value.False;
+        if (kind == BinaryOperatorKind.GreaterThan && left is TermValue { Kind: TermKind.Index, Data: int within } && S.Object(within) is IterationObject { Base: { } counts, IsDown: false } && IsSizeOf(right, counts))
+            return Value.False;
 
         // `i >= kept` leaves the first ones.
         if (kind is BinaryOperatorKind.GreaterThan or BinaryOperatorKind.GreaterThanOrEqual && IsFixed(right) && !right.Equals(Value.Zero) && IsLoopCondition(at) && (IsGoingDown(left) || IsLastIndex(left, at)))
@@ -154,14 +156,13 @@ internal sealed partial class Evaluator
             if (index is ConstantValue { Content: long highest and >= 0 } && IsLoopCondition(at) && IndexVariable(index, at) is { } down && IndexedBy(down, at) is { } held &&
                 IsSizeOf(new ConstantValue(highest + 1), held))
             {
-                return DownTo(held, down, new ConstantValue(highest + 1));
+                return Start(held, down, isPart: false, lowest, null, new ConstantValue(highest + 1), isDown: true);
             }
 
-            return Value.OneAbove(index) is { } count && SizeBound(count, index, at) is { } source && IndexVariable(index, at) is { } variable
-                ? DownTo(source, variable, count)
+            // `i = pages.Count - 2` leaves the last.
+            return index is TermValue { Kind: TermKind.Subtract, Arguments: [var count, ConstantValue { Content: long and > 0 and var back }] } && SizeBound(count, index, at) is { } source && IndexVariable(index, at) is { } variable
+                ? Start(source, variable, isPart: false, lowest, back == 1 ? null : new TermValue(TermKind.Subtract, null, count, new ConstantValue(back - 1)), count, isDown: true)
                 : null;
-
-            Value? DownTo(Value all, Variable variable, Value size) => Start(all, variable, isPart: false, lowest, null, size, isDown: true);
         }
 
         Value? Start(Value source, Variable variable, bool isPart, Value from, Value? to, Value bound, bool isDown = false, Value? width = null, bool isAll = false)

@@ -40,7 +40,7 @@ internal sealed partial class Evaluator
         if (target is TermValue { Kind: TermKind.Slice } part && KnownOfPart(call, method, part, values) is { } ofPart)
             return ofPart;
         if (S.Object<ContainerObject>(target) is not { } container)
-            return null;
+            return NodeElsewhere(call, method, target, arguments);
         if (container.Acquires is not null)
             return null;
         if (IsAnsweredAnew(method))
@@ -51,7 +51,8 @@ internal sealed partial class Evaluator
     private Value? KnownCollectionCall(
         IInvocationOperation call, IMethodSymbol method, Value target, ContainerObject container, Passed[] arguments, Value[] values)
     {
-        var isAwaited = TypeShapes.TaskResult(method.ReturnType) is not null || method.ReturnType.Name is "Task" or "ValueTask";
+        // A queue of tasks gives these as they are.
+        var isAwaited = method.OriginalDefinition.ReturnType.Name is "Task" or "ValueTask";
         if (values.Length > 0 && HasKeys(call))
             values = values.Skip(1).Prepend(ByParts(values[0], call)).ToArray();
         if (HoldsKeys(target, method.ContainingType) && KnownByCopies(call, method, container, values) is { } byCopies)
@@ -158,6 +159,10 @@ internal sealed partial class Evaluator
                 return Unknown(call);
             case "RemoveRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue removed:
                 RemoveSlice(target, removed, call);
+                return Value.Null;
+            case "ExceptWith" when S.Object<ContainerObject>(values[0]) is { Acquires: null } chosen && chosen.AllItems.All(container.AllItems.Contains):
+                RemoveItem(container, chosen.AllItems.Contains, call);
+                CollectNow(call);
                 return Value.Null;
             case "RemoveAll" or "RemoveRange" or "RemoveWhere" or "ExceptWith" or "IntersectWith":
                 foreach (var template in Summarize(container))
@@ -279,7 +284,7 @@ internal sealed partial class Evaluator
 
     private Value GetOrAdd(ContainerObject container, Value key, Value value, IOperation at)
     {
-        if (_choices.Either())
+        if (KnownAt(container, key) is null && _choices.Either())
         {
             var added = value is TermValue { Kind: TermKind.Closure } ? InvokeClosure(value, new[] { key }, at) ?? Unknown(at) : value;
             if (!S.IsDead && S.Object(container.Id) is ContainerObject now)
@@ -297,7 +302,7 @@ internal sealed partial class Evaluator
 
     private Value AddOrUpdate(ContainerObject container, Value[] values, IOperation at)
     {
-        if (_choices.Either())
+        if (KnownAt(container, values[0]) is null && _choices.Either())
         {
             var added = values[1] is TermValue { Kind: TermKind.Closure } factory ? InvokeClosure(factory, new[] { values[0] }, at) ?? Unknown(at) : values[1];
             if (!S.IsDead && S.Object(container.Id) is ContainerObject now)

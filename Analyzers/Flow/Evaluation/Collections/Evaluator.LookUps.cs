@@ -87,12 +87,14 @@ internal sealed partial class Evaluator
 
         if (!IsByKey(method.ContainingType) && method.Name == "Remove" && output is null)
         {
-            if (container.AllItems.Contains(key))
+            var isThere = container.AllItems.Contains(key);
+            var isSurely = isThere && IsSingle(key) && !Rows.IsNumber(key);
+            if (isThere)
                 RemoveItem(container, item => item.Equals(key), call);
             else
                 RemoveByValue(container, call);
             CollectNow(call);
-            return Unknown(call);
+            return isSurely ? Value.True : Unknown(call);
         }
 
         key = FromStart(container, key);

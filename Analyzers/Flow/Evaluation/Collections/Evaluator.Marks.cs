@@ -45,8 +45,8 @@ internal sealed partial class Evaluator
     /// <summary><c>new[] { "a", "b" }.Contains(name)</c></summary>
     private Value? IsAmongConstants(ContainerObject container, Value value) =>
         value is not ReferenceValue && IsPlainKey(value) && container.Items.Contains(value) ? Value.True :
-        container is { IsExact: true, Keyed.Length: 0, Items.Length: > 0 and <= 4 } && container.Items.All(item => item is ConstantValue { IsNull: false }) && Assumptions.IsPlain(value)
-            ? container.Items.Select(item => Equality(value, item)).Aggregate(Or)
+        container is { IsExact: true, Keyed.Length: 0, Items.Length: <= 4 } && container.Items.All(item => item is ConstantValue { IsNull: false }) && Assumptions.IsPlain(value)
+            ? container.Items.Select(item => Equality(value, item)).Aggregate((Value)Value.False, Or)
             : null;
 
     /// <summary>The flag beside the element that the loop stands at; null where the array holds something else, or the index is another.</summary>

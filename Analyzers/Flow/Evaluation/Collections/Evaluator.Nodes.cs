@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -17,8 +18,20 @@ internal sealed partial class Evaluator
 
     private static TermValue NodeOf(Value list, Value element, int? iteration = null) => new(TermKind.Node, iteration, list, element);
 
+    /// <summary>A node of which it is not known where it stands: it holds its element as a row does.</summary>
+    private static TermValue LooseNode(Value element) => NodeOf(Value.Null, element);
+
     /// <summary>What stands at the node; a value that is no node is the element itself.</summary>
     private static Value ElementOf(Value node) => node is TermValue { Kind: TermKind.Node } place ? place[1] : node;
+
+    /// <summary>What a list of which nothing is known makes for an object with copies, <c>_nodes[key] = _order.AddFirst(entry);</c> Null of any other call.</summary>
+    private TermValue? NodeElsewhere(IInvocationOperation call, IMethodSymbol method, Value? list, Passed[] arguments)
+    {
+        if (!IsLinkedList(method.ContainingType) || method is not { Name: "AddFirst" or "AddLast", ReturnsVoid: false } || !CopiesWithin(arguments[0].Value).Any())
+            return null;
+        CallUnknown(call, method, list, arguments, call.Arguments);
+        return LooseNode(arguments[0].Value);
+    }
 
     private Value? ReadNode(TermValue node, string property, IOperation at) => property switch
     {

@@ -157,6 +157,8 @@ internal sealed partial class Evaluator
                 return IsFew(source) ? Folded(call, source, values[1]) : OneOf(call, method, source, new[] { source }, mayBeMissing: false);
             case "Aggregate" when values.Length >= 3:
                 return Accumulate(source, call, values[1], (sum, element) => InvokeClosure(values[2], new[] { sum, element }, call) ?? Unknown(call));
+            case "All" or "Any" when values.Length == 2 && AnswerOfFew(call, source, values[1]) is { } ofFew:
+                return ofFew;
             case "All" or "Any" or "Count" or "LongCount" when values.Length == 2 && AnswerOfAll(call, source, values[1]) is { } answer:
                 return answer;
             case "Count" or "LongCount" when values.Length == 2 && OwnCopiesOf(source) is { IsEmpty: false } ofEntries && S.Object<CopyObject>(Underlying(source)) is not null:

@@ -348,7 +348,10 @@ internal sealed partial class Evaluator
             var looked = now.Items.FirstOrDefault(i => IsSingle(i) && !IsMentioned(ObjectsIn(i)) && Alike(now, i) is not null);
             if (looked is null)
                 return now;
-            Unify(Alike(now, looked)!, looked);
+            Spend();
+            // Rows differ in their other columns still, once their copies are one.
+            if (Unify(Alike(now, looked)!, looked) is TermValue && S.Object(container.Id) is ContainerObject joined && joined.Items.Equals(now.Items))
+                S.Put(joined with { Items = joined.Items.Where(item => !item.Equals(looked)).ToImmutableArray() });
         }
 
         return container;

@@ -24,7 +24,48 @@ internal sealed partial class Evaluator
     /// <summary>The removed element is the one that the key was read from.</summary>
     private void BecomeRemoved(Value key, Value item, IInvocationOperation remove)
     {
-        if (!HasKeys(remove) || OwnerOf(key) is not { } owner || S.Object(owner.Id) is not CopyObject { IsBorrowed: true, IsMany: false } || S.Object<CopyObject>(item) is not { IsBorrowed: false } || IsPutBack(remove))
+        if (!HasKeys(remove) || IsPutBack(remove))
+            return;
+        item = ElementOf(item);
+        if (S.Object<InstanceObject>(item) is { IsHolder: true } holder)
+            BecomeHolder(key, holder, remove);
+        else
+            BecomeCopy(OwnerOf(key) ?? BesideKey(key), item is TermValue && CopiesIn(item) is [var only] ? new ReferenceValue(only.Id) : item, remove);
+    }
+
+    /// <summary>The copy that came in one row with the key: <c>var (id, page) = _order.Dequeue();</c></summary>
+    private ReferenceValue? BesideKey(Value key)
+    {
+        var rows = S.Objects.Values.OfType<ContainerObject>().SelectMany(rest => rest.AllItems).Where(row => row is TermValue { Kind: TermKind.Tuple } && HasPart(row, key));
+        var sites = rows.SelectMany(CopiesIn).Select(copy => copy.Site).ToArray();
+        return S.Copies.Where(copy => copy is { IsBorrowed: true, IsMany: false } && sites.Contains(copy.Site)).ToArray() is [var one] ? new ReferenceValue(one.Id) : null;
+    }
+
+    /// <summary><c>_nodes.Remove(oldest.Id); trace.Report(oldest.Page);</c></summary>
+    private void BecomeHolder(Value key, InstanceObject holder, IInvocationOperation remove)
+    {
+        if (key is not TermValue { Kind: TermKind.Member, Data: ISymbol id, Subject: UnknownValue or TermValue { Kind: TermKind.Member } } asked || NamesAnother(id) ||
+            !SymbolEqualityComparer.Default.Equals(id.ContainingType.OriginalDefinition, holder.Type?.OriginalDefinition))
+        {
+            return;
+        }
+
+        var (found, item) = (asked[0], new ReferenceValue(holder.Id));
+        foreach (var member in Context.Shapes.HeldMembers(holder.Type))
+        {
+            var borrowed = S.Get(Variable.Of(found, member));
+            S.Remove(Variable.Of(found, member));
+            BecomeCopy(borrowed as ReferenceValue, S.Get(Variable.Of(item, member)) ?? Value.Null, remove);
+        }
+
+        S.Rewrite(value => value.Equals(found) ? item : null);
+        if (found is TermValue { Data: ISymbol through, Subject: { } from })
+            S.Set(Variable.Of(from, through), item);
+    }
+
+    private void BecomeCopy(ReferenceValue? owner, Value item, IInvocationOperation remove)
+    {
+        if (S.Object<CopyObject>(owner) is not { IsBorrowed: true, IsMany: false } || S.Object<CopyObject>(item) is not { IsBorrowed: false })
             return;
         var done = S.Facts.Where(fact => fact.Value.Truth == true && fact.Key is TermValue { Kind: TermKind.Tuple, Data: "discharged" } discharged && discharged[0].Equals(owner)).Select(fact => ((TermValue)fact.Key)[1]).ToArray();
         S.Rewrite(value => value.Equals(owner) ? item : null);

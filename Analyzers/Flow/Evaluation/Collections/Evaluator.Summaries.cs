@@ -69,13 +69,16 @@ internal sealed partial class Evaluator
             if (S.Object<InstanceObject>(left) is { } made && S.Object<InstanceObject>(right) is { } another)
                 return SymbolEqualityComparer.Default.Equals(made.Type, another.Type) && S.MembersOf(made.Id).All(m => m.Value is not ReferenceValue || S.Get(new Variable(right, m.Key.Member)) is not { } its || AreAlike(m.Value, its));
             if (S.Object<CopyObject>(left) is not { } one || S.Object<CopyObject>(right) is not { } other)
-                return S.Object<ContainerObject>(left) is not null && S.Object<ContainerObject>(right) is not null;
+                return S.Object<ContainerObject>(left) is not null && S.Object<ContainerObject>(right) is not null && AreAllEmpty(left) == AreAllEmpty(right);
             return ReferenceEquals(one.Site, other.Site) && one.Dangling == other.Dangling && one.NonDangling == other.NonDangling && one.Release == other.Release && FlagsOf(one.Id) == FlagsOf(other.Id);
         }
 
         return left is TermValue a && right is TermValue b && a.Kind == b.Kind && a.Arguments.Length == b.Arguments.Length &&
                a.Arguments.Zip(b.Arguments, (x, y) => IsOwnType(x) || IsOwnType(y) ? x.Equals(y) : x is not ReferenceValue || AreAlike(x, y)).All(alike => alike);
     }
+
+    /// <summary>Groups that a condition has found to be empty.</summary>
+    private bool AreAllEmpty(Value groups) => S.Object<ContainerObject>(groups) is { IsMany: true, IsEmpty: true, Owner: not null };
 
     private static bool IsOwnType(Value value) => value is ConstantValue { Content: ITypeSymbol };
 
@@ -124,7 +127,7 @@ internal sealed partial class Evaluator
             S.Put(container = WithoutPast(container));
             if (!container.IsExact && container.Keyed.Any(IsUnderArithmetic))
                 S.Put(container = container.Anonymize(IsUnderArithmetic));
-            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().Where(item => !IsGoneThrough(item)).GroupBy(item => (KindOf(item), SegmentOf(item, container))).Where(g => g.Skip(1).Any()).ToArray();
+            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().Where(item => !IsGoneThrough(item)).GroupBy(item => (KindOf(item), SegmentOf(item, container), AreAllEmpty(item))).Where(g => g.Skip(1).Any()).ToArray();
             if (nested.Length == 0)
                 continue;
             S.Put(container.Anonymize(IsForgotten) with { IsExact = false });

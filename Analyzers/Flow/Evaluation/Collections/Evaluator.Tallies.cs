@@ -34,10 +34,10 @@ internal sealed partial class Evaluator
         creation.Ancestors().TakeWhile(node => node is not MemberDeclarationSyntax).OfType<IfStatementSyntax>()
             .Any(condition => condition.Condition.DescendantTokens().Any(token => token.ValueText is "TryGetValue" or "ContainsKey"));
 
-    /// <summary>What a loop counts beside the bytes under a key, <c>(old.Count + 1, old.Bytes + entry.Size)</c>, is another number each round: only from where on is known.</summary>
+    /// <summary>What a loop counts beside the bytes or the copy under a key, <c>(old.Count + 1, old.Bytes + entry.Size)</c>, is another number each round: only from where on is known.</summary>
     private Value WithoutCounts(Value row, IOperation at)
     {
-        if (row is not TermValue { Kind: TermKind.Tuple } || !Rows.IsNumber(row) || !Loops.IsInLoop(at.Syntax))
+        if (row is not TermValue { Kind: TermKind.Tuple } || !(Rows.IsNumber(row) || CopiesIn(row).Count > 0) || !Loops.IsInLoop(at.Syntax))
             return row;
         var columns = at.Syntax is not AssignmentExpressionSyntax put ? default : put.Right switch
         {

@@ -29,9 +29,10 @@ internal sealed partial class Evaluator
     private Value? NestedDefaultOf(IFieldSymbol field, IOperation at, string part) =>
         IsLookedInto(field.Type) && !HasInitializer(Storing(field)) ? DefaultOf(field.Type, at, $"{part}.{field.Name}") : null;
 
-    /// <summary><c>List&lt;Page> Pages = new();</c> Of what has copies only in its members no shape tells that the collection matters.</summary>
+    /// <summary><c>List&lt;Page> Pages = new();</c> Of what has copies only in its members, or by a wider type, no shape tells that the collection matters.</summary>
     private Value? EmptyCollectionOf(IFieldSymbol field, IOperation at, string part) =>
-        field.Type is INamedTypeSymbol { TypeArguments: [.., { IsReferenceType: true } element] } type && IsSystem(type) && TypeShapes.SequenceElement(type) is not null && IsPrivate(element) && !Context.Shapes.Of(type).HasCopies &&
+        field.Type is INamedTypeSymbol { TypeArguments: [.., var element] } type && IsSystem(type) && TypeShapes.SequenceElement(type) is not null &&
+        (element is { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } or { SpecialType: SpecialType.System_Object } || (element.IsReferenceType && IsPrivate(element))) && !Context.Shapes.Of(type).HasCopies &&
         InitializerOf(Storing(field), Context.CancellationToken) is BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 }, Initializer: null } or CollectionExpressionSyntax { Elements.Count: 0 }
             ? MakeContainer(at.Syntax, ImmutableArray<Value>.Empty, part: $"{part}.{field.Name}")
             : null;
@@ -70,6 +71,8 @@ internal sealed partial class Evaluator
             return new TermValue(TermKind.Tuple, shape.Parts.Select(p => p.Name).ToArray(), shape.Parts.Select(p => DefaultOf(p.Shape.Type, at, $"{part}.{p.Name}")).ToImmutableArray());
         if (EmptyInlineArray(type, at) is { } slots)
             return slots;
+        if (type is INamedTypeSymbol { IsRecord: true } record && IsNamedNumber(record) && FieldsOf(record).Select(field => Storing(field).Name).ToArray() is var numbers && record.InstanceConstructors.Any(made => made.Parameters.Select(part => part.Name).SequenceEqual(numbers)))
+            return new TermValue(TermKind.Tuple, numbers, [.. numbers.Select(_ => (Value)Value.Zero)]);
         if (!IsLookedInto(type))
             return type is INamedTypeSymbol { IsReadOnly: true } && !shape.HasCopies ? new TermValue(TermKind.Default, type) : Unknown(at, part);
         return Begin((INamedTypeSymbol)type, MakeInstance(at, type, part), at, isDefault: true, part);

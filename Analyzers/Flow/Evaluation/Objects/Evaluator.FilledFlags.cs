@@ -54,6 +54,20 @@ internal sealed partial class Evaluator
         return value;
     }
 
+    /// <summary>Others may set the flag anew, and with it fill or empty the fields that it speaks of.</summary>
+    private void ForgetFlag(Variable place, ISymbol flag)
+    {
+        foreach (var field in FilledBy(flag).Select(found => Variable.Of(Value.This, found.Owned)))
+        {
+            if (Value.False.Equals(S.Get(place)) && CopiesIn(S.Get(field)).TrueForAll(copy => copy.IsDischarged))
+                S.Remove(field);
+            else if (Value.True.Equals(S.Get(place)) && CopiesIn(S.Get(field)).TrueForAll(copy => copy is { IsDischarged: false, IsDoneInPlace: false }))
+                LeaveToOwner(S, field);
+        }
+
+        S.Remove(place);
+    }
+
     /// <summary>What the field holds when something is stored there: nothing, where the object does so in a state that it passes once. Null where that is not known.</summary>
     private Value? HeldBefore(Value? instance, ISymbol member, IOperation at)
     {

@@ -26,7 +26,9 @@ internal sealed partial class Evaluator
         var definition = constructor.OriginalDefinition;
         if (!_carried.TryGetValue(definition, out var carried))
             _carried.Add(definition, carried = definition.ContainingType.GetMembers().Select(member => (Member: member, Ordinal: StoredIn(member, definition))).Where(found => found.Ordinal >= 0).ToArray());
-        foreach (var (member, ordinal) in carried)
+        // Of `public Batch Page => page;` it is the parameter that an owned field holds the object for.
+        var captured = carried.Where(found => found.Member is IPropertySymbol property && !IsAutoProperty(property)).Select(found => ((ISymbol)definition.Parameters[found.Ordinal], found.Ordinal));
+        foreach (var (member, ordinal) in carried.Concat(captured))
         {
             foreach (var argument in arguments.Where(argument => argument.Ordinal == ordinal && (CopiesIn(argument.Value).Count > 0 || IsNextOfItsKind(member, argument.Value))))
                 S.Set(Variable.Of(instance, member), argument.Value);

@@ -93,6 +93,10 @@ internal sealed partial class Evaluator
                     shape.Parts.Select(p => p.Shape.HasCopies
                         ? Make(p.Shape, source, part + "." + p.Name, isMany, inTask)
                         : new UnknownValue(Ids.Of(Frame, source.Place, "part", part + "." + p.Name))).ToImmutableArray());
+            case ShapeKind.Node:
+                return LooseNode(Make(shape.Inner!, source, part, isMany, inTask));
+            case ShapeKind.Holder:
+                return MakeHolder(shape, source, part, isMany, inTask);
             default:
                 return new UnknownValue(Ids.Of(Frame, source.Place, "value", part));
         }
@@ -247,7 +251,7 @@ internal sealed partial class Evaluator
     {
         var declared = type;
         type = StoredType(symbol, type);
-        var shape = Context.Shapes.OfMarked(type);
+        var shape = Context.Shapes.OfOwned(type);
         var place = new OwnedPlace(symbol, owns.Portion);
         var isCollection = shape.Kind is ShapeKind.Collection or ShapeKind.Sequence;
         var isMade = instance is ReferenceValue reference && S.Object(reference.Id) is InstanceObject;

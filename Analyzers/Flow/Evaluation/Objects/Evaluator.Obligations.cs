@@ -32,8 +32,13 @@ internal sealed partial class Evaluator
                         found.Add(copy);
                     else if (S.Object(reference.Id) is ContainerObject container)
                         container.AllItems.ToList().ForEach(Collect);
+                    else if (S.Object(reference.Id) is InstanceObject { IsHolder: true } holder)
+                        HeldBy(holder).ToList().ForEach(Collect);
                     break;
 
+                case TermValue { Kind: TermKind.Node, Arguments: [ConstantValue, var element] }:
+                    Collect(element);
+                    break;
                 // What only was computed from a copy, a size or a condition, does not hold it.
                 case TermValue { Kind: TermKind.Tuple or TermKind.Task or TermKind.Several or TermKind.Slice or TermKind.Projection or TermKind.Entries } term:
                     foreach (var argument in term.Arguments)
@@ -146,6 +151,9 @@ internal sealed partial class Evaluator
                 var whole = copy.Whole != 0 && S.Object(copy.Whole) is CopyObject found ? found : copy;
                 if (!whole.IsBorrowed)
                     WrongAmount(whole.Site, at, whole.Site.Portion, "it is not a number of its bytes");
+                // That the disposal misses it for that is the same fault.
+                if (Frame.Root.FollowsDisposal && whole.IsOwned)
+                    ReportCopyQuietly(whole.Id, portion);
             }
 
             NoteReportedCount(number);
@@ -304,6 +312,8 @@ internal sealed partial class Evaluator
         var isPart = IsPartView(value);
         if (isPart && S.Object<ContainerObject>(Underlying(value!)) is { IsExact: true } && !_choices.Either())
             return;
+        if (place is not null)
+            SetOwnerOfHolders(value, place);
         foreach (var found in OccurrencesIn(value))
         {
             ComeFirst(S, found.Id);
@@ -368,6 +378,7 @@ internal sealed partial class Evaluator
     {
         if (S.Object<ContainerObject>(value) is { Owner: not null } taken)
             S.Put(taken with { Owner = null });
+        SetOwnerOfHolders(value, place: null);
         foreach (var copy in CopiesIn(value))
         {
             if (copy.Site.Kind != SiteKind.Borrowed && IsOwnedStill(copy.Id))
@@ -394,7 +405,8 @@ internal sealed partial class Evaluator
         return S.Variables.Any(v => v.Key is { IsMember: true, Member: ISymbol member } && v.Value is ReferenceValue or TermValue { Kind: TermKind.Tuple } && Contracts.For(member).Owns is not null &&
                                     (Holds(v.Value) || S.Object<ContainerObject>(v.Value) is { } container && container.AllItems.Any(Holds)));
 
-        bool Holds(Value item) => item is ReferenceValue held && held.Id == id || item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds);
+        bool Holds(Value item) => item is ReferenceValue held && held.Id == id || item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds) ||
+            S.Object<InstanceObject>(item) is { IsHolder: true } holder && HeldBy(holder).Any(Holds);
     }
 
     /// <summary>The changed size makes numbers that were read before stale.</summary>

@@ -47,7 +47,7 @@ internal sealed partial class Evaluator
         foreach (var (place, held) in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && v.Value is ConstantValue { IsNull: false } && IsSettable(v.Key.Member)).Select(v => (v.Key, v.Value)).ToArray())
         {
             if (place.Member is ISymbol member && IsFlag(member.HeldType()) && (isCalledBack && IsSetByAnybody(member) || IsSetElsewhere(member, held, at)))
-                S.Remove(place);
+                ForgetFlag(place, member);
         }
 
         foreach (var place in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && Assumptions.IsPlain(v.Value) && IsSettable(v.Key.Member) && IsComparedAfter(at, (ISymbol)v.Key.Member!)).Select(v => v.Key).ToArray())
