@@ -22,7 +22,7 @@ internal static class Life
     public static Exception? Run(Type type, Ledger ledger)
     {
         using var turns = new OneAtATime();
-        var methods = type.GetMethods(BindingFlags.Public | BindingFlags.Instance).Where(method => method.DeclaringType != typeof(object) && !method.IsSpecialName).OrderBy(method => method.Name, StringComparer.Ordinal)
+        var methods = type.GetMethods(BindingFlags.Public | BindingFlags.Instance).Where(method => method.DeclaringType == type || method.Name == nameof(IDisposable.Dispose)).OrderBy(method => method.Name, StringComparer.Ordinal)
             .ToLookup(method => method.Name is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync));
         var others = methods[false].ToArray();
         var keeper = Activator.CreateInstance(type, new Cache(), new Trace(), new Sink());

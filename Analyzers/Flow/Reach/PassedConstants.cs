@@ -46,10 +46,14 @@ internal sealed class PassedConstants(AnalysisContext context)
     /// </summary>
     public bool AreAllFollowed(IMethodSymbol method)
     {
+        if (method is { MethodKind: MethodKind.PropertySet, AssociatedSymbol: IPropertySymbol { IsIndexer: false, DeclaredAccessibility: Accessibility.Private, ExplicitInterfaceImplementations.IsEmpty: true } property })
+            return context.Contracts.For(property) == MemberContract.None && MentionsOf(property).Any() && !MentionsOf(property).Any(IsInLambda);
         if (!HasKnownCallers(method) || method.DeclaringSyntaxReferences is not [var reference])
             return false;
         var mentions = MentionsOf(method).Where(name => name.SyntaxTree != reference.SyntaxTree || !reference.Span.Contains(name.Span)).ToArray();
-        return mentions.Length > 0 && mentions.All(name => CallOf(name) is not null && !name.Ancestors().OfType<AnonymousFunctionExpressionSyntax>().Any());
+        return mentions.Length > 0 && mentions.All(name => CallOf(name) is not null && !IsInLambda(name));
+
+        static bool IsInLambda(SyntaxNode name) => name.Ancestors().OfType<AnonymousFunctionExpressionSyntax>().Any();
     }
 
     /// <summary><c>_pump = PumpAsync();</c> goes on when others have filled what its caller knew to be empty.</summary>
@@ -117,9 +121,9 @@ internal sealed class PassedConstants(AnalysisContext context)
         return symbol as IMethodSymbol;
     }
 
-    private IEnumerable<SimpleNameSyntax> MentionsOf(IMethodSymbol method) =>
-        ScopeOf(method).SelectMany(scope => scope.DescendantNodes()).OfType<SimpleNameSyntax>().Where(name => name.Identifier.ValueText == method.Name &&
-            SymbolEqualityComparer.Default.Equals(context.Graphs.ModelOf(name.SyntaxTree).GetSymbolInfo(name, context.CancellationToken).Symbol?.OriginalDefinition, method.OriginalDefinition));
+    private IEnumerable<SimpleNameSyntax> MentionsOf(ISymbol member) =>
+        ScopeOf(member).SelectMany(scope => scope.DescendantNodes()).OfType<SimpleNameSyntax>().Where(name => name.Identifier.ValueText == member.Name &&
+            SymbolEqualityComparer.Default.Equals(context.Graphs.ModelOf(name.SyntaxTree).GetSymbolInfo(name, context.CancellationToken).Symbol?.OriginalDefinition, member.OriginalDefinition));
 
     private static State Begin(State entry, ImmutableArray<PassedConstant> way)
     {
@@ -155,9 +159,9 @@ internal sealed class PassedConstants(AnalysisContext context)
         method.MethodKind is MethodKind.Ordinary or MethodKind.LocalFunction && !method.IsVirtual && !method.IsOverride && !method.IsAbstract && Evaluator.IsPrivate(method) &&
         !method.ContainingType.AllInterfaces.SelectMany(i => i.GetMembers(method.Name)).Any();
 
-    private IEnumerable<SyntaxNode> ScopeOf(IMethodSymbol method)
+    private IEnumerable<SyntaxNode> ScopeOf(ISymbol member)
     {
-        ISymbol scope = method.ContainingType;
+        ISymbol scope = member.ContainingType;
         while (scope.ContainingType is { } outer)
             scope = outer;
         return scope.DeclaringSyntaxReferences.Select(reference => reference.GetSyntax(context.CancellationToken)).Select(node => scope is INamedTypeSymbol { IsFileLocal: true } ? node.SyntaxTree.GetRoot(context.CancellationToken) : node).Distinct();

@@ -133,6 +133,11 @@ internal sealed record CopyObject(
     /// <summary>Something was done to it that whoever owns it does as well.</summary>
     public bool IsDoneInPlace => ReportedInPlace is not null || ReleasedInPlace is not null || StoredAgain is not null;
 
+    /// <summary>A summary of no copies at all: nothing was done to it, and nothing is left to do.</summary>
+    public bool StandsForNone => this is { IsMany: true, IsBorrowed: false, Dangling: PortionStates.None, NonDangling: PortionStates.None, Release: ReleaseStates.None };
+
+    public CopyObject StandingForNone() => this with { Dangling = PortionStates.None, NonDangling = PortionStates.None, Release = ReleaseStates.None, IsPartlyReported = false };
+
     /// <summary>A range of its entries that was reported, or is empty, with those before it.</summary>
     /// <param name="isComplete">Together they are all of its entries, in each of the portions.</param>
     public CopyObject WithCounted(MemoryPortion portions, SliceRange range, out bool isComplete)

@@ -453,17 +453,13 @@ internal static partial class Assumptions
         void BecomeSizeOfOne(CopyObject[] copies, bool isOneThere)
         {
             foreach (var copy in copies)
-                state.Put(isOneThere ? StandingForNone(copy) : copy with { IsMany = false });
+                state.Put(isOneThere ? copy.StandingForNone() : copy with { IsMany = false });
         }
 
         bool IsOfMany(Value part) => part is ReferenceValue reference
             ? state.Object(reference.Id) is { IsMany: true }
             : part is AmountValue { Terms.Length: > 0 } sizes && sizes.Terms.All(size => state.Object(size.Copy) is CopyObject { IsMany: true });
     }
-
-    /// <summary>There is no such copy at all: nothing was done to it, and nothing is left to do.</summary>
-    private static CopyObject StandingForNone(CopyObject summary) =>
-        summary with { Dangling = PortionStates.None, NonDangling = PortionStates.None, Release = ReleaseStates.None, IsPartlyReported = false };
 
     /// <summary>What a collection would hold, at any depth, is not there, nor is what it would hold the sizes of.</summary>
     private static void WaiveAll(State state, IEnumerable<Value> items, HashSet<int> seen)
@@ -474,11 +470,11 @@ internal static partial class Assumptions
             item.Visit(part =>
             {
                 if (state.Object<CopyObject>(part) is { IsMany: true } none)
-                    state.Put(StandingForNone(none));
+                    state.Put(none.StandingForNone());
                 else if (part is AmountValue sizes)
                 {
                     foreach (var measured in sizes.Terms.Where(term => !term.IsPart).Select(term => state.Object(term.Copy)).OfType<CopyObject>().Where(copy => copy.IsMany).Distinct().ToArray())
-                        state.Put(StandingForNone(measured));
+                        state.Put(measured.StandingForNone());
                 }
                 else if (state.Object<CopyObject>(part) is { } held)
                 {

@@ -41,7 +41,6 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     private readonly Dictionary<int, HashSet<object>> _sampled = new();
     private readonly Dictionary<Variable, long> _floors = new();
     private Agreement _agreement = Agreement.AllButConditions;
-    private bool _isEntered;
 
     /// <summary>States were joined that differ in what is owed: a fault of one of them may not show.</summary>
     public bool HasBlurred => _agreement > Agreement.Duties;
@@ -54,9 +53,8 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     /// <param name="isEntered">At the head of a loop: the state comes from before the loop, not from a round of it.</param>
     public bool Add(State state, bool isEntered = false)
     {
-        _isEntered = isEntered;
         if (isSteady is not null)
-            Widen(state);
+            Widen(state, isEntered);
         if (TakesSamples)
             return Sample(state);
         if (_joined.Count > 0)
@@ -205,15 +203,15 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     /// A value that keeps changing round after round, a number that is counted up or the next node of a list, is any value; those
     /// that hold or measure a copy are left as they are, since there are only as many as there are copies.
     /// </summary>
-    private void Widen(State state)
+    private void Widen(State state, bool isEntered)
     {
         foreach (var pair in state.Variables.ToArray())
-            Widen(state, pair.Key, pair.Value, value => state.Set(pair.Key, value));
+            Widen(state, isEntered, pair.Key, pair.Value, value => state.Set(pair.Key, value));
         foreach (var id in state.Objects.Values.OfType<ContainerObject>().Where(c => c is { IsTally: true, IsExact: true, Keyed.Length: 0 }).Select(c => c.Id).ToArray())
         {
             // A count that stands beside sums, `perKind[2]++`.
             for (var i = 0; state.Object(id) is ContainerObject tally && i < tally.Items.Length; i++)
-                Widen(state, new Variable(new ReferenceValue(id), i), tally.Items[i], value => state.Put(tally with { Items = tally.Items.Items.SetItem(i, value) }));
+                Widen(state, isEntered, new Variable(new ReferenceValue(id), i), tally.Items[i], value => state.Put(tally with { Items = tally.Items.Items.SetItem(i, value) }));
         }
 
         // What no variable leads to straight, a list in a dictionary, is not told apart by its size.
@@ -273,14 +271,14 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     }
 
     /// <param name="place">The variable, or for a part of a tuple or record the place of the whole and the part's number.</param>
-    private void Widen(State state, Variable place, Value value, Action<Value> set)
+    private void Widen(State state, bool isEntered, Variable place, Value value, Action<Value> set)
     {
         if (value is TermValue { Kind: TermKind.Tuple } whole)
         {
             for (var i = 0; i < whole.Arguments.Length; i++)
             {
                 var number = i;
-                Widen(state, new Variable(place, number), whole[number], part => set(whole = new TermValue(whole.Kind, whole.Data, whole.Arguments.SetItem(number, part))));
+                Widen(state, isEntered, new Variable(place, number), whole[number], part => set(whole = new TermValue(whole.Kind, whole.Data, whole.Arguments.SetItem(number, part))));
             }
 
             return;
@@ -302,7 +300,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
             if (values.Contains(value))
                 return;
             // What the loop does not change differs only in what it was entered with.
-            if (values.Count < MostOf(state, value) || (values.Count < DistinctValues && place.Owner is ISymbol local && (_isEntered || isSteady!(local))))
+            if (values.Count < MostOf(state, value) || (values.Count < DistinctValues && place.Owner is ISymbol local && (isEntered || isSteady!(local))))
             {
                 values.Add(value);
                 return;

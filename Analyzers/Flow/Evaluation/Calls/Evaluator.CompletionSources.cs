@@ -33,6 +33,12 @@ internal sealed partial class Evaluator
                 AddItem(receiver!, task[0], call);
                 Complete(receiver!, call);
                 return Value.True;
+            // An owned one that can still be given up has no result.
+            case "TrySetException" or "TrySetCanceled" when source.Owner is not null || CopiesIn(receiver).Exists(copy => copy.Site.Kind == SiteKind.OwnedField):
+                if (source.IsEmpty == false || !_choices.Either())
+                    return Value.False;
+                Assumptions.BecomeEmpty(S, receiver!);
+                return Value.True;
             case "SetException" or "SetCanceled" or "TrySetException" or "TrySetCanceled":
                 S.Put(source with { RefusesNothing = false });
                 return null;

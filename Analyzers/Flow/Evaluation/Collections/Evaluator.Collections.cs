@@ -150,15 +150,10 @@ internal sealed partial class Evaluator
     private ContainerObject Changed(ContainerObject container)
     {
         ForgetAnswersOf(new ReferenceValue(container.Id));
-        var unmeasured = container.Anonymize(k => k.Key.Contains(IsSize)) with { Count = null, KeysFrom = null };
+        var unmeasured = container.Anonymize(k => k.Key.Contains(part => IsSize(part, container.Id))) with { Count = null, KeysFrom = null };
         S.Put(unmeasured);
-        if (!S.Holds(IsSize))
-        {
-            // What is known of a size that nobody has kept will not be asked again.
-            S.Forget(key => key.Contains(IsSize));
+        if (ForgetUnkeptSizes(container.Id))
             return unmeasured;
-        }
-
         if (container.Version < MaximumVersion)
             return container with { Version = container.Version + 1, Count = null, KeysFrom = null };
         var size = new TermValue(TermKind.Size, container.Version, new ReferenceValue(container.Id));
@@ -167,10 +162,19 @@ internal sealed partial class Evaluator
         S.Rewrite(Aged);
         return (ContainerObject)State.RewriteObject(container with { Count = null, KeysFrom = null }, Aged);
 
-        bool IsSize(Value value) => value is TermValue { Kind: TermKind.Size } term && term[0] is ReferenceValue reference && reference.Id == container.Id;
-
         Value? Aged(Value value) => value.Equals(size) ? any : null;
     }
+
+    /// <summary>What is known of the sizes of a collection will not be asked again where nobody has kept one; false where somebody has.</summary>
+    private bool ForgetUnkeptSizes(int collection)
+    {
+        if (S.Holds(value => IsSize(value, collection)))
+            return false;
+        S.Forget(key => key.Contains(part => IsSize(part, collection)));
+        return true;
+    }
+
+    private static bool IsSize(Value value, int collection) => value is TermValue { Kind: TermKind.Size, Arguments: [ReferenceValue measured] } && measured.Id == collection;
 
     private static ContainerObject WithKeyed(ContainerObject container, Value key, Value item)
     {

@@ -42,7 +42,10 @@ internal sealed partial class Evaluator
             .OrderBy(text => text, StringComparer.Ordinal));
     }
 
-    private string ToldOf(Value element) => S.Object<CopyObject>(element) is { } copy ? ToldOf(copy.Id, loop: null) : string.Empty;
+    private string ToldOf(Value element) => S.Object<CopyObject>(element) is { } copy ? ToldOf(copy.Id, loop: null)
+        : S.Object<InstanceObject>(element) is { IsHolder: true } holder ? ToldOf(holder.Id, loop: null)
+        : element is TermValue { Kind: TermKind.Tuple } row && row.Arguments.OfType<TermValue>().FirstOrDefault(column => column.Kind == TermKind.Member)?.Subject is ReferenceValue beside && row.Arguments.Contains(beside) ? ToldOf(beside)
+        : string.Empty;
 
     /// <summary>The code that follows the loop, here or where the method that it is in was called, asks about a member that the condition is on.</summary>
     private bool IsAskedAfter(Value condition, SyntaxNode loop)
@@ -226,8 +229,15 @@ internal sealed partial class Evaluator
             EnterElsewhere(group, element, new ReferenceValue(Ids.Derived(place, element.Id, role)));
     }
 
-    private ReferenceValue[] OnPage(Value group) =>
-        S.Object<ContainerObject>(group) is { Acquires: null } page ? page.Items.OfType<ReferenceValue>().Where(item => S.Object(item.Id) is CopyObject { IsMany: true }).ToArray() : Array.Empty<ReferenceValue>();
+    /// <summary>The many copies that are in the group's collections, rows or holders.</summary>
+    private ReferenceValue[] OnPage(Value group)
+    {
+        var items = S.Object<ContainerObject>(group) is { Acquires: null } page ? page.Items
+            : S.Object<InstanceObject>(group) is { IsHolder: true } holder ? HeldBy(holder)
+            : group is TermValue { Kind: TermKind.Tuple } row ? row.Arguments
+            : [];
+        return items.OfType<ReferenceValue>().Where(item => S.Object(item.Id) is CopyObject { IsMany: true }).ToArray();
+    }
 
     /// <summary>All that a collection held of what the loop has passed was entered there one by one.</summary>
     private void LeaveElsewhere(IterationObject iteration, ContainerObject container)

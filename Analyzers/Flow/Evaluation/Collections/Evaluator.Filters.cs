@@ -145,7 +145,7 @@ internal sealed partial class Evaluator
         settlesEach = ids.Length > 0 && ids.All(id => from.Object(id) is CopyObject { IsPending: true }) && outcomes.Count > 0 && outcomes.All(outcome => ids.All(id => outcome.State.Object(id) is CopyObject { IsPending: false, HasReport: true }));
         return outcomes
             .SelectMany(outcome => Assumptions.Assume(outcome.State, outcome.Value, dropped))
-            .Any(without => ids.Length == 0 || ids.Any(id => without.Object(id) is ContainerObject || IsLeft(without.Object(id)) || HoldsLeft(without, id)));
+            .Any(without => ids.Length == 0 || ids.Any(id => without.Object(id) is ContainerObject { IsEmpty: not true } || IsLeft(without.Object(id)) || HoldsLeft(without, id)));
 
         bool IsRowOfPending(Value row) => row is TermValue { Kind: TermKind.Tuple } && !CountedIn(row).Any() && CopiesIn(row).TrueForAll(copy => copy.IsPending);
 

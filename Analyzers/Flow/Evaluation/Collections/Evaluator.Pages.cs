@@ -100,7 +100,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The iteration over pages within which a loop counts from zero to their width: <c>for (var j = 0; j &lt; size; j++) Report(list[start + j]);</c></summary>
     private IterationObject? PageCountedBy(Value index, Value width, IOperation at) =>
-        IsLoopCondition(at) && IsIndex(index) && PagedBy(index) is null && IndexVariable(index, at)?.Owner is ILocalSymbol counter
+        S.Objects.Values.Any(around => around is IterationObject { Width: not null }) && IsLoopCondition(at) && IsIndex(index) && PagedBy(index) is null && IndexVariable(index, at)?.Owner is ILocalSymbol counter
             ? at.Syntax.Parent!.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Select(access => StartBeside(access.ArgumentList.Arguments[0].Expression, counter.Name))
                 .SelectMany(start => S.Variables.Where(v => start is not null && IsNamed(start, v.Key.Owner))).Select(start => PagedBy(start.Value)).FirstOrDefault(paged => width.Equals(paged?.Width))
             : null;

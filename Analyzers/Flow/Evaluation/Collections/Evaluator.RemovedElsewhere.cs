@@ -44,13 +44,16 @@ internal sealed partial class Evaluator
     /// <summary><c>_nodes.Remove(oldest.Id); trace.Report(oldest.Page);</c></summary>
     private void BecomeHolder(Value key, InstanceObject holder, IInvocationOperation remove)
     {
-        if (key is not TermValue { Kind: TermKind.Member, Data: ISymbol id, Subject: UnknownValue or TermValue { Kind: TermKind.Member } } asked || NamesAnother(id) ||
+        // What a getter gives of a captured parameter is known by the variable that has it.
+        var (found, id) = key is TermValue { Kind: TermKind.Member } asked ? (asked.Subject, asked.Data as ISymbol)
+            : S.Variables.Where(variable => variable.Key.Member is IParameterSymbol && variable.Value.Equals(key)).Select(variable => (variable.Key.Instance, variable.Key.Member as ISymbol)).FirstOrDefault();
+        if (found is not (UnknownValue or TermValue { Kind: TermKind.Member }) || id is null || NamesAnother(id) ||
             !SymbolEqualityComparer.Default.Equals(id.ContainingType.OriginalDefinition, holder.Type?.OriginalDefinition))
         {
             return;
         }
 
-        var (found, item) = (asked[0], new ReferenceValue(holder.Id));
+        var item = new ReferenceValue(holder.Id);
         foreach (var member in Context.Shapes.HeldMembers(holder.Type))
         {
             var borrowed = S.Get(Variable.Of(found, member));

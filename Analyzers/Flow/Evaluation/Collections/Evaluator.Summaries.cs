@@ -156,19 +156,13 @@ internal sealed partial class Evaluator
     /// <summary>How often the collection has changed tells nothing once none of its sizes is kept, nor does a part of it that was found to be empty.</summary>
     private ContainerObject WithoutPast(ContainerObject container)
     {
-        if (container.Version > 1 && !S.Holds(IsSize))
-        {
-            S.Forget(key => key.Contains(IsSize));
+        if (container.Version > 1 && ForgetUnkeptSizes(container.Id))
             container = container with { Version = 1 };
-        }
-
         return container.IsExact || container.Items.All(StandsForNone) || !container.Items.Any(StandsForNone) ? container : InEach(container, items => items.Where(item => !StandsForNone(item)));
-
-        bool IsSize(Value value) => value is TermValue { Kind: TermKind.Size } size && size[0] is ReferenceValue measured && measured.Id == container.Id;
     }
 
     private bool StandsForNone(Value item) =>
-        IsCopyOrRow(item) && ObjectsIn(item).ConvertAll(S.Object).OfType<CopyObject>().All(copy => copy is { IsMany: true, IsBorrowed: false, Dangling: PortionStates.None, NonDangling: PortionStates.None, Release: ReleaseStates.None });
+        IsCopyOrRow(item) && ObjectsIn(item).ConvertAll(S.Object).OfType<CopyObject>().All(copy => copy.StandsForNone);
 
     private List<int> ObjectsIn(Value value)
     {

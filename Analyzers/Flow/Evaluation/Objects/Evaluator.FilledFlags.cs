@@ -59,10 +59,11 @@ internal sealed partial class Evaluator
     {
         foreach (var field in FilledBy(flag).Select(found => Variable.Of(Value.This, found.Owned)))
         {
-            if (Value.False.Equals(S.Get(place)) && CopiesIn(S.Get(field)).TrueForAll(copy => copy.IsDischarged))
-                S.Remove(field);
-            else if (Value.True.Equals(S.Get(place)) && CopiesIn(S.Get(field)).TrueForAll(copy => copy is { IsDischarged: false, IsDoneInPlace: false }))
+            var held = CopiesIn(S.Get(field));
+            if (Value.True.Equals(S.Get(place)) && held.TrueForAll(copy => copy is { IsDischarged: false, IsDoneInPlace: false }))
                 LeaveToOwner(S, field);
+            else if (Value.False.Equals(S.Get(place)) && held.TrueForAll(copy => copy.IsDischarged))
+                S.Remove(field);
         }
 
         S.Remove(place);

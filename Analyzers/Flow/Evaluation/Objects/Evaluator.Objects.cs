@@ -87,12 +87,7 @@ internal sealed partial class Evaluator
                     id, isMany, source.Kind == SiteKind.Expression, items, IsExact: false, EquatableArray<KeyedItem>.Empty, IsEmpty: null, Owner: source.Owner));
                 return new ReferenceValue(id);
             case ShapeKind.Tuple:
-                return new TermValue(
-                    TermKind.Tuple,
-                    shape.Parts.Select(p => p.Name).ToArray(),
-                    shape.Parts.Select(p => p.Shape.HasCopies
-                        ? Make(p.Shape, source, part + "." + p.Name, isMany, inTask)
-                        : new UnknownValue(Ids.Of(Frame, source.Place, "part", part + "." + p.Name))).ToImmutableArray());
+                return MakeRow(shape, source, part, isMany, inTask);
             case ShapeKind.Node:
                 return LooseNode(Make(shape.Inner!, source, part, isMany, inTask));
             case ShapeKind.Holder:
@@ -100,6 +95,19 @@ internal sealed partial class Evaluator
             default:
                 return new UnknownValue(Ids.Of(Frame, source.Place, "value", part));
         }
+    }
+
+    /// <summary>Of the many rows of an owned collection each has its own key beside its copy: what a condition finds out about that, it finds out about the copy.</summary>
+    private TermValue MakeRow(Shape shape, Source source, string part, bool isMany, bool inTask)
+    {
+        var made = shape.Parts.Select(p => p.Shape.HasCopies ? Make(p.Shape, source, part + "." + p.Name, isMany, inTask) : null).ToArray();
+        var copy = isMany && source.Kind == SiteKind.OwnedField ? made.FirstOrDefault(column => S.Object<CopyObject>(column) is not null) : null;
+        return new TermValue(TermKind.Tuple, shape.Parts.Select(p => p.Name).ToArray(), [.. shape.Parts.Select((p, i) => made[i] ?? Plain(p.Name, i))]);
+
+        Value Plain(string name, int place) =>
+            copy is not null && (shape.Type is INamedTypeSymbol { IsTupleType: true } tuple ? tuple.TupleElements[place] : shape.Type.GetMembers(name).FirstOrDefault()) is { } column
+                ? new TermValue(TermKind.Member, column, copy)
+                : new UnknownValue(Ids.Of(Frame, source.Place, "part", part + "." + name));
     }
 
     private ReferenceValue MakeCopy(ITypeSymbol type, Source source, string part, bool isMany, bool inTask)
