@@ -12,6 +12,12 @@ internal sealed partial class Evaluator
     private Value EvaluateCompound(ICompoundAssignmentOperation compound)
     {
         var (old, operand) = EvaluateBoth(compound.Target, compound.Value);
+        if (compound.IsLifted && IsSumWithNull(old, operand))
+        {
+            Assign(compound.Target, Value.Null, compound);
+            return Value.Null;
+        }
+
         if (CallOperator(compound.OperatorMethod, compound, (old, compound.Target), (operand, compound.Value)) is not { } result)
             return Apply(compound, compound.OperatorKind, old, operand, compound.Value.Type, compound.IsChecked);
         if (!compound.OperatorMethod!.IsStatic)

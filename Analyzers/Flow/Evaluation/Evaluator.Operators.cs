@@ -37,8 +37,7 @@ internal sealed partial class Evaluator
             return binary.OperatorKind == BinaryOperatorKind.Equals ? equality : Not(equality);
         }
 
-        // A sum of which one part is null is null, whatever the other counts.
-        if (binary is { IsLifted: true, Type.OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } && ((left, right) is (ConstantValue { IsNull: true }, AmountValue) or (AmountValue, ConstantValue { IsNull: true })))
+        if (binary is { IsLifted: true, Type.OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } && IsSumWithNull(left, right))
             return Value.Null;
         MayOverflow(binary, binary.IsChecked);
         var combined = binary.IsTurned ? Combine(binary.Relation, right, left, binary, binary.IsChecked) : Combine(binary.OperatorKind, left, right, binary, binary.IsChecked);
@@ -50,6 +49,9 @@ internal sealed partial class Evaluator
 
         Value IsThere(IOperation operand, Value value) => operand.Type?.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T ? Not(IsNull(value)) : Value.True;
     }
+
+    /// <summary>A sum of which one part is null is null, whatever the other counts.</summary>
+    private static bool IsSumWithNull(Value left, Value right) => (left, right) is (ConstantValue { IsNull: true }, AmountValue) or (AmountValue, ConstantValue { IsNull: true });
 
     /// <summary><c>message.GetType() == typeof(Applied)</c> says that <c>message is Applied</c>, and of a sealed type no more.</summary>
     private Value? AsksForType(IBinaryOperation binary, Value left, Value right)
