@@ -8,6 +8,9 @@ public sealed class ProofTests
 {
     private const int ProgramsPerTest = 100;
 
+    /// <summary>Fewer, since an owner is run for hundreds of lives.</summary>
+    private const int ProgramsPerGrammar = 40;
+
     /// <summary>The first seed of each test.</summary>
     public static TheoryData<int> FirstSeeds => [.. Enumerable.Range(0, 20).Select(i => 1 + (i * ProgramsPerTest))];
 
@@ -36,7 +39,7 @@ public sealed class ProofTests
 
     [Theory]
     [MemberData(nameof(Grammars))]
-    public Task ProgramsOfAGrammar_AnalyzedAndRun_Agree(string grammar) => AgreeAsync(1, Grammar.Named(grammar).Generate);
+    public Task ProgramsOfAGrammar_AnalyzedAndRun_Agree(string grammar) => AgreeAsync(1, Grammar.Named(grammar).Generate, ProgramsPerGrammar);
 
     [Theory]
     [InlineData("", true)]
@@ -127,16 +130,16 @@ public sealed class ProofTests
         Assert.Empty(judgement.Disagreements);
     }
 
-    private static async Task AgreeAsync(int firstSeed, Func<int, ProofProgram> generate)
+    private static async Task AgreeAsync(int firstSeed, Func<int, ProofProgram> generate, int count = ProgramsPerTest)
     {
-        var seeds = Enumerable.Range(firstSeed, ProgramsPerTest).ToArray();
-        var halves = await Task.WhenAll(seeds.Chunk(ProgramsPerTest / 2).Select(half => Task.Run(
+        var seeds = Enumerable.Range(firstSeed, count).ToArray();
+        var halves = await Task.WhenAll(seeds.Chunk(count / 2).Select(half => Task.Run(
             async () => await ProgramJudge.JudgeAsync([.. half.Select(generate)], TestContext.Current.CancellationToken),
             TestContext.Current.CancellationToken)));
         var judgements = halves.SelectMany(half => half).ToArray();
 
         // The test would be empty if programs did not compile.
-        Assert.True(judgements.Count(judgement => judgement.Truth is not null) > ProgramsPerTest * 9 / 10);
+        Assert.True(judgements.Count(judgement => judgement.Truth is not null) > count * 9 / 10);
         Assert.Contains(judgements, judgement => judgement.Truth is { } truth && truth.Sites.Values.Any(site => site.Faults.Count > 0));
         var wrong = judgements.FirstOrDefault(judgement => !judgement.Disagreements.IsEmpty);
         if (wrong is not null)
