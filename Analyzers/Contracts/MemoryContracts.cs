@@ -128,6 +128,11 @@ internal sealed class MemoryContracts
     /// <summary>Whether a marked extension member has the name, so that it may be meant where the receiver's type has another of that name.</summary>
     public bool ExtendsBy(string name) => _extensions.Contains(name);
 
+    /// <summary>The members of a type that code at the position can name, and of its extension members those that may be marked: to reduce all of them takes long.</summary>
+    public IEnumerable<ISymbol> MembersInReach(SemanticModel model, int position, ITypeSymbol type) => model.LookupSymbols(position, type)
+        .Concat(_extensions.OrderBy(static name => name, StringComparer.Ordinal).SelectMany(name => model.LookupSymbols(position, type, name, includeReducedExtensionMethods: true)))
+        .Distinct(SymbolEqualityComparer.Default);
+
     /// <summary>Whether the member has a contract because the project's own annotation files say so.</summary>
     public bool IsAnnotated(ISymbol definition) => _annotatedMembers.Contains(definition);
 

@@ -172,7 +172,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
         {
             // A member that only throws is not written yet.
             var result = evaluator.Run(frame, new[] { begin });
-            var exits = result.Normal.Count == 0 ? [] : result.Normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit).Select(exit => exit.State)).ToList();
+            var exits = result.Normal.Count == 0 ? [] : result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false }).Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit).Select(exit => exit.State)).ToList();
             foreach (var member in members)
                 results[member] = Judge(type, method, member, exits);
         }

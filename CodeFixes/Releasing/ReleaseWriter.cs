@@ -43,5 +43,5 @@ internal static class ReleaseWriter
         method.ReducedFrom is null ? fault.Source.Contracts.For(method).ReleasesReceiver : fault.Source.Contracts.For(method.ReducedFrom).Parameter(0).Releases;
 
     private static IEnumerable<IMethodSymbol> MethodsOf(Fault fault, CopyPlace place, ITypeSymbol type) =>
-        fault.Source.Model.LookupSymbols(place.Position, type, name: null, includeReducedExtensionMethods: true).OfType<IMethodSymbol>();
+        fault.Source.Contracts.MembersInReach(fault.Source.Model, place.Position, type).OfType<IMethodSymbol>();
 }

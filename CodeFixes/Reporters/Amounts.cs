@@ -41,7 +41,7 @@ internal static class Amounts
 
     private static IEnumerable<(ISymbol Member, MemoryPortion Portion)> Members(ITypeSymbol type, SemanticModel model, MemoryContracts contracts, int position)
     {
-        foreach (var member in model.LookupSymbols(position, type, name: null, includeReducedExtensionMethods: true))
+        foreach (var member in contracts.MembersInReach(model, position, type))
         {
             if (!member.IsStatic && contracts.For((member as IMethodSymbol)?.ReducedFrom ?? member).Bytes is { } portion && IsReadable(member))
                 yield return (member, portion);

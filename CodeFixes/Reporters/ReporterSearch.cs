@@ -58,7 +58,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
 
     /// <summary>The reporting members of a value's type.</summary>
     public IEnumerable<Reporter> MembersOf(string receiver, ITypeSymbol holder, ITypeSymbol? copy, int rank) =>
-        _model.LookupSymbols(position, holder, name: null, includeReducedExtensionMethods: true)
+        source.Contracts.MembersInReach(_model, position, holder)
             .OfType<IMethodSymbol>()
             .Where(static method => !method.IsStatic || method.ReducedFrom is not null)
             .SelectMany(method => As(receiver + ".", method, copy, rank));

@@ -3,10 +3,10 @@ using System.Diagnostics;
 using MemTrace.Analyzers.Tests.Corpus;
 using MemTrace.Analyzers.Tests.Corpus.Styles;
 
-// Usage: [--list] [--compile-only] [--compiled] [--oblivious] [--slowest] [--styles[=NAME,…]] [--sample=FIRST/OF] [part of a case's display name]...
+// Usage: [--list] [--compile-only] [--compiled] [--oblivious] [--slowest[=N]] [--styles[=NAME,…]] [--sample=FIRST/OF] [part of a case's display name]...
 // Prints each case that is decided wrong, with what is unexpected and what is missing. Exit code 1 if there is one.
 // --compiled: the vocabulary is compiled with each case. --oblivious: nullable reference types are off.
-// --slowest: names the ten cases that took longest, compilation included.
+// --slowest: names the cases that took longest, ten or so many, compilation included.
 // --styles: decides the cases in other styles instead, all or those named, and prints each program whose verdict has moved. --sample: takes one case of so many.
 var list = args.Contains("--list");
 var compileOnly = args.Contains("--compile-only");
@@ -57,9 +57,9 @@ await Parallel.ForEachAsync(cases, async (@case, _) =>
 var wrong = cases.Select(@case => verdicts[@case]).Where(verdict => !verdict.IsRight).ToArray();
 foreach (var verdict in wrong)
     Console.WriteLine(verdict.Describe());
-if (args.Contains("--slowest"))
+if (Option("--slowest") is { } shown)
 {
-    foreach (var (@case, time) in times.OrderByDescending(pair => pair.Value).Take(10))
+    foreach (var (@case, time) in times.OrderByDescending(pair => pair.Value).Take(shown.Select(int.Parse).FirstOrDefault(10)))
         Console.WriteLine($"{time.TotalMilliseconds,8:0} ms  {@case.DisplayName}");
 }
 

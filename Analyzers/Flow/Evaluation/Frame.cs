@@ -31,6 +31,9 @@ internal sealed class Frame(IMethodSymbol? method, ISymbol owner, BodyGraph body
     /// <summary>The place in this frame, and the calls that have led here.</summary>
     public IEnumerable<SyntaxNode> PlacesLeadingTo(SyntaxNode place) => Call is null || Caller is null ? [place] : Caller.PlacesLeadingTo(Call.Syntax).Prepend(place);
 
+    /// <summary>Who looks at the end of the task that the call starts, once that was asked.</summary>
+    public TaskWatch? Watch { get; set; }
+
     /// <summary>The block of the caller in which the call stands, for what is live after it.</summary>
     public int CallerBlock { get; set; }
 

@@ -16,6 +16,9 @@ internal sealed record Thrown(bool IsExplicit, ITypeSymbol? Type, SyntaxNode Sou
     /// <summary>The types of the handlers that have not taken it: it is of none of them, nor of one derived from them.</summary>
     public ImmutableArray<ITypeSymbol> OtherThan { get; init; } = ImmutableArray<ITypeSymbol>.Empty;
 
+    /// <summary>It has ended a task that had a copy to discharge.</summary>
+    public bool LeavesUndone { get; init; }
+
     public bool Equals(Thrown? other) =>
         other is not null && other.IsExplicit == IsExplicit && other.IsCaught == IsCaught && SymbolEqualityComparer.Default.Equals(other.Type, Type) &&
         other.OtherThan.SequenceEqual<ITypeSymbol, ITypeSymbol>(OtherThan, SymbolEqualityComparer.Default);

@@ -11,19 +11,19 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Objects that an owned field holds for the copies in their members.</summary>
 internal sealed partial class TypeShapes
 {
-    private readonly TypeShapes? _owned = isOwned || isReleased ? null : new(contracts, isOwned: true);
-
     private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<ISymbol>> _heldMembers = new(SymbolEqualityComparer.Default);
+
+    private TypeShapes Owned => field ??= new(contracts, plain: this);
 
     /// <summary>
     /// The shape of what an owned field holds. A node that leads to others of its kind is followed in a collection, which has them all; the first of a chain stands for the chain.
     /// </summary>
     public Shape OfOwned(ITypeSymbol type) =>
-        !Of(type).HasCopies && _owned!.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape : OfMarked(type);
+        !Of(type).HasCopies && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape : OfMarked(type);
 
     /// <summary>The fields, properties and captured parameters in which an object of the type has copies that it does not own itself.</summary>
     public ImmutableArray<ISymbol> HeldMembers(ITypeSymbol? type) => type is null ? [] : _heldMembers.GetOrAdd(
-        type, holder => _owned!.Of(holder) is { Kind: ShapeKind.Holder } shape ? [.. StoredIn(holder).Where(member => shape.Parts.Any(part => part.Name == member.Name))] : []);
+        type, holder => Owned.Of(holder) is { Kind: ShapeKind.Holder } shape ? [.. StoredIn(holder).Where(member => shape.Parts.Any(part => part.Name == member.Name))] : []);
 
     private Shape OfHolder(INamedTypeSymbol type, int depth)
     {
@@ -32,11 +32,8 @@ internal sealed partial class TypeShapes
         if (type.InstanceConstructors.Any(constructor => contracts.For(constructor).Tracks is not null))
             return Empty(type);
         var stored = StoredIn(type).ToLookup(member => contracts.For(member).Owns is not null);
-        var parts = stored[false].Where(member => !IsLink(member, type)).Select(member => (member.Name, Shape: FindWithin(member.HeldType()))).Where(part => part.Shape.HasCopies).ToImmutableArray();
+        var parts = stored[false].Where(member => !IsLink(member, type)).Select(member => (member.Name, Shape: plain!.Find(member.HeldType(), depth + 1))).Where(part => part.Shape.HasCopies).ToImmutableArray();
         return parts.IsEmpty && !stored[true].Any() ? Empty(type) : new Shape(ShapeKind.Holder, type, null, parts);
-
-        // What a holder refers to, its parent or its store, is no part of it: holders are not looked into here.
-        Shape FindWithin(ITypeSymbol held) => new TypeShapes(contracts, isReleased).Find(held, depth + 1);
     }
 
     private static bool IsLink(ISymbol member, ITypeSymbol type) => SymbolEqualityComparer.Default.Equals(member.HeldType(), type);

@@ -50,15 +50,17 @@ internal sealed record Shape(ShapeKind Kind, ITypeSymbol Type, Shape? Inner, Imm
 
 /// <summary>Finds the shape of types: which part of a value is the copy.</summary>
 /// <param name="isReleased">What can only be released is a copy as well: <c>[TracksMemory(None)] List&lt;Session&gt; Open()</c>, where no report takes a session.</param>
-/// <param name="isOwned">What an owned field holds is looked into: <c>[OwnsMemory] List&lt;Node&gt; _nodes</c>, where a node has a copy.</param>
-internal sealed partial class TypeShapes(MemoryContracts contracts, bool isReleased = false, bool isOwned = false)
+/// <param name="plain">
+/// Given where what an owned field holds is looked into, <c>[OwnsMemory] List&lt;Node&gt; _nodes</c>: it tells the shapes of a node's members, since what a holder refers to, its parent or its store, is no part of it.
+/// </param>
+internal sealed partial class TypeShapes(MemoryContracts contracts, bool isReleased = false, TypeShapes? plain = null)
 {
     private const int MaximumDepth = 4;
 
     private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
 
     /// <summary>For types in which nothing can be reported.</summary>
-    private readonly TypeShapes? _released = isReleased ? null : new(contracts, isReleased: true, isOwned);
+    private readonly TypeShapes? _released = isReleased ? null : new(contracts, isReleased: true, plain?._released);
 
     /// <summary>The shape of the type; where nothing inside qualifies, nothing.</summary>
     public Shape Of(ITypeSymbol? type)
@@ -133,7 +135,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
                 depth);
         }
 
-        return isOwned ? OfHolder(named, depth) : Empty(type);
+        return plain is not null ? OfHolder(named, depth) : Empty(type);
     }
 
     /// <summary>The record's properties and those of the records that it derives from; a name counts once.</summary>

@@ -47,7 +47,7 @@ internal sealed class PassedConstants(AnalysisContext context)
     public bool AreAllFollowed(IMethodSymbol method)
     {
         if (method is { MethodKind: MethodKind.PropertySet, AssociatedSymbol: IPropertySymbol { IsIndexer: false, DeclaredAccessibility: Accessibility.Private, ExplicitInterfaceImplementations.IsEmpty: true } property })
-            return context.Contracts.For(property) == MemberContract.None && MentionsOf(property).Any() && !MentionsOf(property).Any(IsInLambda);
+            return context.Contracts.For(property) == MemberContract.None && MentionsOf(property).ToArray() is { Length: > 0 } uses && !uses.Any(IsInLambda);
         if (!HasKnownCallers(method) || method.DeclaringSyntaxReferences is not [var reference])
             return false;
         var mentions = MentionsOf(method).Where(name => name.SyntaxTree != reference.SyntaxTree || !reference.Span.Contains(name.Span)).ToArray();

@@ -210,7 +210,7 @@ internal sealed partial class Evaluator
         var block = frame.Block;
         for (var current = frame; current is not null; (block, current) = (current.CallerBlock, current.Caller))
         {
-            if (current.Body.ObservesExceptions(block))
+            if (current.Body.ObservesExceptions(block) || WatchOf(current) != TaskWatch.None)
                 return true;
         }
 

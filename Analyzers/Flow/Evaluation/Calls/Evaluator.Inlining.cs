@@ -227,21 +227,35 @@ internal sealed partial class Evaluator
         // Calls in a row multiply their exits: beyond a few, those that agree in what is owed are one.
         if (left.Count > MaximumExits && !_takesSamples)
             left.ForEach(LoosenElements);
-        foreach (var state in Merged(left, MaximumExits, frame, "left"))
+        var failed = new List<State>();
+        foreach (var (state, thrown) in result.Thrown)
+        {
+            var fault = AsFault(frame, state, thrown);
+            LeaveToConstructor(state, method, arguments);
+            ForgetOwn(frame, state, method);
+            LeaveFilled(frame, state, thrown);
+            TakeBack(frame, state);
+            if (fault is null)
+            {
+                _throws.Add((state, thrown));
+            }
+            else if (!state.IsDead)
+            {
+                state.Set(Variable.Result(frame), fault);
+                state.Unwinding = before.Unwinding;
+                Collect(state, thrown.Source.GetLocation(), null);
+                failed.Add(state);
+            }
+        }
+
+        if (failed.Count > 0 && WatchOf(frame) != TaskWatch.None)
+            left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)))));
+        foreach (var state in Merged(left, MaximumExits, frame, "left").Concat(Merged(failed, MaximumExits, frame, "failed")))
         {
             var value = state.Get(Variable.Result(frame)) ?? Unknown(frame.Call!);
             state.Remove(Variable.Result(frame));
             if (seen.Add((state, value)))
                 exits.Add(new Exit(state, value));
-        }
-
-        foreach (var (state, thrown) in result.Thrown)
-        {
-            LeaveToConstructor(state, method, arguments);
-            ForgetOwn(frame, state, method);
-            LeaveFilled(frame, state, thrown);
-            TakeBack(frame, state);
-            _throws.Add((state, thrown));
         }
 
         return exits;

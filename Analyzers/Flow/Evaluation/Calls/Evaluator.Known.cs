@@ -20,7 +20,8 @@ internal sealed partial class Evaluator
         if (method.ContainingType is not { } type || !IsSystem(type))
             return null;
         var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
-        if (FillsPlainValues(call, method, receiver, values))
+        WaitForFault(method, receiver, values);
+        if (S.IsDead || FillsPlainValues(call, method, receiver, values))
             return Value.Null;
         if (AnswerByActing(call, method, receiver, values) is { } acted)
             return acted;
@@ -235,6 +236,8 @@ internal sealed partial class Evaluator
             isExact = container.IsExact;
         }
 
+        if (tasks.FirstOrDefault(task => FaultIn(task) is not null) is { } failed)
+            return failed;
         var reads = tasks.SelectMany(ReadsIn).ToArray();
         var results = tasks.Select(t => t is TermValue { Kind: TermKind.Task } task ? task[0] : t).ToArray();
         foreach (var copy in results.SelectMany(CopiesIn).ToArray())

@@ -40,9 +40,10 @@ internal sealed partial class Evaluator
     private Value? ForEachApart(Value source, Value closure, IOperation at)
     {
         var reads = new HashSet<Value>();
+        var earlier = FaultOn(S);
         if (!ForEach(source, closure, at, result => reads.UnionWith(ReadsIn(result))))
             return null;
-        return WithReads(new TermValue(TermKind.Task, null, Value.Null), reads);
+        return WithReads(new TermValue(TermKind.Task, null, FaultOn(S) is { } thrown && earlier is null ? Fault(thrown) : Value.Null), reads);
     }
 
     /// <summary>Each thread carries a value of its own from element to element, and hands it to the last delegate: as one thread does.</summary>

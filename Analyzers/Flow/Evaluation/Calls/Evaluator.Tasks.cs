@@ -20,6 +20,7 @@ internal sealed partial class Evaluator
             NoteSuspension(await, null);
         var isMadeThere = MadeBy(await);
         var task = EvaluateAwaited(await.Operation, isMadeThere);
+        AwaitFault(task, await);
         if (S.IsDead)
             return Value.Null;
         if (!isStep && !HasArrived(task))
@@ -51,6 +52,8 @@ internal sealed partial class Evaluator
     /// <summary>Who waits for a task that fails has no copy from it.</summary>
     private void MayFail(Value task, IOperation at)
     {
+        if (Succeeds(task) || FaultIn(task) is not null)
+            return;
         var outer = S;
         S = S.Clone();
         if (task is TermValue { Kind: TermKind.Task } failed)
@@ -78,6 +81,7 @@ internal sealed partial class Evaluator
     private Value ResultOf(TermValue task, IOperation at)
     {
         WaitFor(task, at);
+        ThrowFault(task, isWrapped: at is IPropertyReferenceOperation);
         return Arrive(task[0]);
     }
 
@@ -103,7 +107,7 @@ internal sealed partial class Evaluator
     {
         task = Start(task, Array.Empty<Value>(), call) ?? task;
         var options = (TaskContinuationOptions)(call.Arguments.FirstOrDefault(a => a.Parameter?.Type.Name == nameof(TaskContinuationOptions))?.Value.ConstantValue.Value as int? ?? 0);
-        var outcome = OutcomeOf(task);
+        var outcome = AskStatus(task) is { } ended ? new ConstantValue((long)ended) : (Value)OutcomeOf(task);
         var hasSucceeded = Is(TaskStatus.RanToCompletion);
         var given = task;
         if (options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion))
@@ -111,7 +115,7 @@ internal sealed partial class Evaluator
             TaskStatus? asked = options.HasFlag(TaskContinuationOptions.OnlyOnFaulted) ? TaskStatus.Faulted : options.HasFlag(TaskContinuationOptions.OnlyOnCanceled) ? TaskStatus.Canceled : null;
             if (!Choose(asked is { } status ? Is(status) : Not(hasSucceeded)))
                 return new TermValue(TermKind.Task, null, Unknown(call));
-            if (task is TermValue { Kind: TermKind.Task } failed)
+            if (task is TermValue { Kind: TermKind.Task } failed && outcome is not ConstantValue)
                 given = Failed(failed, asked);
         }
         else if (options.HasFlag(TaskContinuationOptions.NotOnFaulted))
@@ -122,7 +126,7 @@ internal sealed partial class Evaluator
         }
         else
         {
-            given = Completed(task, arguments);
+            given = outcome is ConstantValue ? task : Completed(task, arguments);
         }
 
         return RunAfter(task, () => InvokeApart(arguments[0], WithState(arguments, given), call), out var earlier) is { } result
@@ -179,7 +183,7 @@ internal sealed partial class Evaluator
     private void NoteSuspension(IOperation at, Value? except, Func<CopyObject, bool>? isMadeThere = null)
     {
         // What waits on the way of an exception alone, while an `await foreach` is wound up, is a matter of the rules for exceptions.
-        if (S.Unwinding is { IsExplicit: false })
+        if ((S.Unwinding ?? FaultOn(S)) is { IsExplicit: false })
             return;
         var own = new HashSet<int>(CopiesIn(except)
             .Concat(except is null ? new() : CopiesOfDelegates(except))
@@ -188,11 +192,31 @@ internal sealed partial class Evaluator
             .Concat(S.Objects.Values.OfType<IterationObject>().SelectMany(i => i.ToCome).SelectMany(CopiesIn))
             .Select(c => c.Id)
             .Concat(except is null ? Enumerable.Empty<int>() : AwaitedBy(at) is IInvocationOperation { TargetMethod: var called } && IsPrivate(called) ? CountedWithin(except) : CountedIn(except)));
-        foreach (var copy in S.Copies)
+        var waiting = WaitingWith(Frame, S);
+        foreach (var copy in S.Copies.Where(copy => waiting?.Contains(copy.Id) != false))
         {
             if (copy.IsPending && !copy.IsInTask && !copy.IsBorrowed && copy.Whole == 0 && !copy.IsImprecise && !own.Contains(copy.Id) && isMadeThere?.Invoke(copy) != true && !IsMadeBeside(copy) && !IsMadeMeanwhile(copy, at))
                 Verdict.Note(Verdict.Of(copy.Site).HeldAcross, at.Syntax.GetLocation(), S.Path, copy.Missing, string.Empty);
         }
+    }
+
+    /// <summary>The objects that a task can name whose caller goes on meanwhile; null where all code up to the root waits.</summary>
+    private static HashSet<int>? WaitingWith(Frame innermost, State state)
+    {
+        var frames = new List<Frame> { innermost };
+        while (frames[frames.Count - 1] is var last && !GoesOnAsTask(last))
+        {
+            if (last.Caller is null)
+                return null;
+            frames.Add(last.Caller);
+        }
+
+        return Reach(state, except: variable => variable.Key.Owner switch
+        {
+            Frame owner => !frames.Contains(owner),
+            ISymbol local => !frames.Exists(frame => frame.Body.Variables.Contains(local, SymbolEqualityComparer.Default)),
+            var owner => owner is not Value,
+        }).Objects;
     }
 
     /// <summary>What is awaited has made the copy itself, and left it in a collection: <c>await ReadAsync(cache, pages);</c></summary>

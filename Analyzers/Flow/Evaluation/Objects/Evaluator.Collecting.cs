@@ -283,7 +283,7 @@ internal sealed partial class Evaluator
 
         var isPart = copy.IsPartlyReported || (missing != MemoryPortion.None && missing != copy.Site.Portion);
         Verdict.Lose(copy.Site, new Loss(
-            missing, isPart, needsRelease, state.Path, at ?? CurrentLocation ?? copy.Site.Location, thrown ?? state.Unwinding, copy.TakenAt, copy.IsImprecise, copy.IsMany || copy.IsBeforeItsTurn,
+            missing, isPart, needsRelease, state.Path, at ?? CurrentLocation ?? copy.Site.Location, thrown ?? state.Unwinding ?? FaultOn(state), copy.TakenAt, copy.IsImprecise, copy.IsMany || copy.IsBeforeItsTurn,
             IsLeftOut: !copy.IsCounted && copy.Site.IsElement && (HasCounted(state, copy.Site) || (IsHeld(state, copy.Id) && HasOthers())),
             IsStillCounted: copy.IsStillCounted));
 

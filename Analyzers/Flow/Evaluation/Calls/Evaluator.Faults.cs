@@ -1,0 +1,125 @@
+using System.Linq;
+using System.Threading.Tasks;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Flow;
+
+/// <summary>
+/// What an asynchronous method throws does not leave its call: it stands for the result of its task (<see cref="TermKind.Fault"/>), and is thrown where that is waited for.
+/// Until then the code goes on, and what it loses, it loses on the way of that exception.
+/// </summary>
+internal sealed partial class Evaluator
+{
+    private static readonly Variable s_fault = new("failed task", null);
+
+    /// <summary>Among a task's arguments after its result: it does not fail.</summary>
+    private static readonly TermValue s_success = new(TermKind.Fault, null);
+
+    /// <summary>The exception with which a task has failed on this path, as long as nobody has waited for it.</summary>
+    public static Thrown? FaultOn(State state) => (state.Get(s_fault) as TermValue)?.Data as Thrown;
+
+    /// <summary>The exception that the task, or one of the tasks in a collection, has for a result.</summary>
+    private Thrown? FaultIn(Value? value) => value switch
+    {
+        TermValue { Kind: TermKind.Task, Arguments: [TermValue { Kind: TermKind.Fault, Data: Thrown thrown }, ..] } => thrown,
+        _ => S.Object<ContainerObject>(value)?.AllItems.OfType<TermValue>().Select(FaultIn).FirstOrDefault(thrown => thrown is not null),
+    };
+
+    private static TermValue Fault(Thrown thrown) => new(TermKind.Fault, thrown);
+
+    /// <summary>The callee runs as a task that its caller does not wait for at once.</summary>
+    private static bool GoesOnAsTask(Frame callee) =>
+        callee.Call is { } call && (MakesTask(callee) || (callee.StartsApart && IsTask(call.Type))) && !IsAwaitedAtOnce(call);
+
+    private static bool MakesTask(Frame callee) => callee is { Method: { IsAsync: true, ReturnsVoid: false }, Body.IsIterator: false };
+
+    /// <summary>Who looks at the end of the callee's task, beside the code that calls it or further out.</summary>
+    private static TaskWatch WatchOf(Frame callee) => !GoesOnAsTask(callee) ? TaskWatch.None : callee.Watch ??= callee.Caller!.PlacesLeadingTo(callee.Call!.Syntax).Max(TaskWatches.Of);
+
+    /// <summary>What the call gives whose body was left by the exception; null where that leaves the call.</summary>
+    private Value? AsFault(Frame callee, State state, Thrown thrown)
+    {
+        if (!GoesOnAsTask(callee))
+            return null;
+        if (!thrown.IsExplicit)
+        {
+            // Any call in a try may throw, this one too, unless a handler is there for the waiting.
+            var isHandled = WatchOf(callee) == TaskWatch.Handled;
+            if (!isHandled && Frame.PlacesLeadingTo(callee.Call!.Syntax).SelectMany(TaskWatches.TriesAround).Any(statement => statement.Catches.Count > 0))
+                return null;
+            thrown = thrown with { IsCaught = isHandled, LeavesUndone = WaitingWith(callee, state)!.Any(id => state.Object(id) is CopyObject { IsPending: true } or CopyObject { NeedsRelease: true }) };
+            state.Path = new PathNode(state.Path, PathNodeKind.Exception, thrown.Source);
+
+            // One task that merely may fail shows what several would.
+            state.IsDead |= FaultOn(state) is not null;
+        }
+
+        state.Set(s_fault, Fault(thrown));
+        return MakesTask(callee) ? new TermValue(TermKind.Task, null, Fault(thrown)) : Fault(thrown);
+    }
+
+    /// <summary>Where the ways on which a task fails are paths of their own, it succeeds on the others.</summary>
+    private static Value AsSuccess(Value? task) =>
+        task is TermValue { Kind: TermKind.Task, Data: null } known ? new TermValue(TermKind.Task, null, known.Arguments.Add(s_success)) : task ?? Value.Null;
+
+    /// <summary><c>await Task.WhenAll(query)</c> starts all tasks of the query first.</summary>
+    private static bool IsAwaitedAtOnce(IOperation call) => call is not IInvocationOperation { TargetMethod.Name: "WhenAll" or "WhenAny" } && call.Parent switch
+    {
+        IInvocationOperation { TargetMethod.Name: "ConfigureAwait" } configured => !SuppressesThrowing(configured) && IsAwaitedAtOnce(configured),
+        var user => user is IAwaitOperation,
+    };
+
+    /// <summary><c>ConfigureAwaitOptions.SuppressThrowing</c>, which the framework that this is built for does not name.</summary>
+    private static bool SuppressesThrowing(IOperation awaited) =>
+        awaited is IInvocationOperation { TargetMethod.Name: "ConfigureAwait", Arguments: [{ Value.ConstantValue.Value: int options }] } && (options & 2) != 0;
+
+    private static bool IsTask(ITypeSymbol? type) => type is INamedTypeSymbol { Name: "Task" or "ValueTask" } task && IsSystem(task);
+
+    /// <summary>An await throws what its task has failed with. One that nothing is known of may be the failed one, unless a call has made it without being given any.</summary>
+    private void AwaitFault(Value task, IAwaitOperation await)
+    {
+        if (FaultOn(S) is { } unseen && task is not TermValue { Kind: TermKind.Task } && AwaitedBy(await) is { } awaited &&
+            (awaited is not IInvocationOperation call || call.ChildOperations.SelectMany(given => given.DescendantsAndSelf()).Any(given => IsTask(given.Type is { } type ? TypeShapes.SequenceElement(type) ?? type : null))))
+        {
+            task = new TermValue(TermKind.Task, null, Fault(unseen));
+        }
+
+        if (!SuppressesThrowing(await.Operation))
+            ThrowFault(task, isWrapped: false);
+    }
+
+    /// <summary><c>task.Wait()</c> and <c>Task.WaitAll(tasks)</c> throw, too.</summary>
+    private void WaitForFault(IMethodSymbol method, Value? receiver, Value[] values)
+    {
+        if (method is { Name: "Wait" or "WaitAll", ContainingType.Name: "Task" })
+            ThrowFault(receiver ?? values.FirstOrDefault(), isWrapped: true);
+    }
+
+    /// <summary>Where the task has failed, the code does not go on.</summary>
+    /// <param name="tasks">A task, or a collection of them.</param>
+    /// <param name="isWrapped">The exception comes within an <c>AggregateException</c>.</param>
+    private void ThrowFault(Value? tasks, bool isWrapped)
+    {
+        if (S.IsDead || FaultIn(tasks) is not { } thrown)
+            return;
+        S.Remove(s_fault);
+        thrown = thrown with { IsCaught = false };
+        _throws.Add((S.Clone(), isWrapped ? thrown with { Type = Context.Compilation.GetTypeByMetadataName("System.AggregateException"), OtherThan = [] } : thrown));
+        S.IsDead = true;
+    }
+
+    /// <summary>How a task ends whose code was followed with all that may fail in it; null of any other. What follows the question is a path like any other, but for what the task has left undone.</summary>
+    private TaskStatus? AskStatus(Value? task)
+    {
+        if (task is not TermValue known)
+            return null;
+        if (FaultIn(known) is not { } thrown)
+            return Succeeds(known) ? TaskStatus.RanToCompletion : null;
+        if (!thrown.LeavesUndone)
+            S.Remove(s_fault);
+        return IsDerived(thrown.Type, Context.Compilation.GetTypeByMetadataName("System.OperationCanceledException")) ? TaskStatus.Canceled : TaskStatus.Faulted;
+    }
+
+    private static bool Succeeds(Value task) => task is TermValue { Kind: TermKind.Task } known && known.Arguments.Contains(s_success);
+}
