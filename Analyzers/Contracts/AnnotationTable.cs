@@ -10,7 +10,9 @@ internal sealed class AnnotationTable
     private readonly ImmutableDictionary<string, ImmutableArray<MemoryAnnotation>> _byId;
     private readonly ImmutableHashSet<string> _names;
 
-    public AnnotationTable(IEnumerable<AnnotationFile> files)
+    private static readonly Lazy<AnnotationTable> s_defaults = new(static () => new(AnnotationFile.Defaults));
+
+    private AnnotationTable(IEnumerable<AnnotationFile> files)
     {
         _byId = files
             .SelectMany(static file => file.Lines)
@@ -20,6 +22,9 @@ internal sealed class AnnotationTable
             .ToImmutableDictionary(static group => group.Key, static group => group.ToImmutableArray(), StringComparer.Ordinal);
         _names = _byId.Keys.SelectMany(NamesOf).ToImmutableHashSet(StringComparer.Ordinal);
     }
+
+    /// <summary>The project's own files go before the shipped defaults.</summary>
+    public static AnnotationTable Of(ImmutableArray<AnnotationFile> files) => files.IsEmpty ? s_defaults.Value : new(files.Concat(AnnotationFile.Defaults));
 
     /// <summary>Whether a member of this name (see <see cref="MemberNames"/>) may be annotated; false is sure.</summary>
     public bool MayName(string name) => _names.Contains(name);

@@ -77,9 +77,7 @@ internal sealed class MemoryContracts
         if (annotated.IsEmpty && inReferences.IsEmpty && source.Sites.IsEmpty)
             return null;
 
-        // The project's own files go before the shipped defaults.
-        var annotations = new AnnotationTable(files.Concat(AnnotationFile.Defaults));
-        return new MemoryContracts(compilation, annotations, source, inReferences, annotated);
+        return new MemoryContracts(compilation, AnnotationTable.Of(files), source, inReferences, annotated);
     }
 
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>
