@@ -13,8 +13,13 @@ internal static class CorpusFile
 
     private static readonly Lazy<IReadOnlyList<CorpusCase>> s_all = new(ReadAll);
 
+    private static readonly Lazy<Dictionary<string, CorpusCase>> s_byName = new(() => s_all.Value.ToDictionary(@case => @case.DisplayName, StringComparer.Ordinal));
+
     /// <summary>All cases of all files, by folder and file name and then in the order of the file; read once.</summary>
     public static IReadOnlyList<CorpusCase> All => s_all.Value;
+
+    /// <summary>The case with that display name.</summary>
+    public static CorpusCase Named(string name) => s_byName.Value[name];
 
     private static IReadOnlyList<CorpusCase> ReadAll() =>
     [

@@ -5,20 +5,26 @@ namespace MemTrace.Analyzers.Tests.Corpus;
 /// <summary>Every program of the corpus gets exactly the findings that its marks say.</summary>
 public sealed class CorpusTests
 {
-    private static readonly Lazy<IReadOnlyDictionary<string, CorpusCase>> AllCases =
-        new(() => CorpusFile.All.ToDictionary(@case => @case.DisplayName, StringComparer.Ordinal));
-
     /// <summary>The display names of all cases.</summary>
-    public static TheoryData<string> Cases =>
-        [.. AllCases.Value.Keys.Select(name => new TheoryDataRow<string>(name) { TestDisplayName = name })];
+    public static TheoryData<string> Cases => [.. CorpusFile.All.Select(@case => RowOf(@case, @case.DisplayName))];
 
     /// <summary>A finding for each mark, a mark for each finding, and no crash.</summary>
     [Theory]
     [MemberData(nameof(Cases))]
     public async Task Case_Analyzed_HasExactlyItsMarkedFindings(string name)
     {
-        var verdict = await CorpusAnalysis.JudgeAsync(AllCases.Value[name], TestContext.Current.CancellationToken);
+        var verdict = await CorpusAnalysis.JudgeAsync(CorpusFile.Named(name), TestContext.Current.CancellationToken);
 
         Assert.True(verdict.IsRight, verdict.Describe());
     }
+
+    [Fact]
+    public void SlowCases_AreCasesOfTheCorpus() => Assert.Empty(SlowCases.Names.Except(CorpusFile.All.Select(@case => @case.DisplayName)));
+
+    /// <summary>The row of a theory about the case; that of a slow one bears the trait.</summary>
+    internal static TheoryDataRow<string> RowOf(CorpusCase @case, string? shownAs = null) => new(@case.DisplayName)
+    {
+        TestDisplayName = shownAs,
+        Traits = SlowCases.Names.Contains(@case.DisplayName) ? new() { ["Speed"] = ["Slow"] } : [],
+    };
 }

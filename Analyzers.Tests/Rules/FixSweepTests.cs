@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Corpus;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -5,13 +6,13 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>What is offered for the findings of the corpus, a sample of its cases: programs that no fix was written for.</summary>
 public sealed class FixSweepTests
 {
-    public static TheoryData<string> Cases => [.. FixSweep.Sample().Select(item => item.DisplayName)];
+    public static TheoryData<string> Cases => [.. FixSweep.Sample().Select(item => CorpusTests.RowOf(item))];
 
     [Theory]
     [MemberData(nameof(Cases))]
     public async Task Offer_AppliedToTheProgram_LeavesItBetter(string name)
     {
-        var untouched = await FixSweep.OpenAsync(FixSweep.All().Single(item => item.DisplayName == name));
+        var untouched = await FixSweep.OpenAsync(CorpusFile.Named(name));
         var before = await untouched.FindingsAsync();
         var problems = await untouched.ProblemsAsync();
         Assert.NotEmpty(before);

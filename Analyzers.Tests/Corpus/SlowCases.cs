@@ -1,0 +1,9 @@
+namespace MemTrace.Analyzers.Tests.Corpus;
+
+/// <summary>The few programs that take almost half of the corpus' time. Their tests bear a trait, by which a run may leave them out.</summary>
+internal static class SlowCases
+{
+    /// <summary>Their display names.</summary>
+    public static IReadOnlySet<string> Names { get; } =
+        File.ReadLines(Path.Combine(CorpusFile.Folder, "Slow.txt")).Where(line => !line.StartsWith("//", StringComparison.Ordinal)).ToHashSet(StringComparer.Ordinal);
+}
