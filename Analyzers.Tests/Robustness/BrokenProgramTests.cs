@@ -69,6 +69,10 @@ public sealed class BrokenProgramTests
     [InlineData("class C { public void Run(Cache c) { Action a = null!; a = () => a(); a(); Func<Batch> f = null!; f = () => f(); f(); c.Take(); } }")]
     public Task Cycles_CrashNothing(string source) => AnyCode.AssertSoundAsync(source);
 
+    [Theory]
+    [InlineData("class C { void M(Cache cache) { var head = new byte[]; if (head[0] != 31) return; cache.Take(); } }")]
+    public Task Programs_ThatOnceCrashed_CrashNothing(string source) => AnyCode.AssertSoundAsync(source);
+
     [Fact]
     public async Task Programs_WithoutReferences_CrashNothing()
     {

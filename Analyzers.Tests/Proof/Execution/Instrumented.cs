@@ -60,10 +60,11 @@ public static class Instrumented
     public static IAsyncEnumerable<T> Returned<T>(IAsyncEnumerable<T> result, int site, int start, int end) => result.Select(element => Returned(element, site, start, end));
 
     /// <summary>Stands for <c>Task.WhenAny</c>: any of them may be the first to end.</summary>
-    public static async Task<Task<T>> WhenAny<T>(params IEnumerable<Task<T>> tasks)
+    public static async Task<TTask> WhenAny<TTask>(params IEnumerable<TTask> tasks)
+        where TTask : Task
     {
         var all = tasks.ToArray();
-        return await Task.WhenAny(all.Length < 2 ? all : [all[Ledger.Current.Choices.Next(all.Length)]]).ConfigureAwait(true);
+        return (TTask)await Task.WhenAny(all.Length < 2 ? all : [all[Ledger.Current.Choices.Next(all.Length)]]).ConfigureAwait(true);
     }
 
     /// <summary>A try block runs until the result is disposed.</summary>

@@ -23,7 +23,8 @@ internal sealed class OneAtATime : SynchronizationContext, IDisposable
     /// <exception cref="NeverEndsException">It waits for something that nobody does.</exception>
     public object? ResultOf(object? returned)
     {
-        var task = returned is ValueTask light ? light.AsTask() : returned as Task ?? Task.FromResult(returned);
+        // A `ValueTask`, with a result or without.
+        var task = (returned?.GetType().GetMethod(nameof(ValueTask.AsTask))?.Invoke(returned, null) ?? returned) as Task ?? Task.FromResult(returned);
         RunUntil(() => task.IsCompleted && _posted.IsEmpty);
         task.GetAwaiter().GetResult();
         return task.GetType().GetProperty("Result")?.GetValue(task);

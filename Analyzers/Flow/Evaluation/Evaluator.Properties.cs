@@ -189,8 +189,8 @@ internal sealed partial class Evaluator
                 return ReadNode(node, part, operation);
             case "First" or "Last" when S.Object<ContainerObject>(instance) is { Acquires: null } list && IsLinkedList(property.ContainingType):
                 return EndNode(list, isLast: property.Name == "Last", operation);
-            case var asked and ("IsFaulted" or "IsCanceled" or "IsCompletedSuccessfully" or "Exception" or "Status") when AskStatus(instance) is { } end:
-                return ReadCompleted(end, Value.Null, asked) ?? AsThere(Unknown(operation));
+            case "IsFaulted" or "IsCanceled" or "IsCompletedSuccessfully" or "Exception" or "Status" when ReadEnd(instance, operation) is { } end:
+                return end;
             case var asked when instance is TermValue { Kind: TermKind.Task, Data: TaskStatus status } complete:
                 return ReadCompleted(status, complete[0], asked);
             case "IsCompleted" or "IsCompletedSuccessfully" when instance is TermValue { Kind: TermKind.Task } running && ReadHasEnded(operation, running) is { } hasEnded:

@@ -263,7 +263,7 @@ internal sealed partial class Evaluator
         foreach (var (state, thrown) in result.Thrown)
         {
             S = state.Clone();
-            var isFilled = FillsForCallers(frame.Method, state, thrown);
+            var isFilled = FillsForCallers(frame.Method, state);
             foreach (var exit in isFilled ? HandOutOutputs(frame).ToArray() : new[] { S })
             {
                 S = exit;

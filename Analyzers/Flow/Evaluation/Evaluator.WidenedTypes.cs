@@ -21,6 +21,9 @@ internal sealed partial class Evaluator
             return;
         }
 
+        // Null is of no type.
+        if (Choose(IsNull(value)) || S.IsDead)
+            return;
         S.Learn(new TermValue(TermKind.IsType, Bound(from, Frame), value), Fact.Nothing with { Truth = true });
     }
 

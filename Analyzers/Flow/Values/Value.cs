@@ -167,8 +167,11 @@ internal enum TermKind
     /// <summary>A task whose result is the argument.</summary>
     Task,
 
-    /// <summary>In the place of a task's result: what its code has thrown; data is the <see cref="Thrown"/>. Behind the result, without data: nothing is.</summary>
+    /// <summary>In the place of a task's result: what its code has thrown; data is the <see cref="Thrown"/>.</summary>
     Fault,
+
+    /// <summary>Among a task's arguments after its result: it does not fail; data is where it was started, which tells it from other tasks.</summary>
+    Success,
 
     /// <summary>Among a task's arguments after its result: copies that it reads while it runs; data is the place that started it.</summary>
     Reads,

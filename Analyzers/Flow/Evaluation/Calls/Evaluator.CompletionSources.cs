@@ -71,7 +71,7 @@ internal sealed partial class Evaluator
     /// <param name="target">What it is called on, as an extension too.</param>
     private bool OnlyHolds(IMethodSymbol method, Value? target) => IsSystem(method.ContainingType) && (method.ContainingType.Name, method.Name) switch
     {
-        ("Interlocked" or "Volatile", _) or ("Tuple" or "ValueTuple" or "KeyValuePair", "Create") or (_, "FromResult" or "TrySetResult") => true,
+        ("Interlocked" or "Volatile", _) or ("Tuple" or "ValueTuple" or "KeyValuePair", "Create") or (_, "FromResult" or "FromException" or "FromCanceled" or "TrySetResult") => true,
         (_, "Clear" or "Remove" or "RemoveAt") => !Context.Options.AllExceptions && method.ContainingType.ContainingNamespace is { Name: "Collections" } or { ContainingNamespace.Name: "Collections" },
         (_, "SetResult") => S.Object<ContainerObject>(target) is { RefusesNothing: true },
         (_, "ToArray" or "ToList" or "AsReadOnly") => S.Object<ContainerObject>(target) is { Acquires: null },

@@ -13,9 +13,6 @@ internal sealed partial class Evaluator
 {
     private static readonly Variable s_fault = new("failed task", null);
 
-    /// <summary>Among a task's arguments after its result: it does not fail.</summary>
-    private static readonly TermValue s_success = new(TermKind.Fault, null);
-
     /// <summary>The exception with which a task has failed on this path, as long as nobody has waited for it.</summary>
     public static Thrown? FaultOn(State state) => (state.Get(s_fault) as TermValue)?.Data as Thrown;
 
@@ -26,13 +23,15 @@ internal sealed partial class Evaluator
         _ => S.Object<ContainerObject>(value)?.AllItems.OfType<TermValue>().Select(FaultIn).FirstOrDefault(thrown => thrown is not null),
     };
 
-    private static TermValue Fault(Thrown thrown) => new(TermKind.Fault, thrown);
+    /// <param name="thrown">The exception.</param>
+    /// <param name="start">What has started the task, which tells it from others.</param>
+    private static TermValue Fault(Thrown thrown, IOperation start) => new(TermKind.Fault, thrown, new ConstantValue((long)start.Syntax.SpanStart));
 
-    /// <summary>The callee runs as a task that its caller does not wait for at once.</summary>
+    private static TermValue FailedTask(Thrown thrown, IOperation start) => new(TermKind.Task, null, Fault(thrown, start));
+
+    /// <summary>The callee runs as a task, or on another thread, and its caller does not wait for it at once.</summary>
     private static bool GoesOnAsTask(Frame callee) =>
-        callee.Call is { } call && (MakesTask(callee) || (callee.StartsApart && IsTask(call.Type))) && !IsAwaitedAtOnce(call);
-
-    private static bool MakesTask(Frame callee) => callee is { Method: { IsAsync: true, ReturnsVoid: false }, Body.IsIterator: false };
+        callee is { Call: { } call, Body.IsIterator: false } and ({ Method.IsAsync: true } or { StartsApart: true }) && !IsAwaitedAtOnce(call);
 
     /// <summary>Who looks at the end of the callee's task, beside the code that calls it or further out.</summary>
     private static TaskWatch WatchOf(Frame callee) => !GoesOnAsTask(callee) ? TaskWatch.None : callee.Watch ??= callee.Caller!.PlacesLeadingTo(callee.Call!.Syntax).Max(TaskWatches.Of);
@@ -55,13 +54,13 @@ internal sealed partial class Evaluator
             state.IsDead |= FaultOn(state) is not null;
         }
 
-        state.Set(s_fault, Fault(thrown));
-        return MakesTask(callee) ? new TermValue(TermKind.Task, null, Fault(thrown)) : Fault(thrown);
+        state.Set(s_fault, new TermValue(TermKind.Fault, thrown));
+        return callee.Method is { IsAsync: true, ReturnsVoid: false } ? FailedTask(thrown, callee.Call!) : Fault(thrown, callee.Call!);
     }
 
     /// <summary>Where the ways on which a task fails are paths of their own, it succeeds on the others.</summary>
-    private static Value AsSuccess(Value? task) =>
-        task is TermValue { Kind: TermKind.Task, Data: null } known ? new TermValue(TermKind.Task, null, known.Arguments.Add(s_success)) : task ?? Value.Null;
+    private static Value AsSuccess(Value? task, Frame callee) =>
+        task is TermValue { Kind: TermKind.Task, Data: null } known ? new TermValue(TermKind.Task, null, known.Arguments.Add(new TermValue(TermKind.Success, callee.Call!.Syntax.SpanStart))) : task ?? Value.Null;
 
     /// <summary><c>await Task.WhenAll(query)</c> starts all tasks of the query first.</summary>
     private static bool IsAwaitedAtOnce(IOperation call) => call is not IInvocationOperation { TargetMethod.Name: "WhenAll" or "WhenAny" } && call.Parent switch
@@ -79,21 +78,26 @@ internal sealed partial class Evaluator
     /// <summary>An await throws what its task has failed with. One that nothing is known of may be the failed one, unless a call has made it without being given any.</summary>
     private void AwaitFault(Value task, IAwaitOperation await)
     {
-        if (FaultOn(S) is { } unseen && task is not TermValue { Kind: TermKind.Task } && AwaitedBy(await) is { } awaited &&
+        if (FaultOn(S) is { } unseen && task is not TermValue { Kind: TermKind.Task } && !IsCompletedTask(task) && AwaitedBy(await) is { } awaited &&
             (awaited is not IInvocationOperation call || call.ChildOperations.SelectMany(given => given.DescendantsAndSelf()).Any(given => IsTask(given.Type is { } type ? TypeShapes.SequenceElement(type) ?? type : null))))
         {
-            task = new TermValue(TermKind.Task, null, Fault(unseen));
+            task = FailedTask(unseen, await);
         }
 
-        if (!SuppressesThrowing(await.Operation))
+        if (SuppressesThrowing(await.Operation))
+            NoteEnded(task);
+        else
             ThrowFault(task, isWrapped: false);
     }
 
     /// <summary><c>task.Wait()</c> and <c>Task.WaitAll(tasks)</c> throw, too.</summary>
-    private void WaitForFault(IMethodSymbol method, Value? receiver, Value[] values)
+    private void WaitForFault(IInvocationOperation call, IMethodSymbol method, Value? receiver, Value[] values)
     {
-        if (method is { Name: "Wait" or "WaitAll", ContainingType.Name: "Task" })
-            ThrowFault(receiver ?? values.FirstOrDefault(), isWrapped: true);
+        if (method is not { Name: "Wait" or "WaitAll", ContainingType.Name: "Task" })
+            return;
+        if (call.Instance is IInvocationOperation any && receiver is not null)
+            NoteEnded(receiver, any);
+        ThrowFault(receiver ?? values.FirstOrDefault(), isWrapped: true);
     }
 
     /// <summary>Where the task has failed, the code does not go on.</summary>
@@ -101,16 +105,24 @@ internal sealed partial class Evaluator
     /// <param name="isWrapped">The exception comes within an <c>AggregateException</c>.</param>
     private void ThrowFault(Value? tasks, bool isWrapped)
     {
+        if (tasks is TermValue { Kind: TermKind.Task } && (Succeeds(tasks) || FaultIn(tasks) is not null))
+            NoteEnded(tasks);
         if (S.IsDead || FaultIn(tasks) is not { } thrown)
             return;
         S.Remove(s_fault);
         thrown = thrown with { IsCaught = false };
-        _throws.Add((S.Clone(), isWrapped ? thrown with { Type = Context.Compilation.GetTypeByMetadataName("System.AggregateException"), OtherThan = [] } : thrown));
+        _throws.Add((S.Clone(), isWrapped ? Wrapped(thrown) : thrown));
         S.IsDead = true;
     }
 
-    /// <summary>How a task ends whose code was followed with all that may fail in it; null of any other. What follows the question is a path like any other, but for what the task has left undone.</summary>
-    private TaskStatus? AskStatus(Value? task)
+    private Thrown Wrapped(Thrown thrown) => thrown with { Type = Context.Compilation.GetTypeByMetadataName("System.AggregateException"), OtherThan = [] };
+
+    /// <summary><c>Task.FromException(error)</c>, <c>Task.FromCanceled(token)</c>: who waits for it gets what a <c>throw</c> would give.</summary>
+    private TermValue FailedFromStart(IInvocationOperation call) => FailedTask(new Thrown(
+        true, call.TargetMethod.Name == "FromCanceled" ? Context.Compilation.GetTypeByMetadataName("System.Threading.Tasks.TaskCanceledException") : ThrownType(call.Arguments[0].Value), call.Syntax, []), call);
+
+    /// <summary>How a task ends of which that is known; null of any other. What follows the question is a path like any other, but for what the task has left undone.</summary>
+    private TaskStatus? AskEnd(Value? task)
     {
         if (task is not TermValue known)
             return null;
@@ -121,5 +133,11 @@ internal sealed partial class Evaluator
         return IsDerived(thrown.Type, Context.Compilation.GetTypeByMetadataName("System.OperationCanceledException")) ? TaskStatus.Canceled : TaskStatus.Faulted;
     }
 
-    private static bool Succeeds(Value task) => task is TermValue { Kind: TermKind.Task } known && known.Arguments.Contains(s_success);
+    /// <summary><c>task.IsFaulted</c> and the like, of a task whose end is known: where nobody has waited for it, it may not be there yet.</summary>
+    private Value? ReadEnd(Value task, IPropertyReferenceOperation asked) => AskEnd(task) is not { } end ? null
+        : ReadCompleted(IsCompletedTask(task) || IsOver(task, asked) || _choices.Either() ? end : TaskStatus.WaitingForActivation, Value.Null, asked.Property.Name) ?? AsThere(Unknown(asked));
+
+    private static bool Succeeds(Value task) => IsCompletedTask(task) || (task is TermValue { Kind: TermKind.Task } known && known.Arguments.Any(part => part is TermValue { Kind: TermKind.Success }));
+
+    private static bool IsCompletedTask(Value task) => task is TermValue { Kind: TermKind.Member, Data: IPropertySymbol { Name: "CompletedTask", IsStatic: true } property } && IsTask(property.Type);
 }

@@ -12,27 +12,32 @@ internal sealed partial class Evaluator
 {
     private readonly Dictionary<ISymbol, bool> _fillsForCallers = new(SymbolEqualityComparer.Default);
 
-    private bool FillsForCallers(IMethodSymbol? method, State left, Thrown thrown)
+    private bool FillsForCallers(IMethodSymbol? method, State left)
     {
-        if (method is null || !thrown.IsExplicit || !IsPrivate(method) || !(method.MethodKind == MethodKind.LocalFunction || method.Parameters.Any(p => p.RefKind is RefKind.Out or RefKind.Ref)) ||
+        if (method is null || !IsPrivate(method) || !(method.MethodKind is MethodKind.LocalFunction or MethodKind.LambdaMethod || method.Parameters.Any(p => p.RefKind is RefKind.Out or RefKind.Ref)) ||
             !left.Copies.Any(copy => !copy.IsBorrowed && (copy.IsPending || copy.NeedsRelease)))
         {
             return false;
         }
 
         if (!_fillsForCallers.TryGetValue(method.OriginalDefinition, out var fills))
-            _fillsForCallers.Add(method.OriginalDefinition, fills = new PassedConstants(Context).AreAllFollowed(method.OriginalDefinition));
+            _fillsForCallers.Add(method.OriginalDefinition, fills = method.MethodKind == MethodKind.LambdaMethod || new PassedConstants(Context).AreAllFollowed(method.OriginalDefinition));
         return fills;
     }
 
     /// <summary>The callee throws: what it has put into the caller's variables is the caller's from here on.</summary>
-    private void LeaveFilled(Frame frame, State state, Thrown thrown)
+    private void LeaveFilled(Frame frame, State state)
     {
-        if (!FillsForCallers(frame.Method, state, thrown))
+        if (!FillsForCallers(frame.Method, state))
             return;
         var filled = new List<CopyObject>();
         Within(state, () => filled.AddRange(state.Variables.Where(v => v.Key.Owner is ILocalSymbol or IParameterSymbol).SelectMany(v => CopiesIn(v.Value))));
         foreach (var copy in filled.Where(copy => !copy.IsBorrowed && IsWithin(copy.Site.Frame, frame)))
-            state.Put(copy with { Site = AtCall(copy.Site, frame, argument: null, stays: true) });
+        {
+            // What the callee leaves where it returns is acquired at its call, and may be reported there.
+            var site = AtCall(copy.Site, frame, argument: null, stays: true);
+            Verdict.Of(site).AnyMove = true;
+            state.Put(copy with { Site = site });
+        }
     }
 }

@@ -233,7 +233,7 @@ internal sealed partial class Evaluator
             var fault = AsFault(frame, state, thrown);
             LeaveToConstructor(state, method, arguments);
             ForgetOwn(frame, state, method);
-            LeaveFilled(frame, state, thrown);
+            LeaveFilled(frame, state);
             TakeBack(frame, state);
             if (fault is null)
             {
@@ -248,8 +248,8 @@ internal sealed partial class Evaluator
             }
         }
 
-        if (failed.Count > 0 && WatchOf(frame) != TaskWatch.None)
-            left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)))));
+        if (WatchOf(frame) != TaskWatch.None)
+            left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)), frame)));
         foreach (var state in Merged(left, MaximumExits, frame, "left").Concat(Merged(failed, MaximumExits, frame, "failed")))
         {
             var value = state.Get(Variable.Result(frame)) ?? Unknown(frame.Call!);

@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
         if (method.ContainingType is not { } type || !IsSystem(type))
             return null;
         var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
-        WaitForFault(method, receiver, values);
+        WaitForFault(call, method, receiver, values);
         if (S.IsDead || FillsPlainValues(call, method, receiver, values))
             return Value.Null;
         if (AnswerByActing(call, method, receiver, values) is { } acted)
@@ -42,7 +42,7 @@ internal sealed partial class Evaluator
             case "ThreadPool" when method.Name is "QueueUserWorkItem" or "UnsafeQueueUserWorkItem" && values.Length > 0:
                 return QueueWork(call, values);
             case "Parallel":
-                return KnownParallel(call, method, values);
+                return IsTask(method.ReturnType) ? KnownParallel(call, method, values) : WrappingThrows(() => KnownParallel(call, method, values));
             case "Partitioner" when method.Name == "Create" && values.Length > 0 && !IsNumeric(method.Parameters[0].Type):
                 return values[0];
             case "Interlocked" or "Volatile" or "ImmutableInterlocked":
@@ -185,6 +185,8 @@ internal sealed partial class Evaluator
         {
             case "FromResult" when values.Length == 1:
                 return new TermValue(TermKind.Task, null, values[0]);
+            case "FromException" or "FromCanceled" when values.Length == 1:
+                return FailedFromStart(call);
             case "Run" or "StartNew" when values.Length > 0 && WaitForMore(values[0], call) is { } later:
                 return later;
             case "Run" or "StartNew" when values.Length > 0:

@@ -9,6 +9,16 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary><c>Parallel</c>: delegates that run side by side do what they would do one after the other.</summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>What the delegates throw that the call runs side by side comes within an <c>AggregateException</c>.</summary>
+    private Value? WrappingThrows(Func<Value?> call)
+    {
+        var earlier = _throws.Count;
+        var result = call();
+        for (var i = earlier; i < _throws.Count; i++)
+            _throws[i] = (_throws[i].State, Wrapped(_throws[i].Thrown));
+        return result;
+    }
+
     private Value? KnownParallel(IInvocationOperation call, IMethodSymbol method, Value[] values)
     {
         switch (method.Name)
@@ -21,8 +31,7 @@ internal sealed partial class Evaluator
                 return ForEach(values[0], values[values.Length - 1], call) ? Unknown(call) : null;
             case "Invoke":
                 var actions = values.Length == 1 && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems.ToArray() : values;
-                foreach (var action in actions)
-                    InvokeClosure(action, Array.Empty<Value>(), call);
+                InvokeAll(actions, call);
                 return Value.Null;
             case "For" when values.Length >= 3 && SizeBound(values[1]) is { } source:
                 var id = Ids.Of(Frame, call.Syntax, "accumulation");
@@ -36,6 +45,22 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>Each of them runs, though another has thrown.</summary>
+    private void InvokeAll(Value[] actions, IOperation call)
+    {
+        Value? failed = null;
+        foreach (var action in actions)
+        {
+            _startsApart = true;
+            if (InvokeClosure(action, [], call) is TermValue { Kind: TermKind.Fault } fault)
+                failed ??= new TermValue(TermKind.Task, null, fault);
+            _startsApart = false;
+            S.Remove(ReadBy(call));
+        }
+
+        ThrowFault(failed, isWrapped: true);
+    }
+
     /// <summary>Who does not wait for the task goes on beside the delegate, which may come to any element later.</summary>
     private Value? ForEachApart(Value source, Value closure, IOperation at)
     {
@@ -43,7 +68,7 @@ internal sealed partial class Evaluator
         var earlier = FaultOn(S);
         if (!ForEach(source, closure, at, result => reads.UnionWith(ReadsIn(result))))
             return null;
-        return WithReads(new TermValue(TermKind.Task, null, FaultOn(S) is { } thrown && earlier is null ? Fault(thrown) : Value.Null), reads);
+        return WithReads(new TermValue(TermKind.Task, null, FaultOn(S) is { } thrown && earlier is null ? Fault(thrown, at) : Value.Null), reads);
     }
 
     /// <summary>Each thread carries a value of its own from element to element, and hands it to the last delegate: as one thread does.</summary>

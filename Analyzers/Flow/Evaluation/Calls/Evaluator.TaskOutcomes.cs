@@ -15,11 +15,16 @@ internal sealed partial class Evaluator
     private static TermValue OutcomeOf(Value task) => new(TermKind.Derived, nameof(TaskStatus), task);
 
     /// <summary><c>await Task.WhenAny(task)</c> waits until one of its tasks has ended, and does not throw where that one failed.</summary>
-    private void NoteEnded(Value task, IOperation await)
+    private void NoteEnded(Value task, IOperation? waited)
     {
-        if (AwaitedBy(await) is IInvocationOperation { TargetMethod: { Name: "WhenAny", ContainingType.Name: "Task" } } && task is TermValue { Kind: TermKind.Task, Arguments: [var first, ..] })
-            S.Learn(OutcomeOf(first), S.FactOf(OutcomeOf(first)) with { Minimum = (long)TaskStatus.RanToCompletion });
+        if (waited is IInvocationOperation { TargetMethod: { Name: "WhenAny", ContainingType.Name: "Task" } } && task is TermValue { Kind: TermKind.Task, Arguments: [var first, ..] })
+            NoteEnded(first);
     }
+
+    private void NoteEnded(Value task) => S.Learn(OutcomeOf(task), S.FactOf(OutcomeOf(task)) with { Minimum = (long)TaskStatus.RanToCompletion });
+
+    /// <summary>The code has waited for the task before it comes here.</summary>
+    private bool IsOver(Value task, IOperation at) => HasEnded(task) || Frame.PlacesLeadingTo(at.Syntax).Any(HasAwaitedAll);
 
     /// <summary><c>Task.WhenAny(task, Task.Delay(limit))</c> brings one of them, which is none of the others.</summary>
     private TermValue? FirstOf(Value[] tasks)
@@ -40,7 +45,7 @@ internal sealed partial class Evaluator
             return ReadCompleted(TaskStatus.RanToCompletion, task[0], property);
         if (CopiesIn(task) is not { Count: > 0 } results || results.Any(copy => copy.IsMany || copy.IsOwned || copy.IsBorrowed))
             return null;
-        var hasEnded = HasEnded(task) || Frame.PlacesLeadingTo(at.Syntax).Any(HasAwaitedAll);
+        var hasEnded = IsOver(task, at);
         if (property == "Status")
             return ReadStatus(task, hasEnded, at);
         if (property == "IsCompletedSuccessfully" && !hasEnded)

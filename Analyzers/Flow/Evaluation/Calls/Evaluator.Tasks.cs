@@ -29,7 +29,7 @@ internal sealed partial class Evaluator
         WaitFor(task, await.Operation);
         if (ReadsIn(task) is { Count: > 0 } read)
             task = task.Rewrite(value => WithoutReads(value, read));
-        NoteEnded(task, await);
+        NoteEnded(task, AwaitedBy(await));
         LetOthersIn(await.Syntax);
         LetOthersSet(await);
 
@@ -107,7 +107,7 @@ internal sealed partial class Evaluator
     {
         task = Start(task, Array.Empty<Value>(), call) ?? task;
         var options = (TaskContinuationOptions)(call.Arguments.FirstOrDefault(a => a.Parameter?.Type.Name == nameof(TaskContinuationOptions))?.Value.ConstantValue.Value as int? ?? 0);
-        var outcome = AskStatus(task) is { } ended ? new ConstantValue((long)ended) : (Value)OutcomeOf(task);
+        var outcome = AskEnd(task) is { } ended ? new ConstantValue((long)ended) : (Value)OutcomeOf(task);
         var hasSucceeded = Is(TaskStatus.RanToCompletion);
         var given = task;
         if (options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion))
@@ -129,6 +129,8 @@ internal sealed partial class Evaluator
             given = outcome is ConstantValue ? task : Completed(task, arguments);
         }
 
+        if (outcome is ConstantValue)
+            NoteEnded(task);
         return RunAfter(task, () => InvokeApart(arguments[0], WithState(arguments, given), call), out var earlier) is { } result
             ? AsStarted(new TermValue(TermKind.Task, null, result), call, earlier)
             : null;
@@ -193,7 +195,8 @@ internal sealed partial class Evaluator
             .Select(c => c.Id)
             .Concat(except is null ? Enumerable.Empty<int>() : AwaitedBy(at) is IInvocationOperation { TargetMethod: var called } && IsPrivate(called) ? CountedWithin(except) : CountedIn(except)));
         var waiting = WaitingWith(Frame, S);
-        foreach (var copy in S.Copies.Where(copy => waiting?.Contains(copy.Id) != false))
+        // Of many that a task is started for, each reports its own.
+        foreach (var copy in S.Copies.Where(copy => waiting is null || (waiting.Contains(copy.Id) && !(copy.IsMany && (copy.Dangling & copy.NonDangling & ~PortionStates.Pending) != 0))))
         {
             if (copy.IsPending && !copy.IsInTask && !copy.IsBorrowed && copy.Whole == 0 && !copy.IsImprecise && !own.Contains(copy.Id) && isMadeThere?.Invoke(copy) != true && !IsMadeBeside(copy) && !IsMadeMeanwhile(copy, at))
                 Verdict.Note(Verdict.Of(copy.Site).HeldAcross, at.Syntax.GetLocation(), S.Path, copy.Missing, string.Empty);

@@ -55,7 +55,13 @@ internal sealed partial class Evaluator
         // Rounds of a loop are summed up from the third on, and with them the slots that they fill.
         if (sizes is [ConstantValue { Content: long and >= 0 and <= MaximumExactItems and var count }] && Context.Shapes.HoldsOrCounts(element) && !SlotWrites.AreFilledByCounter(place, isOfMany: count > 2) && !SlotWrites.OnlyCount(place))
             return AsTally(MakeContainer(place, Enumerable.Repeat<Value>(IsNumeric(element) ? Value.Zero : Value.Null, (int)count)), element);
-        return MakeSized(place, sizes is [var length] ? length : new TermValue(TermKind.Multiply, Lengths, sizes.ToImmutableArray()));
+        return MakeSized(place, sizes switch
+        {
+            // `new byte[]`, while it is being typed.
+            [] => new UnknownValue(Ids.Of(Frame, place, "length")),
+            [var length] => length,
+            _ => new TermValue(TermKind.Multiply, Lengths, sizes.ToImmutableArray()),
+        });
     }
 
     /// <summary>Of a few collections in an array, <c>new[] { new List&lt;Batch>(), new List&lt;Batch>() }</c>, it is known how many they are also when it is not which of them is which.</summary>

@@ -44,8 +44,11 @@ internal sealed partial class Evaluator
                     return source;
                 if (projection.Data is Flattened)
                     return Enumerate(made, at);
-                BecomeMany(made);
-                return MakeContainer(at.Syntax, new[] { made }, isExact: false, "projected");
+
+                // Beside a task that fails others may bring their copies.
+                Value[] all = FaultIn(made) is not null && _choices.Either() && RunForMany(projection[1], Unknown(at, "element"), at, isOneThere: true) is { } other && !other.Equals(made) ? [made, other] : [made];
+                BecomeMany(all[all.Length - 1]);
+                return MakeContainer(at.Syntax, all, isExact: false, "projected");
             }
 
             // Each element and each result waits within reach: the next one may come from the same place.

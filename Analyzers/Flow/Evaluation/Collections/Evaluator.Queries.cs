@@ -78,6 +78,9 @@ internal sealed partial class Evaluator
             return null;
         switch (method.Name)
         {
+            // Tasks of which some have failed are asked one by one.
+            case "Where" when values.Length == 2 && IsClosure(values[1]) && FaultIn(source) is not null:
+                return Passing(source, values[1], call);
             case "Where" when values.Length == 2 && ToldToPass(source, values[1], call) is { } passing:
                 return passing;
             case "Where" when values.Length == 2 && AllBut(call, source, values[1]) is { } allBut:
