@@ -110,6 +110,8 @@ internal sealed partial class Evaluator
                 continue;
             var value = Context.Shapes.Of(type).HasCopies ? Borrow(type, symbol, place, frame.Graph.OriginalOperation) : new UnknownValue(Ids.Of(frame, symbol, "captured"));
             NoteOfCaller(value, symbol);
+            if (IsUnbounded(symbol, place) && S.Object<ContainerObject>(value) is { } channel)
+                S.Put(channel with { RefusesNothing = true });
             S.Set(Variable.Of(symbol), value);
         }
     }

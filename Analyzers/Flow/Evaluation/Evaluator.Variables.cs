@@ -447,6 +447,8 @@ internal sealed partial class Evaluator
                 return;
             if (IsClosure(value) && !IsPrivate(member))
                 GiveAway(value);
+            if (IsFedByOthers(type))
+                ForgetFilled(value);
             Recount(instance, member, value, at);
             LeaveToCallers(instance, value);
             S.Forget(key => key.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol data } && SymbolEqualityComparer.Default.Equals(data.OriginalDefinition, member.OriginalDefinition)) && !IsOfGuard(key, value));

@@ -380,10 +380,11 @@ internal sealed partial class Evaluator
         clause.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member || Contracts.MentionsIn(member).Any(clause.Span.Contains) ||
         clause.DescendantNodes().Any(node => node is InvocationExpressionSyntax { Expression: SimpleNameSyntax } or IdentifierNameSyntax { Identifier.ValueText: "Invoke" });
 
-    /// <summary>A loop that is never left holds what it came with for ever.</summary>
+    /// <summary>A loop that is never left holds what it came with for ever; that of a worker, what the worker can name.</summary>
     private void JudgeTrapped(State state, Disjuncts before)
     {
-        foreach (var copy in state.Copies.Where(c => c.IsPending && !c.IsMany).ToArray())
+        var held = WaitingWith(Frame, state);
+        foreach (var copy in state.Copies.Where(c => c.IsPending && !c.IsMany && held?.Contains(c.Id) != false).ToArray())
         {
             if (before.Any(s => s.Object(copy.Id) is CopyObject { IsPending: true } known && ReferenceEquals(known.Site, copy.Site)))
                 Judge(state, copy, null, null);

@@ -101,8 +101,10 @@ internal sealed class BodyGraph
     /// <summary>The body, or a function within it, has a <c>throw</c> or a <c>ThrowIf…</c>.</summary>
     public bool Throws => _throws.Value;
 
+    public bool HasLoop => _isLoopHead.Contains(true);
+
     /// <summary>A few branches, or one expression, and no loop: little to follow.</summary>
-    public bool IsShort => Graph.Blocks.Length <= (Graph.OriginalOperation.Syntax.Result is null ? 8 : 20) && !_isLoopHead.Contains(true);
+    public bool IsShort => Graph.Blocks.Length <= (Graph.OriginalOperation.Syntax.Result is null ? 8 : 20) && !HasLoop;
 
     /// <summary>Every way on from the block ends the process.</summary>
     public bool EndsProcess(int block) => _endsProcess.Value[block];

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -40,12 +39,6 @@ internal sealed class LostForCallers(AnalysisContext context)
         finding.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath && other.Kind == FindingKind.PartlyReported &&
         _doubtful.TryGetValue(finding, out var method) && (other.Location == finding.Location || (method is not null && other.Origin == MemberWords.Of(method) && _handedOut.Contains(finding.Location)));
 
-    private bool AreAllFollowed(IMethodSymbol? method) => method is not null && (_followed.TryGetValue(method, out var areAll) ? areAll
-        : _followed[method] = method.MethodKind == MethodKind.LambdaMethod ? IsStartedInPlace(method) : LeftToCallers.IsLeftBy(method, context.Contracts) && new PassedConstants(context).AreAllFollowed(method));
-
-    /// <summary><c>Task.Run(() => …)</c>, <c>list.ForEach(one => …)</c>: nobody else has the lambda.</summary>
-    private bool IsStartedInPlace(IMethodSymbol lambda) =>
-        lambda.DeclaringSyntaxReferences[0].GetSyntax(context.CancellationToken).Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } &&
-        context.Graphs.ModelOf(call.SyntaxTree).GetSymbolInfo(call, context.CancellationToken).Symbol is { ContainingType.Name: var type, Name: var name } &&
-        (type, name) is ("Task", "Run") or ("TaskFactory", "StartNew") or ("Parallel", _) or ("List" or "Array", "ForEach") or ("Enumerable", "Select");
+    private bool AreAllFollowed(IMethodSymbol? method) => LeftToCallers.IsLeftBy(method, context.Contracts) &&
+        (_followed.TryGetValue(method!, out var areAll) ? areAll : _followed[method!] = new PassedConstants(context).AreAllFollowed(method!));
 }

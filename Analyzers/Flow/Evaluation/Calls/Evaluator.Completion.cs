@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -22,6 +25,11 @@ internal sealed partial class Evaluator
         Assumptions.BecomeEmpty(S, queue);
         return Value.True;
     }
+
+    /// <summary>A function that is looked at by itself knows of a channel that it captures, or of its writer, how the declaration has made it.</summary>
+    private static bool IsUnbounded(ISymbol captured, SyntaxNode declaration) =>
+        declaration is VariableDeclaratorSyntax { Initializer.Value: var made } && Writes.In(FunctionOf(declaration), captured.Name).All(write => write.Kind == WriteKind.Declared) &&
+        (made is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Writer", Expression: var channel } ? channel.Meant : made) is InvocationExpressionSyntax call && CalledMembers.NameOf(call.Expression) == "CreateUnbounded";
 
     /// <summary>A call throws instead of taking effect. Taking from a queue does so once that is complete, or where the waiting is cancelled.</summary>
     private void MayThrow(IInvocationOperation call, Value? receiver)

@@ -55,8 +55,12 @@ internal sealed partial class Evaluator
         }
 
         state.Set(s_fault, new TermValue(TermKind.Fault, thrown));
-        return callee.Method is { IsAsync: true, ReturnsVoid: false } ? FailedTask(thrown, callee.Call!) : Fault(thrown, callee.Call!);
+        return ResultByFault(callee, thrown);
     }
+
+    /// <summary>An asynchronous method gives its task; of any other function, who has started it makes the task.</summary>
+    private static TermValue ResultByFault(Frame callee, Thrown thrown) =>
+        callee.Method is { IsAsync: true, ReturnsVoid: false } ? FailedTask(thrown, callee.Call!) : Fault(thrown, callee.Call!);
 
     /// <summary>Where the ways on which a task fails are paths of their own, it succeeds on the others.</summary>
     private static Value AsSuccess(Value? task, Frame callee) =>

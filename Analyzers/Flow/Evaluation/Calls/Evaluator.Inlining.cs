@@ -175,6 +175,8 @@ internal sealed partial class Evaluator
 
             // A depth that counts down comes to its end some time: any number may arrive.
             arguments = arguments.Select((a, i) => counted[i] ? new UnknownValue(Ids.Of(frame, i, "any number")) : a).ToImmutableArray();
+            if (exits.Count == 0 && !counted.Contains(true))
+                (before, arguments) = WithAnyData(frame, before, arguments);
         }
 
         frame.Recursion = null;
@@ -195,6 +197,9 @@ internal sealed partial class Evaluator
         _forcing = false;
         if (frame.StartsApart)
             GoApart(entry, frame);
+        var isWorker = GoesOnAsTask(frame);
+        if (isWorker)
+            ExpectFeeding(frame);
         var result = Run(frame, new[] { entry });
         (_choices, S, Frame) = (outerChoices, outerState, outerFrame);
         var exits = new List<Exit>();
@@ -258,6 +263,8 @@ internal sealed partial class Evaluator
                 exits.Add(new Exit(state, value));
         }
 
+        if (isWorker && left.Count == 0 && frame is { Recursion.WasReached: false } && GoOnBeside(frame, entry, before) is { } beside)
+            exits.Add(new Exit(beside, ResultOfWorker(frame)));
         return exits;
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -10,6 +11,30 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Methods that call themselves: what the rounds before have shown of them.</summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>
+    /// Calls that seem never to end go by something that is known as the first one has it, and is another later: a text, a list or tree without copies, or a variable or field that they
+    /// write, <c>if (++depth &lt; 3) Down();</c>. Any may arrive.
+    /// </summary>
+    private (State Before, ImmutableArray<Value> Arguments) WithAnyData(Frame callee, State before, ImmutableArray<Value> arguments)
+    {
+        var any = before.Clone();
+        foreach (var counted in before.Variables.Where(variable => variable.Value is ConstantValue { Content: long or bool } && IsWritten(variable.Key)).Select(variable => variable.Key))
+            any.Set(counted, new UnknownValue(Ids.Of(callee, counted, "any data")));
+        Within(any, () => arguments = [.. arguments.Select((argument, i) => IsData(argument, i) ? Forgotten(argument, i) : argument)]);
+        return (any, arguments);
+
+        bool IsWritten(Variable variable) => (variable.Member ?? variable.Owner) is ISymbol symbol && Writes.In(callee.Graph.OriginalOperation.Syntax, symbol.Name).Any();
+
+        bool IsData(Value argument, int i) => argument is ConstantValue { Content: not (null or bool) } or TermValue { Kind: TermKind.Tuple } or ReferenceValue &&
+            !Context.Shapes.Of(callee.Method!.Parameters.ElementAtOrDefault(i)?.Type).HasCopies && CopiesIn(argument).Count == 0 && !CopiesInMembers(argument).Any() && !CountedWithin(argument).Any();
+
+        Value Forgotten(Value argument, int i)
+        {
+            ForgetFilled(argument);
+            return new UnknownValue(Ids.Of(callee, i, "any data"));
+        }
+    }
+
     private RecursionEffect EffectOf(Frame frame, State before, State after, Value result, ImmutableArray<Value> arguments)
     {
         var parameters = new List<ParameterEffect>();

@@ -146,8 +146,7 @@ internal sealed partial class Evaluator
     private bool MayDischarge(IMethodSymbol callee) =>
         Contracts.For(callee) != MemberContract.None || (IsPrivate(callee) && SyntaxOf(callee, Context.CancellationToken) is { } body && Contracts.MayMatter(body));
 
-    private bool IsSimple(ISymbol variable) =>
-        variable switch { ILocalSymbol { IsRef: false } local => local.Type, IParameterSymbol { RefKind: RefKind.None } parameter => parameter.Type, _ => null } is { } type && !Context.Shapes.Of(type).HasCopies;
+    private static bool IsSimple(ISymbol variable) => variable is ILocalSymbol { IsRef: false } or IParameterSymbol { RefKind: RefKind.None };
 
     /// <summary>What the body sets the variable to; null where it only reads it.</summary>
     private static ConstantValue? WrittenTo(ISymbol variable, BodyGraph body) =>

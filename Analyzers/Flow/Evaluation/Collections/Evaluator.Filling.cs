@@ -12,6 +12,9 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
+    private static readonly HashSet<string> s_fillable =
+        ["List", "IList", "ICollection", "Collection", "LinkedList", "Dictionary", "IDictionary", "ConcurrentDictionary", "HashSet", "ISet", "Queue", "PriorityQueue", "Stack", "SortedSet", "SortedList", "SortedDictionary", "StrongBox"];
+
     /// <summary><c>new Queue&lt;int&gt;(ids)</c>.</summary>
     private static bool TakesElements(IObjectCreationOperation creation) =>
         creation.Constructor?.Parameters.Any(p => p.Type.SpecialType != SpecialType.System_String && TypeShapes.SequenceElement(p.Type) is not null) == true;
@@ -66,9 +69,13 @@ internal sealed partial class Evaluator
     /// <summary>A collection without a copy in it that others may fill, or empty: <c>service.Fill(headers)</c>.</summary>
     private void ForgetFilledIn(IParameterSymbol parameter, Value passed)
     {
-        if (parameter.Type is INamedTypeSymbol { Name: "List" or "IList" or "ICollection" or "Dictionary" or "IDictionary" or "HashSet" or "ISet" or "Queue" or "Stack" or "SortedSet" or "SortedDictionary" or "StrongBox" } && S.Object<ContainerObject>(passed) is not null && MaySetMembers(parameter))
+        if (S.Object<ContainerObject>(passed) is not null && (IsFedByOthers(parameter.Type) || (s_fillable.Contains(parameter.Type.Name) && MaySetMembers(parameter))))
             ForgetFilled(passed);
     }
+
+    /// <summary>What is made for others to put things into: whoever has it may, at any time.</summary>
+    private static bool IsFedByOthers(ITypeSymbol type) =>
+        type.Name is "Channel" or "ChannelWriter" or "BlockingCollection" or "ConcurrentQueue" or "ConcurrentStack" or "ConcurrentBag" or "IProducerConsumerCollection";
 
     private void ForgetFilled(Value? collection)
     {

@@ -136,7 +136,7 @@ internal sealed partial class Evaluator
             case "TryDequeue" or "TryPop" or "TryTake" or "TryRead" or "TryReceive":
                 return TryTake(call, container, fromEnd: method.Name == "TryPop");
             case "WaitToReadAsync":
-                return WaitToRead(container, target);
+                return WaitToRead(container, target, call);
             case "Peek" or "First" or "Last" or "ElementAt" or "Single" when values.Length == 0:
                 return SomeEnd(container, call, isNext: method.Name == "Peek", fromEnd: method.Name is "Last" || (method.Name == "Peek" && method.ContainingType.Name.Contains("Stack")));
             case "TryGetNonEnumeratedCount" when SizeOf(target) is { } count:
@@ -354,9 +354,9 @@ internal sealed partial class Evaluator
             S.Learn(value, S.FactOf(value) with { IsNull = false });
     }
 
-    private Value WaitToRead(ContainerObject container, Value target)
+    private Value WaitToRead(ContainerObject container, Value target, IOperation at)
     {
-        if (container.IsEmpty != true && container.AllItems.Any() && _choices.Either())
+        if (container.IsEmpty != true && (container.AllItems.Any() || HoldsOthers(container, at)) && _choices.Either())
             return new TermValue(TermKind.Task, null, Value.True);
         if (container is { IsExact: true, Items.Length: > 0 })
             return Impossible();

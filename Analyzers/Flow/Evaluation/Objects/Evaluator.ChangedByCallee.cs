@@ -12,7 +12,7 @@ internal sealed partial class Evaluator
 {
     /// <summary>Methods that change what a collection or builder has in it.</summary>
     private static readonly HashSet<string> s_changing =
-        ["Add", "AddFirst", "AddLast", "AddRange", "Append", "AppendFormat", "AppendLine", "Clear", "Dequeue", "Enqueue", "Insert", "Pop", "Push", "Remove", "RemoveAll", "RemoveAt", "RemoveRange", "Reset", "TryAdd", "TryDequeue", "TryPop"];
+        ["Add", "AddFirst", "AddLast", "AddRange", "Append", "AppendFormat", "AppendLine", "Clear", "Dequeue", "Enqueue", "Insert", "Pop", "Push", "Remove", "RemoveAll", "RemoveAt", "RemoveRange", "Reset", "TryAdd", "TryDequeue", "TryPop", "TryWrite", "WriteAsync"];
 
     /// <summary>Which parameters their methods change, as far as somebody asked.</summary>
     private readonly Dictionary<ISymbol, bool> _isChanged = new(SymbolEqualityComparer.Default);

@@ -24,12 +24,20 @@ internal sealed partial class Evaluator
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
         var shape = Context.Shapes.OfMarked(type);
         var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, IsTakenBack: IsTakenBack(member));
-        if (shape.Kind == ShapeKind.Sequence)
-            return MakeSequence(shape, source, at, part);
-        var value = Make(shape, source, part, isMany: false);
+        var value = shape.Kind == ShapeKind.Sequence ? MakeSequence(shape, source, at, part) : Make(shape, source, part, isMany: false);
         if (part.Length == 0 && IsNeverNull(member))
             MarkNotNull(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
+        AllowNull(value, type);
         return value;
+    }
+
+    /// <summary>What holds copies may be missing where its type says so: <c>List&lt;Batch>? Find()</c>.</summary>
+    private void AllowNull(Value value, ITypeSymbol type)
+    {
+        if (type.NullableAnnotation == NullableAnnotation.Annotated && S.Object<ContainerObject>(AsFoundThere(value, type)) is { } collection)
+            S.Put(collection with { IsNotNull = false });
+        if (value is TermValue { Kind: TermKind.Task } task && TypeShapes.TaskResult(type) is { } result)
+            AllowNull(task[0], result);
     }
 
     /// <summary>A pool of anything, <c>Pool&lt;T&gt;</c>, says for each type of its elements that they are to be given back.</summary>
