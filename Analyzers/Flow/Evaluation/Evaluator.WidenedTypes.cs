@@ -21,8 +21,8 @@ internal sealed partial class Evaluator
             return;
         }
 
-        // Null is of no type.
-        if (Choose(IsNull(value)) || S.IsDead)
+        // What a marked member hands out may be null, which is of no type.
+        if (CopiesIn(value) is [{ Site.Kind: SiteKind.Expression }, ..] && (Choose(IsNull(value)) || S.IsDead))
             return;
         S.Learn(new TermValue(TermKind.IsType, Bound(from, Frame), value), Fact.Nothing with { Truth = true });
     }

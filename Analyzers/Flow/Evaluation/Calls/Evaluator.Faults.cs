@@ -79,15 +79,13 @@ internal sealed partial class Evaluator
 
     private static bool IsTask(ITypeSymbol? type) => type is INamedTypeSymbol { Name: "Task" or "ValueTask" } task && IsSystem(task);
 
-    /// <summary>An await throws what its task has failed with. One that nothing is known of may be the failed one, unless a call has made it without being given any.</summary>
+    /// <summary>Unknown code that makes a task of one that has failed passes the failure on; so does <c>Task.WhenAll</c> of tasks that nothing is known of.</summary>
+    private TermValue? FailedAsPassed(IOperation call, IMethodSymbol method, Passed[] arguments) =>
+        IsTask(call.Type) && (method.Name == "WhenAll" ? FaultOn(S) : arguments.Select(argument => FaultIn(argument.Value)).FirstOrDefault(thrown => thrown is not null)) is { } fault ? FailedTask(fault, call) : null;
+
+    /// <summary>An await throws what its task has failed with.</summary>
     private void AwaitFault(Value task, IAwaitOperation await)
     {
-        if (FaultOn(S) is { } unseen && task is not TermValue { Kind: TermKind.Task } && !IsCompletedTask(task) && AwaitedBy(await) is { } awaited &&
-            (awaited is not IInvocationOperation call || call.ChildOperations.SelectMany(given => given.DescendantsAndSelf()).Any(given => IsTask(given.Type is { } type ? TypeShapes.SequenceElement(type) ?? type : null))))
-        {
-            task = FailedTask(unseen, await);
-        }
-
         if (SuppressesThrowing(await.Operation))
             NoteEnded(task);
         else

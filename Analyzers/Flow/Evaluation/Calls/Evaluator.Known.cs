@@ -186,7 +186,7 @@ internal sealed partial class Evaluator
             case "FromResult" when values.Length == 1:
                 return new TermValue(TermKind.Task, null, values[0]);
             case "FromException" or "FromCanceled" when values.Length == 1:
-                return FailedFromStart(call);
+                return NoteEnded(FailedFromStart(call));
             case "Run" or "StartNew" when values.Length > 0 && WaitForMore(values[0], call) is { } later:
                 return later;
             case "Run" or "StartNew" when values.Length > 0:

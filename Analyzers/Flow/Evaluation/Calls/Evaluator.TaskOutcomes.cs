@@ -21,7 +21,11 @@ internal sealed partial class Evaluator
             NoteEnded(first);
     }
 
-    private void NoteEnded(Value task) => S.Learn(OutcomeOf(task), S.FactOf(OutcomeOf(task)) with { Minimum = (long)TaskStatus.RanToCompletion });
+    private Value NoteEnded(Value task)
+    {
+        S.Learn(OutcomeOf(task), S.FactOf(OutcomeOf(task)) with { Minimum = (long)TaskStatus.RanToCompletion });
+        return task;
+    }
 
     /// <summary>The code has waited for the task before it comes here.</summary>
     private bool IsOver(Value task, IOperation at) => HasEnded(task) || Frame.PlacesLeadingTo(at.Syntax).Any(HasAwaitedAll);

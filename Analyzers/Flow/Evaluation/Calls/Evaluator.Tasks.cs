@@ -195,6 +195,7 @@ internal sealed partial class Evaluator
             .Select(c => c.Id)
             .Concat(except is null ? Enumerable.Empty<int>() : AwaitedBy(at) is IInvocationOperation { TargetMethod: var called } && IsPrivate(called) ? CountedWithin(except) : CountedIn(except)));
         var waiting = WaitingWith(Frame, S);
+
         // Of many that a task is started for, each reports its own.
         foreach (var copy in S.Copies.Where(copy => waiting is null || (waiting.Contains(copy.Id) && !(copy.IsMany && (copy.Dangling & copy.NonDangling & ~PortionStates.Pending) != 0))))
         {

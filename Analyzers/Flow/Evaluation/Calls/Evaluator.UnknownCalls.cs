@@ -64,7 +64,7 @@ internal sealed partial class Evaluator
             ForgetNumbersIn(receiver, at);
         }
 
-        return isDone ?? RunningOn(at, receiver, arguments) ?? ResultOfUnknown(at, at.Type ?? method.ReturnType, receiver, arguments);
+        return isDone ?? FailedAsPassed(at, method, arguments) ?? RunningOn(at, receiver, arguments) ?? ResultOfUnknown(at, at.Type ?? method.ReturnType, receiver, arguments);
     }
 
     /// <summary>Such as <c>string.Join</c>: what the framework is passed as a sequence, and whose elements it does not pass on in another, it goes through.</summary>

@@ -69,9 +69,13 @@ internal sealed partial class Evaluator
     /// <summary>A collection without a copy in it that others may fill, or empty: <c>service.Fill(headers)</c>.</summary>
     private void ForgetFilledIn(IParameterSymbol parameter, Value passed)
     {
-        if (S.Object<ContainerObject>(passed) is not null && (IsFedByOthers(parameter.Type) || (s_fillable.Contains(parameter.Type.Name) && MaySetMembers(parameter))))
+        if (S.Object<ContainerObject>(passed) is not null && (IsFedByOthers(parameter.Type) || (s_fillable.Contains(parameter.Type.Name) && (MaySetMembers(parameter) || IsLeftToOthers(parameter)))))
             ForgetFilled(passed);
     }
+
+    /// <summary>The source of the callee does not tell what becomes of the parameter: it may be overridden, puts another in its place, or keeps it.</summary>
+    private bool IsLeftToOthers(IParameterSymbol parameter) => parameter.RefKind == RefKind.Ref || parameter.ContainingSymbol.IsVirtual ||
+        (SyntaxOf(parameter.ContainingSymbol.OriginalDefinition, Context.CancellationToken) is { } source && Locals.NamesIn(source, parameter.Name).Any(name => name.Parent is AssignmentExpressionSyntax kept && kept.Right == name));
 
     /// <summary>What is made for others to put things into: whoever has it may, at any time.</summary>
     private static bool IsFedByOthers(ITypeSymbol type) =>

@@ -42,6 +42,9 @@ internal sealed partial class Evaluator
             if (IsFilledBy(method.OriginalDefinition, ((ISymbol)collection.Data!).Name))
                 ForgetMembersOf(collection);
         }
+
+        foreach (var made in S.Variables.Where(held => receiver.Equals(held.Key.Instance) && held.Key.Member is ISymbol member && S.Object<ContainerObject>(held.Value) is not null && IsFilledBy(method.OriginalDefinition, member.Name)).ToArray())
+            ForgetFilled(made.Value);
     }
 
     /// <summary>The collections in readonly members of an object about which something was found out.</summary>
@@ -118,6 +121,7 @@ internal sealed partial class Evaluator
         MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax } called => called.Expression == name && s_changing.Contains(called.Name.Identifier.ValueText),
         MemberAccessExpressionSyntax { Parent: MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax } } inner when inner.Expression == name => IsChangedAt((ExpressionSyntax)inner),
         MemberAccessExpressionSyntax member => member.Expression == name && Writes.IsTarget(member),
+        PostfixUnaryExpressionSyntax { OperatorToken.ValueText: "!" } same => IsChangedAt(same),
         ElementAccessExpressionSyntax element => element.Expression == name && Writes.IsTarget(element),
         _ => false,
     };
