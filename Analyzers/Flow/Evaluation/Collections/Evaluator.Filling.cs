@@ -63,7 +63,7 @@ internal sealed partial class Evaluator
         if (parameter.Type is not (IArrayTypeSymbol or { Name: "Span" or "Memory" or "ArraySegment" or "IList" or "Array" }) || !MayChangeInside(parameter))
             return;
         foreach (var named in passed.DescendantsAndSelf().Concat(MeantBy(passed).DescendantsAndSelf()).Where(o => o is ILocalReferenceOperation or IParameterReferenceOperation or { Stored.Instance: null or IInstanceReferenceOperation }))
-            ForgetNumbersIn(PlaceOf(named) is { } place ? S.Get(place) : null, passed);
+            ForgetNumbersIn(PlaceOf(named) is { } place ? S.Get(place) : null, passed, takesNulls: passed.Parent is IArgumentOperation { Parameter.ContainingType: { } callee } && (!IsSystem(callee) || callee.TypeKind == TypeKind.Delegate));
     }
 
     /// <summary>A collection without a copy in it that others may fill, or empty: <c>service.Fill(headers)</c>.</summary>
@@ -108,9 +108,12 @@ internal sealed partial class Evaluator
         }
     }
 
-    private void ForgetNumbersIn(Value? collection, IOperation at)
+    /// <param name="collection">The array, or a part of it.</param>
+    /// <param name="at">What may write there.</param>
+    /// <param name="takesNulls">It may fill empty slots, too.</param>
+    private void ForgetNumbersIn(Value? collection, IOperation at, bool takesNulls = false)
     {
-        if (collection is null || S.Object<ContainerObject>(Underlying(collection)) is not { } array || !array.AllItems.Any() || !array.AllItems.All(item => item is ConstantValue { IsNull: false }))
+        if (collection is null || S.Object<ContainerObject>(Underlying(collection)) is not { } array || !array.AllItems.Any() || !array.AllItems.All(item => item is ConstantValue known && (!known.IsNull || (takesNulls && array.Owner is null))))
             return;
         S.Put(Changed(array) with
         {
