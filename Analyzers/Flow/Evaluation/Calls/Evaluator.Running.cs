@@ -194,7 +194,7 @@ internal sealed partial class Evaluator
     private Value? RunningOn(IOperation at, Value? receiver, Passed[] arguments)
     {
         // `lease.WaitForExitAsync()` may end because of the release.
-        if (at.Type is not INamedTypeSymbol { Name: "Task" or "ValueTask" } task || !IsSystem(task) || Context.Shapes.Of(task).HasCopies ||
+        if (at.Type is not { } task || !IsTask(task) || Context.Shapes.Of(task).HasCopies ||
             at is IInvocationOperation { TargetMethod.Name: var name } && name.StartsWith("Wait", StringComparison.Ordinal))
         {
             return null;
