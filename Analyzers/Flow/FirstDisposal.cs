@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -45,6 +46,13 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
             if (context.Contracts.For(member).Owns is not null)
                 continue;
             var writes = CalledMembers.SourceTypes(type).SelectMany(t => Writes.Of(t, member.Name, context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).Select(write => write.Node).ToArray();
+            if (BitsOfDisposal(member, writes) is not 0 and var bits)
+            {
+                state.Learn(new TermValue(TermKind.Operator, BinaryOperatorKind.And, new TermValue(TermKind.Member, member, Value.This), new ConstantValue(bits)), Fact.Nothing with { Exactly = Value.Zero, Minimum = 0, Maximum = 0 });
+                isKnown = true;
+                continue;
+            }
+
             if (writes.Length == 0 || !writes.All(write => IsOfDisposal(write) || IsOfConstructor(write) || IsCountedUp(write)) || !writes.Any(IsOfDisposal))
                 continue;
             var variable = Variable.Of(Value.This, member);
@@ -79,6 +87,24 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
         }
 
         return isKnown;
+    }
+
+    /// <summary>Of flags that are only set and taken back bit by bit, <c>_flags |= Flags.Disposed;</c>, those that nobody but the disposal sets.</summary>
+    private long BitsOfDisposal(ISymbol member, SyntaxNode[] writes)
+    {
+        var (own, others) = (0L, 0L);
+        foreach (var write in writes.Where(write => !write.IsKind(SyntaxKind.AndAssignmentExpression)))
+        {
+            if (write is not AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.OrAssignmentExpression, Right: var set } ||
+                Evaluator.Constant(context.Graphs.ModelOf(set.SyntaxTree).GetConstantValue(set, context.CancellationToken).Value).Content is not long bits)
+            {
+                return 0;
+            }
+
+            (own, others) = IsOfDisposal(write) ? (own | bits, others) : (own, others | bits);
+        }
+
+        return Evaluator.InitializerOf(member, context.CancellationToken) is null ? own & ~others : 0;
     }
 
     /// <summary>The field holds something, whatever it is.</summary>

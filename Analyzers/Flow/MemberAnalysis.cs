@@ -17,6 +17,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     private readonly LeftToCallers _left = new(context);
     private readonly LostForCallers _lost = new(context);
     private readonly LambdaSurroundings _surroundings = new();
+    private readonly HashSet<IMethodSymbol> _runInPlace = new(SymbolEqualityComparer.Default);
 
     /// <summary>All findings of the member; none where its analysis would cost too much.</summary>
     public ImmutableArray<Finding> Analyze(BodyGraph body, IMethodSymbol? method, ISymbol owner)
@@ -37,6 +38,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
             };
             var evaluator = AnalyzeRoot(frame, findings);
             given.UnionWith(evaluator.RunByOthers);
+            _runInPlace.UnionWith(evaluator.RunInPlace);
             foreach (var local in graph.Graph.LocalFunctions)
             {
                 if (functions.Add(local) && context.Graphs.Of(local, context.CancellationToken) is { } nested)
@@ -44,7 +46,12 @@ internal sealed class MemberAnalysis(AnalysisContext context)
             }
 
             foreach (var pair in evaluator.DelegateTypes)
+            {
                 delegates[pair.Key] = pair.Value;
+                if (pair.Key.MethodKind == MethodKind.Ordinary && functions.Add(pair.Key) && context.Graphs.Of(pair.Key, context.CancellationToken) is { } named)
+                    pending.Push((named, pair.Key, pair.Key));
+            }
+
             foreach (var lambda in LambdasOf(graph.Graph))
             {
                 if (functions.Add(lambda.Symbol) && context.Graphs.Register(graph.Graph, lambda) is { } nested)
@@ -89,7 +96,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                 _surroundings.Add(evaluator.Surroundings);
                 if (evaluator is { HasBlurred: true, OnlyBorrows: false })
                     FollowSamples(evaluator, frame, entries, verdict);
-                if (verdict.LosesContents && frame.Method is { } callee && callers.AreAllFollowed(callee))
+                if (verdict.LosesContents && frame.Method is { } callee && (_runInPlace.Contains(callee) || callers.AreAllFollowed(callee)))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
                 var found = new FindingWriter(context, frame).Write(verdict).ToImmutableArray();
                 _lost.Note(frame, verdict, found);

@@ -28,14 +28,39 @@ internal sealed partial class OwnerAnalysis
             var variable = Variable.Of(Value.This, asked);
             if (flag.IsReadOnly && open.FactOf(AsFound(asked)).Truth == true && source.IsSetWhereReported(asked))
                 return true;
-            if (closed[0].Get(variable) is not ConstantValue set || closed.Any(c => !set.Equals(c.Get(variable))))
-                continue;
-            if (WasSet(open, flag, set) && !(set.Equals(Value.False) ? source.IsForgotten(flag) : IsSetElsewhere(type, method, asked, member, set)))
+            var settings = closed[0].Get(variable) is ConstantValue own && closed.All(c => own.Equals(c.Get(variable))) ? [own] : SetWhereOthersDischarge(type, method, flag, member, open);
+            if (settings.Any(set => WasSet(open, flag, set) && !(set.Equals(Value.False) ? source.IsForgotten(flag) : IsSetElsewhere(type, method, asked, member, set, open))))
                 return true;
         }
 
         return SettingsOf(member.ContainingType).LeaveEmpty(member, open);
     }
+
+    /// <summary>What other members set a flag to as they discharge the field, <c>_lease.Dispose(); _committed = true;</c>, where the disposal only asks for it and nobody else can set it.</summary>
+    private IEnumerable<ConstantValue> SetWhereOthersDischarge(INamedTypeSymbol type, IMethodSymbol disposing, IFieldSymbol flag, ISymbol member, State open)
+    {
+        var asked = flag.AssociatedSymbol ?? flag;
+        var writes = Writes.Of(asked.ContainingType, asked.Name, context.CancellationToken).ToArray();
+        if (((asked as IPropertySymbol)?.SetMethod ?? asked).DeclaredAccessibility != Accessibility.Private || !open.Facts.Keys.Any(condition => condition.Contains(AsFound(asked).Equals)) ||
+            writes.Any(write => (write.Kind == WriteKind.Declared || write.Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null) && MayLeadTo(open, asked, write)))
+        {
+            return [];
+        }
+
+        return type.GetMembers().OfType<IMethodSymbol>()
+            .Where(other => other.MethodKind == MethodKind.Ordinary && !SymbolEqualityComparer.Default.Equals(other, disposing) && CalledMembers.NamesIn([other], type, context.CancellationToken) is var names && names.Contains(asked.Name) && names.Contains(member.Name))
+            .SelectMany(other => ExitsOf(type, other)).Where(exit => IsDischarged(exit, member)).Select(exit => exit.Get(Variable.Of(Value.This, asked))).OfType<ConstantValue>()
+            .Where(set => !set.Equals(Value.False) && !set.Equals(Value.Zero) && IsFoundAs(open, asked, flag.Type.SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero) == false).Distinct();
+    }
+
+    /// <summary>Whether the way is one on which the flag was found to be the constant.</summary>
+    private static bool? IsFoundAs(State exit, ISymbol flag, ConstantValue constant) =>
+        constant.Content is bool truth ? exit.FactOf(AsFound(flag)).Truth is { } found ? found == truth : null : Assumptions.Decide(exit, new TermValue(TermKind.Equal, null, AsFound(flag), constant));
+
+    /// <summary>With what is written there the disposal may take the way: <c>_state = State.Busy;</c> does not lead to <c>if (_state == State.Closed) return;</c>.</summary>
+    private bool MayLeadTo(State open, ISymbol flag, Write write) =>
+        write.Value is not { } value || write.Node is AssignmentExpressionSyntax { RawKind: not (int)SyntaxKind.SimpleAssignmentExpression } ||
+        context.Graphs.ModelOf(value.SyntaxTree).GetConstantValue(value, context.CancellationToken) is not { HasValue: true } constant || IsFoundAs(open, flag, Evaluator.Constant(constant.Value)) != false;
 
     private OwnerSettings SettingsOf(INamedTypeSymbol type)
     {
@@ -56,7 +81,7 @@ internal sealed partial class OwnerAnalysis
     }
 
     /// <summary>Another member sets the flag without having to do with the field, or leaves the field as it is.</summary>
-    private bool IsSetElsewhere(INamedTypeSymbol type, IMethodSymbol method, ISymbol flag, ISymbol member, ConstantValue set)
+    private bool IsSetElsewhere(INamedTypeSymbol type, IMethodSymbol method, ISymbol flag, ISymbol member, ConstantValue set, State open)
     {
         var ofDisposal = CalledMembers.From([method], type, context.CancellationToken);
         var methods = type.GetMembers().OfType<IMethodSymbol>().ToArray();
@@ -65,13 +90,11 @@ internal sealed partial class OwnerAnalysis
         // Private code that is called does what it does for its callers.
         return methods.Any(other => !SymbolEqualityComparer.Default.Equals(other, method) && other.MethodKind != MethodKind.Constructor && !ofDisposal.Contains(other.Name) &&
             !(other.DeclaredAccessibility == Accessibility.Private && called.Contains(other.Name)) &&
-            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.Any(source => Sets(source, flag)) &&
+            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.SelectMany(source => Writes.In(source, flag.Name)).Any(write => IsSet(write) && MayLeadTo(open, flag, write)) &&
             (sources.Any(source => Mentions(source, member)) ? IsLeftUndone(type, other, flag, member, set) : !IsHelperOfWhoHas(type, other, member)));
     }
 
     private static bool Mentions(SyntaxNode source, ISymbol member) => source.DescendantTokens().Any(token => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == member.Name);
-
-    private static bool Sets(SyntaxNode source, ISymbol flag) => Writes.In(source, flag.Name).Any(IsSet);
 
     private static bool IsSet(Write write) => write.Kind switch
     {

@@ -126,13 +126,23 @@ internal sealed partial class Evaluator
         return false;
     }
 
-    /// <summary>The exception on its way, where it has copies in its members: <c>throw new FullException(batch);</c></summary>
+    /// <summary>The exception on its way, where its members are known: <c>throw new FullException(batch);</c></summary>
     private Variable Carrier => new(Frame.Root, "thrown");
 
-    private void Carry(Value exception)
+    /// <returns>Its type, as closely as that is known.</returns>
+    private ITypeSymbol? Carry(Value exception, ITypeSymbol? declared)
     {
-        if (S.Object<InstanceObject>(exception) is not null && CopiesInMembers(exception).Any())
+        if (S.Object<InstanceObject>(exception) is { } made && S.MembersOf(made.Id).Any())
             S.Set(Carrier, exception);
+        return MadeAs(exception) ?? (FoundToBe(exception) is { } found && IsDerived(found, declared) ? found : declared);
+    }
+
+    /// <summary>What a method that does not return throws, where its source says so, or the exception that it is a member of; else one of any type.</summary>
+    private ITypeSymbol?[] ThrownBy(IMethodSymbol method)
+    {
+        var thrown = Context.Graphs.Of(method, Context.CancellationToken)?.Graph.Blocks.Where(block => block.FallThroughSuccessor?.Semantics == ControlFlowBranchSemantics.Throw && block.BranchValue is not null)
+            .Select(block => ThrownType(block.BranchValue!)).Distinct<ITypeSymbol?>(SymbolEqualityComparer.Default).ToArray();
+        return thrown is { Length: > 0 } && thrown.All(type => type is { TypeKind: TypeKind.Class }) ? thrown : [IsException(method.ContainingType) ? method.ContainingType : null];
     }
 
     /// <summary>What a handler is given: of the type that was thrown, whatever the handler asks for.</summary>

@@ -362,7 +362,7 @@ internal sealed partial class Evaluator
                 return called;
 
             // Span, memory and the like: the same elements under another type.
-            return operand is ConstantValue { Content: string } or ReferenceValue or TermValue { Kind: TermKind.Slice } or TermValue { IsView: true } && method.ContainingNamespace?.Name == "System" ? operand : Unknown(conversion);
+            return operand is ConstantValue { Content: string } or ReferenceValue or TermValue { Kind: TermKind.Slice } or TermValue { IsView: true } && method.ContainingNamespace?.Name is "System" or "Channels" ? operand : Unknown(conversion);
         }
 
         var value = Evaluate(conversion.Operand);

@@ -119,7 +119,7 @@ internal sealed partial class Evaluator
         var property = operation.Property;
         var instance = operation.Instance is null ? null : Evaluate(operation.Instance);
         var contract = Contracts.For(property);
-        if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter)) && HasBody(setter))
+        if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter) || MayDischargeAgain(setter, instance)) && HasBody(setter))
         {
             Inline(setter, operation, instance, ImmutableArray.Create(value), ImmutableArray<IArgumentOperation>.Empty);
             return;
@@ -152,6 +152,12 @@ internal sealed partial class Evaluator
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>
         Frame.Root is { FollowsDisposal: true, OwnerType: { } owner } && !setter.IsAbstract && !setter.IsVirtual && IsOwn(setter, owner);
+
+    /// <summary>The object has discharged what its property holds, and now comes to its own setter, which may do so once more: <c>Current?.Dispose(); Current = null;</c></summary>
+    private bool MayDischargeAgain(IMethodSymbol setter, Value? instance) =>
+        Value.This.Equals(instance) && setter is { IsAbstract: false, IsVirtual: false } && Frame.Root.Owner.ContainingType is { } owner && IsOwn(setter, owner) &&
+        S.Copies.Any(copy => copy is { Site: { Kind: SiteKind.OwnedField, Symbol: { } field } } && (copy.HasReport && copy.Site.Portion != MemoryPortion.None || (copy.Release & ReleaseStates.Released) != 0) &&
+                             (SymbolEqualityComparer.Default.Equals(field, setter.AssociatedSymbol) || CalledMembers.NamesIn([setter], owner, Context.CancellationToken).Contains(field.Name)));
 
     /// <summary>Whether the copy itself was reported, not a number; null where that is not known.</summary>
     private static bool? IsReported(CopyObject copy) => (copy.Dangling, copy.NonDangling) switch

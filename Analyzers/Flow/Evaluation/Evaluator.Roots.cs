@@ -14,8 +14,13 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>The boundary of a root: what comes in through its parameters, and what it hands out.</summary>
 internal sealed partial class Evaluator
 {
-    /// <summary>The delegate types that lambdas were converted to.</summary>
+    /// <summary>The delegate types that lambdas were converted to, and methods that take copies over by that.</summary>
     public Dictionary<IMethodSymbol, INamedTypeSymbol> DelegateTypes { get; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>An unmarked method of the type here becomes a delegate whose parameter is owned: it has to discharge that, as a lambda would.</summary>
+    private bool TakesOverFor(IMethodSymbol method, INamedTypeSymbol type) =>
+        type.DelegateInvokeMethod is { } invoke && Contracts.For(invoke).Parameters.Any(parameter => parameter.Owns is not null) && Contracts.For(method) == MemberContract.None &&
+        method is { IsAbstract: false, IsVirtual: false, IsOverride: false } && SymbolEqualityComparer.Default.Equals(method.OriginalDefinition.ContainingType, Frame.Root.Owner.ContainingType);
 
     private MemberContract RootContract(Frame frame)
     {
@@ -424,7 +429,12 @@ internal sealed partial class Evaluator
     {
         foreach (var copy in state.Copies.Where(c => c.Site.When is not null && c.Site.Frame.Caller is null).ToArray())
         {
-            var outcome = thrown is not null ? !copy.Site.When : returned is null ? null : Assumptions.Decide(state, returned);
+            var answer = returned is TermValue { Kind: TermKind.Task } later ? later[0] : returned;
+            var outcome = thrown is not null ? !copy.Site.When : answer is null ? null : Assumptions.Decide(state, answer);
+
+            // An answer that has nothing to do with what became of the copy may be either.
+            if (outcome is null && answer is not null && IsTakenOver(copy) && !copy.IsImprecise && answer is not TermValue { Kind: TermKind.Fault })
+                outcome = !copy.Site.When;
             if (outcome is null || outcome == copy.Site.When)
                 continue;
             if (thrown is null && IsTakenOver(copy) && copy.Site.Symbol is { } parameter &&

@@ -13,7 +13,7 @@ internal sealed partial class Evaluator
 {
     /// <summary>Where a switch expression throws because no arm matches: nobody wrote that path down.</summary>
     private static bool IsNoMatch(BasicBlock block) =>
-        block is { FallThroughSuccessor.Semantics: ControlFlowBranchSemantics.Throw, BranchValue: { IsImplicit: true, Syntax: SwitchExpressionSyntax } };
+        block is { FallThroughSuccessor.Semantics: ControlFlowBranchSemantics.Throw, BranchValue: IObjectCreationOperation { IsImplicit: true, Syntax: SwitchExpressionSyntax } };
 
     /// <summary>
     /// Whether the path leaves a switch without a default for want of a matching case, though the cases, with what was known before, leave no member of the

@@ -248,8 +248,9 @@ internal sealed partial class Evaluator
         {
             if (branch?.Semantics == ControlFlowBranchSemantics.Throw)
             {
-                Within(state, () => Carry(value));
-                Raise(state, block.EnclosingRegion, new Thrown(true, ThrownType(operation), operation.Syntax, ImmutableArray<ControlFlowRegion>.Empty));
+                var type = ThrownType(operation);
+                Within(state, () => type = Carry(value, type));
+                Raise(state, block.EnclosingRegion, new Thrown(true, type, operation.Syntax, ImmutableArray<ControlFlowRegion>.Empty));
                 continue;
             }
 

@@ -161,6 +161,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
             case IDelegateCreationOperation creation:
                 if (creation.Target is IFlowAnonymousFunctionOperation lambda && creation.Type is INamedTypeSymbol delegateType)
                     DelegateTypes[lambda.Symbol] = delegateType;
+                else if (creation is { Target: IMethodReferenceOperation { Method: var named }, Type: INamedTypeSymbol taking } && TakesOverFor(named, taking))
+                    DelegateTypes[named.OriginalDefinition] = taking;
                 return Evaluate(creation.Target);
             case IFlowAnonymousFunctionOperation function:
                 Context.Graphs.Register(Frame.Graph, function);
@@ -291,7 +293,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
     /// <summary>The instance that the body belongs to: the receiver of an inlined call, or <c>this</c>.</summary>
     private Value ThisValue() => S.Get(new Variable(Frame, "this")) ?? Value.This;
 
-    public static Value Constant(object? value) => value switch
+    public static ConstantValue Constant(object? value) => value switch
     {
         null => Value.Null,
         bool flag => Value.Boolean(flag),

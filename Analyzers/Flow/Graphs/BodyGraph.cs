@@ -62,7 +62,10 @@ internal sealed class BodyGraph
     /// <summary>The locals and parameters that the body mentions, in functions within it too.</summary>
     public ImmutableArray<ISymbol> Variables => _uses.Value.Variables;
 
-    /// <summary>Where the body, or a function within it, gives the local or parameter a value.</summary>
+    /// <summary>The fields and properties that the body gives a value, in functions within it too.</summary>
+    public ImmutableArray<ISymbol> WrittenMembers => _uses.Value.WrittenMembers;
+
+    /// <summary>Where the body, or a function within it, gives the variable or member a value.</summary>
     public IEnumerable<SyntaxNode> WritesOf(ISymbol variable) => _uses.Value.WritesOf(variable);
 
     /// <summary>The body mentions the local or parameter, but no round of the loop gives it another value.</summary>
@@ -73,18 +76,30 @@ internal sealed class BodyGraph
         var last = Graph.Blocks[loopHead].Predecessors.Max(p => p.Source.Ordinal);
         var loop = Graph.Blocks.Skip(loopHead).Take(last - loopHead + 1).SelectMany(OperationsOf).Select(o => o.Syntax.Span).ToArray();
         return !WritesOf(variable).Any(write => IsInFunction(write) || loop.Any(span => span.Contains(write.Span)));
-
-        // It runs when it is called.
-        bool IsInFunction(SyntaxNode write) =>
-            write.Ancestors().TakeWhile(node => node != Graph.OriginalOperation.Syntax).Any(node => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
     }
 
-    /// <summary>The constant that the loop's condition keeps a local up to: 16 for <c>i &lt; 16</c>; null where it is no constant.</summary>
-    public long? LimitOf(int loopHead, ISymbol variable) =>
-        Graph.Blocks[loopHead].BranchValue is IBinaryOperation { Relation: BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual or BinaryOperatorKind.NotEquals } condition &&
-        condition.Subject is ILocalReferenceOperation { Local: var counted } && SymbolEqualityComparer.Default.Equals(counted, variable) && condition.Bound.ConstantValue is { HasValue: true, Value: int limit }
-            ? condition.Relation == BinaryOperatorKind.LessThanOrEqual ? limit + 1L : limit
-            : null;
+    /// <summary>The code stands in a lambda or local function within the body: it runs when that is called.</summary>
+    public bool IsInFunction(SyntaxNode code) =>
+        code.Ancestors().TakeWhile(node => node != Graph.OriginalOperation.Syntax).Any(node => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
+
+    /// <summary>The constant that a condition which ends the loop keeps a local up to: 16 for <c>while (i &lt; 16)</c> and for <c>if (++i > 15) break;</c>. Null where it is no constant.</summary>
+    public long? LimitOf(int loopHead, ISymbol variable)
+    {
+        var last = Graph.Blocks[loopHead].Predecessors.Max(p => p.Source.Ordinal);
+        foreach (var block in Graph.Blocks.Skip(loopHead).Take(last - loopHead + 1))
+        {
+            if (block.BranchValue is IBinaryOperation { Bound.ConstantValue: { HasValue: true, Value: int limit } } condition &&
+                (condition.Subject is IIncrementOrDecrementOperation { IsPostfix: false } raised ? raised.Target : condition.Subject) is ILocalReferenceOperation { Local: var counted } &&
+                SymbolEqualityComparer.Default.Equals(counted, variable) && (Leaves(block.ConditionalSuccessor) || Leaves(block.FallThroughSuccessor)))
+            {
+                return condition.Relation is BinaryOperatorKind.LessThanOrEqual or BinaryOperatorKind.GreaterThan ? limit + 1L : limit;
+            }
+        }
+
+        return null;
+
+        bool Leaves(ControlFlowBranch? branch) => branch?.Destination is not { } next || next.Ordinal > last || (next.ConditionalSuccessor is null && !(next.FallThroughSuccessor?.Destination?.Ordinal <= last));
+    }
 
     /// <summary>The body, or a function within it, calls the method by name.</summary>
     public bool Calls(IMethodSymbol method) => _callees.Value.Contains(method.OriginalDefinition);

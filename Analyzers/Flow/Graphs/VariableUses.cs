@@ -20,10 +20,15 @@ internal sealed class VariableUses
         Variables = references.Select(SymbolOf).Distinct<ISymbol>(SymbolEqualityComparer.Default).ToImmutableArray();
         Functions = OperationsIn(graph).Select(FunctionOf).OfType<IMethodSymbol>().Distinct<IMethodSymbol>(SymbolEqualityComparer.Default).ToImmutableArray();
         UsesThis = OperationsIn(graph).Any(IsOfInstance);
-        _writes = references.Where(IsWrite).ToLookup(SymbolOf, reference => reference.Syntax, SymbolEqualityComparer.Default);
+        var members = OperationsIn(graph).Where(o => o is IFieldReferenceOperation or IPropertyReferenceOperation { Arguments.IsEmpty: true } && IsWrite(o)).ToArray();
+        WrittenMembers = members.Select(SymbolOf).Where(symbol => symbol is not ILocalSymbol).Distinct<ISymbol>(SymbolEqualityComparer.Default).ToImmutableArray();
+        _writes = references.Where(IsWrite).Concat(members).ToLookup(SymbolOf, reference => reference.Syntax, SymbolEqualityComparer.Default);
     }
 
     public ImmutableArray<ISymbol> Variables { get; }
+
+    /// <summary>The fields and properties that are given a value, of whichever object.</summary>
+    public ImmutableArray<ISymbol> WrittenMembers { get; }
 
     /// <summary>The local functions that are called, or made a delegate of.</summary>
     public ImmutableArray<IMethodSymbol> Functions { get; }
@@ -59,8 +64,13 @@ internal sealed class VariableUses
         _ => null,
     };
 
-    private static ISymbol SymbolOf(IOperation reference) =>
-        reference is ILocalReferenceOperation local ? local.Local : ((IParameterReferenceOperation)reference).Parameter;
+    private static ISymbol SymbolOf(IOperation reference) => reference switch
+    {
+        ILocalReferenceOperation local => local.Local,
+        IFieldReferenceOperation { Instance: ILocalReferenceOperation { Local: { Type.IsTupleType: true } tuple } } => tuple,
+        IMemberReferenceOperation member => member.Member.OriginalDefinition,
+        _ => ((IParameterReferenceOperation)reference).Parameter,
+    };
 
     private static bool IsWrite(IOperation reference)
     {

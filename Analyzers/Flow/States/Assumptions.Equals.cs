@@ -1,6 +1,9 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -72,6 +75,11 @@ internal static partial class Assumptions
             : term[0].Equals(term[1]) ? null
             : EqualTerm(term[0], term[1]);
     }
+
+    /// <summary>The type of a static member that its declaration makes an object for, for good: <c>static readonly Status Busy = new();</c> Null of any other value.</summary>
+    private static ITypeSymbol? SingletonIn(Value value) =>
+        value is TermValue { Kind: TermKind.Member, Arguments.IsEmpty: true, Data: ISymbol member and (IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null }) } &&
+        member.HeldType() is { TypeKind: TypeKind.Class } type && Evaluator.InitializerOf(member, default) is BaseObjectCreationExpressionSyntax ? type : null;
 
     /// <summary>Whichever is named first, it is one condition.</summary>
     public static TermValue EqualTerm(Value left, Value right) =>

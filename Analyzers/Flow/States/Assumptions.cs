@@ -167,6 +167,8 @@ internal static partial class Assumptions
                 return false;
             case TermValue { Kind: TermKind.Member, Data: IFieldSymbol { Type: var type } } when IsAlwaysThere(type):
                 return false;
+            case TermValue when SingletonIn(value) is not null:
+                return false;
             case ReferenceValue reference:
                 return state.Object(reference.Id) is { IsNotNull: true } ? false : state.FactOf(value).IsNull;
             case TermValue { Kind: TermKind.Tuple or TermKind.Task } when state.FactOf(value) is { MayBeNull: true } known:
@@ -195,6 +197,8 @@ internal static partial class Assumptions
         if (left is TermValue { Kind: TermKind.Task } task && right is TermValue { Kind: TermKind.Task } later)
             return task[0] is ReferenceValue result && later[0] is ReferenceValue awaited && AreMadeApart(state, result, awaited) ? false : null;
         if (left is ReferenceValue one && right is ReferenceValue other && AreApart(state.Object(one.Id), state.Object(other.Id)))
+            return false;
+        if (SingletonIn(left) is { } first && SingletonIn(right) is { } second && Evaluator.IsComparedByReference(first) && Evaluator.IsComparedByReference(second))
             return false;
         var (a, b) = (Bounds(state, left), Bounds(state, right));
         if (a.Minimum > b.Maximum || b.Minimum > a.Maximum)

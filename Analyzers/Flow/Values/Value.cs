@@ -191,6 +191,9 @@ internal enum TermKind
     /// <summary>Among a delegate's arguments: what becomes of each element of the sequence that it returns, by the delegate that is the argument.</summary>
     Results,
 
+    /// <summary>Among a delegate's arguments: who calls it awaits the task that it returns.</summary>
+    Awaited,
+
     /// <summary>A view of a sequence (<c>Where</c>, <c>Skip</c>): argument is the source, data the <see cref="SliceKind"/>.</summary>
     Slice,
 

@@ -26,7 +26,7 @@ internal sealed partial class Evaluator
     private Value EvaluateHeldInvocation(IInvocationOperation invocation, IMethodSymbol method)
     {
         var held = InOrder(invocation.Arguments.Select(argument => (Func<Value>)(() => AsPassed(argument))).Prepend(() => Evaluate(invocation.Instance)).ToArray());
-        var receiver = invocation.Instance is null ? null : held[0];
+        var receiver = invocation.Instance is null ? null : AsCalled(held[0], invocation.Instance, method, invocation);
         var arguments = invocation.Arguments.Select((a, i) => new Passed(a.Parameter?.Ordinal ?? 0, held[i + 1], a)).ToArray();
         if (S.IsDead)
             return Value.Null;
@@ -225,9 +225,7 @@ internal sealed partial class Evaluator
     {
         if (method.GetAttributes().Any(a => a.AttributeClass?.Name == "DoesNotReturnAttribute"))
         {
-            if (!S.IsDead)
-                Throw(S.Clone(), null, invocation);
-            S.IsDead = true;
+            Guard(Value.True, ThrownBy(method), invocation);
             return true;
         }
 
@@ -235,7 +233,7 @@ internal sealed partial class Evaluator
         {
             var flag = parameter.GetAttributes().FirstOrDefault(a => a.AttributeClass?.Name == "DoesNotReturnIfAttribute");
             if (flag?.ConstructorArguments.FirstOrDefault().Value is bool stops && arguments.FirstOrDefault(a => a.Ordinal == parameter.Ordinal).Value is { } condition)
-                Guard(stops ? condition : Not(condition), method.ContainingType.Name == "Debug" ? null : method.ContainingType, invocation, method.ContainingType.Name != "Debug");
+                Guard(stops ? condition : Not(condition), method.ContainingType.Name == "Debug" ? [] : ThrownBy(method), invocation);
         }
 
         if (method.Name.StartsWith("ThrowIf", StringComparison.Ordinal) && IsSystem(method.ContainingType))
@@ -260,18 +258,19 @@ internal sealed partial class Evaluator
                 ("ThrowIfCancellationRequested", _, _) when IsAskable(receiver) => ReadCancelled(receiver, method.ContainingType, invocation),
                 _ => Unknown(invocation, "throws"),
             };
-            Guard(condition, method.Name == "ThrowIfCancellationRequested" ? Context.Compilation.GetTypeByMetadataName("System.OperationCanceledException") : method.ContainingType, invocation, isExplicit: true);
+            Guard(condition, [method.Name == "ThrowIfCancellationRequested" ? Context.Compilation.GetTypeByMetadataName("System.OperationCanceledException") : method.ContainingType], invocation);
             return S.IsDead;
         }
 
         return false;
     }
 
-    private void Guard(Value condition, ITypeSymbol? type, IOperation at, bool isExplicit)
+    /// <param name="types">What may be thrown where the condition holds; nothing where the process ends there.</param>
+    private void Guard(Value condition, ITypeSymbol?[] types, IOperation at)
     {
         if (!Choose(condition) || S.IsDead)
             return;
-        if (isExplicit)
+        foreach (var type in types)
             Throw(S.Clone(), type, at);
         S.IsDead = true;
     }
@@ -353,7 +352,7 @@ internal sealed partial class Evaluator
     }
 
     private Value Enumerated(Value value, IOperation at) =>
-        value is TermValue { Kind: TermKind.Iterator or TermKind.Projection } or TermValue { Data: SliceKind.Ordered or SliceKind.Filter } || S.Object<ContainerObject>(value) is { Acquires: not null }
+        value is TermValue { Kind: TermKind.Iterator or TermKind.Projection } or TermValue { Data: SliceKind.Ordered or SliceKind.Filter } || MakesCopies(value) || IsDraining(value)
             ? Enumerate(value, at)
             : value;
 
@@ -401,7 +400,7 @@ internal sealed partial class Evaluator
     }
 
     private static bool IsConditional(MemberContract contract, IMethodSymbol method) =>
-        contract.ReportsReceiver?.When is not null ||
+        contract.ReportsReceiver?.When is not null || (contract.Owns?.When is not null && ExtensionBlocks.Receiver(method) is not null) ||
         contract.Parameters.Any(p => p.Reports?.When is not null || p.Owns?.When is not null || (p.Tracks?.When is not null && ReturnsBool(method)));
 
     private static bool ReturnsBool(IMethodSymbol method) =>

@@ -194,6 +194,12 @@ internal sealed partial class Evaluator
     /// <summary>Follows the delegate's code, where it is known which it is.</summary>
     private Value? InvokeClosure(Value closure, Value[] arguments, IOperation? at, ImmutableArray<IArgumentOperation> operations = default)
     {
+        var result = RunClosure(closure, arguments, at, operations);
+        return result is TermValue { Kind: TermKind.Task } task && closure is TermValue { Arguments: [.., TermValue { Kind: TermKind.Awaited }] } && (at ?? _currentOperation) is { } call ? ResultOf(task, call) : result;
+    }
+
+    private Value? RunClosure(Value closure, Value[] arguments, IOperation? at, ImmutableArray<IArgumentOperation> operations)
+    {
         if (closure is TermValue { Kind: TermKind.Several } several && IsDelegate(several))
         {
             Value? last = null;
@@ -205,7 +211,7 @@ internal sealed partial class Evaluator
 
         if (closure is not TermValue { Kind: TermKind.Closure, Data: IMethodSymbol method } term)
             return null;
-        var receiver = term.Arguments.Length > 0 && term[0] is not TermValue { Kind: TermKind.Captured or TermKind.Made or TermKind.Results } ? term[0] : null;
+        var receiver = term.Arguments.Length > 0 && term[0] is not TermValue { Kind: TermKind.Captured or TermKind.Made or TermKind.Results or TermKind.Awaited } ? term[0] : null;
         method = OwnOf(receiver, method) ?? method;
         var call = at ?? _currentOperation;
         if (call is null)

@@ -18,9 +18,12 @@ internal sealed partial class Evaluator
     {
         if ((Contracts.For(method) != MemberContract.None && !(S.Object<InstanceObject>(receiver)?.Type is { } made && IsPrivate(made))) || instance is IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax })
             return method;
-        if (OwnOf(receiver, method) is { } own)
-            return own;
         var isConfigured = method is { Name: "DisposeAsync", ContainingType.Name: "ConfiguredAsyncDisposable" };
+        var member = isConfigured
+            ? Context.Compilation.GetTypeByMetadataName("System.IAsyncDisposable")?.GetMembers("DisposeAsync").OfType<IMethodSymbol>().First() ?? method
+            : method;
+        if (OwnOf(receiver, member) is { } own)
+            return own;
         if (method.ContainingType.TypeKind != TypeKind.Interface && !isConfigured)
             return method;
         while (instance is IConversionOperation { OperatorMethod: null } conversion)
@@ -28,9 +31,6 @@ internal sealed partial class Evaluator
         var type = instance?.Type;
         if ((isConfigured || type is null or { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } || !type.AllInterfaces.Contains(method.ContainingType, SymbolEqualityComparer.Default)) && S.Object<CopyObject>(receiver) is { } copy)
             type = copy.Site.Type;
-        var member = isConfigured
-            ? Context.Compilation.GetTypeByMetadataName("System.IAsyncDisposable")?.GetMembers("DisposeAsync").OfType<IMethodSymbol>().First() ?? method
-            : method;
         return type?.FindImplementationForInterfaceMember(member) is IMethodSymbol found && !(found.DeclaringSyntaxReferences.IsEmpty && found.MethodKind == MethodKind.ExplicitInterfaceImplementation) ? found : DisposalOf(type, member) ?? method;
     }
 
@@ -112,5 +112,5 @@ internal sealed partial class Evaluator
     /// <summary>The code that the call runs is private, and surely this.</summary>
     private bool IsFollowed(IMethodSymbol method, Value? receiver) =>
         IsInlined(method) || IsOwnQuestion(method, receiver) || OnlyMakesKeys(method) ||
-        (!method.IsAbstract && IsPrivate(method.OriginalDefinition) && TypeOf(receiver) is not null && Contracts.For(method) == MemberContract.None);
+        (!method.IsAbstract && (IsPrivate(method.OriginalDefinition) || IsPrivate(method.ContainingType)) && TypeOf(receiver) is not null && Contracts.For(method) == MemberContract.None);
 }

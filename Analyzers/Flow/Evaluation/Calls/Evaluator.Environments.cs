@@ -135,7 +135,8 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A lambda or local function, and the local functions that it leads to.</summary>
-    private IEnumerable<(IMethodSymbol Function, BodyGraph Body)> BodiesFrom(IMethodSymbol function)
+    /// <param name="throughPrivateCode">The private methods that it leads to as well.</param>
+    private IEnumerable<(IMethodSymbol Function, BodyGraph Body)> BodiesFrom(IMethodSymbol function, bool throughPrivateCode = false)
     {
         var seen = new HashSet<ISymbol>(SymbolEqualityComparer.Default) { function };
         for (var pending = new Stack<IMethodSymbol>(new[] { function }); pending.Count > 0;)
@@ -144,7 +145,7 @@ internal sealed partial class Evaluator
             if (Context.Graphs.Of(next, Context.CancellationToken) is not { } body)
                 continue;
             yield return (next, body);
-            foreach (var called in body.LocalFunctions.Where(seen.Add))
+            foreach (var called in body.LocalFunctions.Concat(throughPrivateCode ? body.Callees.Where(IsPrivate) : []).Where(seen.Add))
                 pending.Push(called);
         }
     }

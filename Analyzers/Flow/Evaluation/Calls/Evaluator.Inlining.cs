@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -200,8 +201,11 @@ internal sealed partial class Evaluator
         var isWorker = GoesOnAsTask(frame);
         if (isWorker)
             ExpectFeeding(frame);
+        var known = isWorker ? ExpectSetting(frame) : [];
         var result = Run(frame, new[] { entry });
         (_choices, S, Frame) = (outerChoices, outerState, outerFrame);
+        foreach (var state in result.Normal.Concat(result.Thrown.Select(exit => exit.State)))
+            TakeBack(known, state);
         var exits = new List<Exit>();
         var left = new List<State>();
         var seen = new HashSet<(State, Value)>();
@@ -232,27 +236,7 @@ internal sealed partial class Evaluator
         // Calls in a row multiply their exits: beyond a few, those that agree in what is owed are one.
         if (left.Count > MaximumExits && !_takesSamples)
             left.ForEach(LoosenElements);
-        var failed = new List<State>();
-        foreach (var (state, thrown) in result.Thrown)
-        {
-            var fault = AsFault(frame, state, thrown);
-            LeaveToConstructor(state, method, arguments);
-            ForgetOwn(frame, state, method);
-            LeaveFilled(frame, state);
-            TakeBack(frame, state);
-            if (fault is null)
-            {
-                _throws.Add((state, thrown));
-            }
-            else if (!state.IsDead)
-            {
-                state.Set(Variable.Result(frame), fault);
-                state.Unwinding = before.Unwinding;
-                Collect(state, thrown.Source.GetLocation(), null);
-                failed.Add(state);
-            }
-        }
-
+        var failed = LeaveThrown(frame, result, before, arguments);
         if (WatchOf(frame) != TaskWatch.None)
             left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)), frame)));
         foreach (var state in Merged(left, MaximumExits, frame, "left").Concat(Merged(failed, MaximumExits, frame, "failed")))
@@ -268,25 +252,6 @@ internal sealed partial class Evaluator
         return exits;
     }
 
-    /// <summary>A constructor of the chain that takes a copy over and throws is told so itself.</summary>
-    private void LeaveToConstructor(State state, IMethodSymbol method, ImmutableArray<Value> arguments)
-    {
-        if (method.MethodKind != MethodKind.Constructor)
-            return;
-        var contract = Contracts.For(method);
-        for (var i = 0; i < method.Parameters.Length && i < arguments.Length; i++)
-        {
-            if (contract.Parameter(i).Owns is { } owned)
-            {
-                Within(state, () =>
-                {
-                    if (CopiesIn(arguments[i]).Any(copy => copy.IsPending))
-                        Move(arguments[i], owned.Portion, method.Locations[0]);
-                });
-            }
-        }
-    }
-
     /// <summary>Gives the callee what it is called with.</summary>
     private void Bind(Frame frame, Value? receiver, ImmutableArray<Value> arguments, ImmutableArray<IArgumentOperation> operations)
     {
@@ -295,6 +260,8 @@ internal sealed partial class Evaluator
             S.Set(new Variable(frame, "this"), receiver);
         else if (receiver is null && method.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction && S.Get(new Variable(frame.Caller!, "this")) is { } outer)
             S.Set(new Variable(frame, "this"), outer);
+        if (receiver is not null && ExtensionBlocks.Receiver(method.OriginalDefinition) is { } extended)
+            S.Set(Variable.Of(extended), receiver);
         var parameters = method.OriginalDefinition.Parameters;
         for (var i = 0; i < parameters.Length; i++)
         {
@@ -432,6 +399,7 @@ internal sealed partial class Evaluator
             var isOwn = variable.Owner switch
             {
                 Frame owner => ReferenceEquals(owner, frame) && !Variable.Result(frame).Equals(variable),
+                IParameterSymbol { ContainingSymbol: INamedTypeSymbol block } => SymbolEqualityComparer.Default.Equals(block, method.OriginalDefinition.ContainingSymbol) && !SymbolEqualityComparer.Default.Equals(block, frame.Caller?.Owner.ContainingType),
                 ISymbol symbol => SymbolEqualityComparer.Default.Equals(symbol.ContainingSymbol, method.OriginalDefinition) && !frame.Body.Liveness.IsCaptured(symbol),
                 SetByOthers => SymbolEqualityComparer.Default.Equals(((ISymbol)variable.Member!).ContainingSymbol, method.OriginalDefinition),
                 _ => false,

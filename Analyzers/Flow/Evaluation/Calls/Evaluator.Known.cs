@@ -72,6 +72,8 @@ internal sealed partial class Evaluator
                 return Equality(values[0], values[1]);
             case "Object" when method.Name == "Equals" && (receiver is null ? values : values.Prepend(receiver).ToArray()) is [var first, var second]:
                 return EqualityOfParts(first, second);
+            case "EqualityComparer" when method.Name == "Equals" && call.Instance is IPropertyReferenceOperation { Property.Name: "Default" } && values is [var left, var right]:
+                return EqualityOfParts(left, right);
             case "Object" when method.Name == "MemberwiseClone":
                 return Cloned(receiver, call);
             case "KeyValuePair" when method.Name == "Create":
@@ -262,6 +264,8 @@ internal sealed partial class Evaluator
         var kept = Hold(closure);
         var isFollowed = Accumulate(source, at, Value.Null, Step, takesUnknown: true) is not null;
         Drop(mark);
+        if (isFollowed && closure is TermValue { Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod, DeclaringSyntaxReferences: [var written] } lambda } && at.Syntax.Contains(written.GetSyntax(Context.CancellationToken)))
+            RunInPlace.Add(lambda);
         return isFollowed;
 
         Value Step(Value carried, Value element)
@@ -368,7 +372,9 @@ internal sealed partial class Evaluator
                 Swap(place, current, ordered[1].Value, call);
                 return current;
             case "Read":
-                return place is IFieldReferenceOperation { Field: var read } && IsSetByOthers(old, read) ? Unknown(call) : old;
+                var isShared = place is IFieldReferenceOperation { Field: var read } ? IsSetByOthers(old, read)
+                    : place is ILocalReferenceOperation { Local: var captured } && old is UnknownValue && Frame is { Caller: null, Method: { } function } && !IsIn(captured, function);
+                return isShared ? Unknown(call) : old;
             case "Write" when ordered.Length == 2:
                 Assign(place, ordered[1].Value, call);
                 return Value.Null;
@@ -407,14 +413,14 @@ internal sealed partial class Evaluator
     /// <summary>Stores without losing what was there: it comes out as the result.</summary>
     private void Swap(IOperation place, Value old, Value value, IOperation at)
     {
-        if (place is IFieldReferenceOperation field && Contracts.For(field.Field).Owns is { } owns)
+        if (place is IFieldReferenceOperation field && Storing(field.Field) is var member && Contracts.For(member).Owns is { } owns)
         {
             var instance = field.Instance is null ? null : Evaluate(field.Instance);
-            S.Set(Variable.Of(instance, field.Field), value);
+            S.Set(Variable.Of(instance, member), value);
             Unown(old, at);
-            Move(value, owns.Portion, at.Syntax.GetLocation(), place: new OwnedPlace(field.Field, owns.Portion));
+            Move(value, owns.Portion, at.Syntax.GetLocation(), place: new OwnedPlace(member, owns.Portion));
             if (S.Object<ContainerObject>(value) is { } container)
-                S.Put(container with { Owner = new OwnedPlace(field.Field, owns.Portion) });
+                S.Put(container with { Owner = new OwnedPlace(member, owns.Portion) });
             return;
         }
 

@@ -16,6 +16,9 @@ internal sealed partial class Evaluator
     /// <summary>Asked where it matters: it takes a look through the whole type.</summary>
     private readonly Dictionary<ISymbol, SyntaxNode?> _givenAwayAt = new(SymbolEqualityComparer.Default);
 
+    /// <summary>Lambdas that were followed where they are written, <c>stale.ForEach(key => _pages.Remove(key))</c>: what they take out of owned fields is known better there.</summary>
+    public HashSet<IMethodSymbol> RunInPlace { get; } = new(SymbolEqualityComparer.Default);
+
     private void NoteRunByOthers(IMethodSymbol function)
     {
         if (!IsInDisposal())

@@ -122,24 +122,34 @@ internal sealed partial class Evaluator
     private void GiveAway(Value value)
     {
         ForgetFilledThrough(value);
-        if (S.IsDead || value is not TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod or MethodKind.LocalFunction } function })
+        if (S.IsDead || value is not TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function })
             return;
-        NoteRunByOthers(function);
-        var bodies = BodiesFrom(function).ToArray();
+        if (function.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction)
+            NoteRunByOthers(function);
+        var bodies = BodiesFrom(function.OriginalDefinition, throughPrivateCode: true).ToArray();
 
         // Whether it ran, and discharged what it captured, is told by the same flag.
         if (bodies.Any(part => part.Body.Callees.Any(MayDischarge)))
             return;
         foreach (var (inner, body) in bodies)
         {
-            foreach (var symbol in body.Variables.Where(symbol => !IsIn(symbol, function) && !IsIn(symbol, inner) && IsSimple(symbol)))
-            {
-                if (WrittenTo(symbol, body) is not { } written)
-                    continue;
-                _hasGivenAway = true;
-                var variable = new Variable(SetByOthers, symbol);
-                S.Set(variable, S.Get(variable) is { } known ? Either(known, written) : written);
-            }
+            foreach (var symbol in body.Variables.Where(symbol => !IsIn(symbol, function) && !IsIn(symbol, inner) && IsSimple(symbol)).Concat(body.WrittenMembers.Where(IsPlainState)))
+                LetSet(symbol, body.WritesOf(symbol));
+        }
+    }
+
+    /// <summary>A member that holds no copies, and says nothing of what an owned field holds.</summary>
+    private bool IsPlainState(ISymbol member) =>
+        !Frame.Root.FollowsDisposal && !Context.Shapes.Of(member.HeldType()).HasCopies && Contracts.For(member) == MemberContract.None && CountedIn(member) is null && !FilledBy(member).Any();
+
+    /// <summary>From here on others may come to these writes.</summary>
+    private void LetSet(ISymbol symbol, IEnumerable<SyntaxNode> writes)
+    {
+        var variable = new Variable(SetByOthers, symbol);
+        foreach (var written in writes.Select(WrittenAt))
+        {
+            _hasGivenAway = true;
+            S.Set(variable, S.Get(variable) is { } known ? Either(known, written) : written);
         }
     }
 
@@ -147,10 +157,6 @@ internal sealed partial class Evaluator
         Contracts.For(callee) != MemberContract.None || (IsPrivate(callee) && SyntaxOf(callee, Context.CancellationToken) is { } body && Contracts.MayMatter(body));
 
     private static bool IsSimple(ISymbol variable) => variable is ILocalSymbol { IsRef: false } or IParameterSymbol { RefKind: RefKind.None };
-
-    /// <summary>What the body sets the variable to; null where it only reads it.</summary>
-    private static ConstantValue? WrittenTo(ISymbol variable, BodyGraph body) =>
-        body.WritesOf(variable).Select(WrittenAt).Aggregate((ConstantValue?)null, (all, next) => all is null ? next : Either(all, next));
 
     private static ConstantValue Either(Value one, ConstantValue other) =>
         one.Equals(other) ? other : one is ConstantValue known && !IsAny(known) && !IsAny(other) ? s_something : s_anything;
@@ -168,6 +174,7 @@ internal sealed partial class Evaluator
         },
         AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.OrAssignmentExpression } => Value.True,
         AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AndAssignmentExpression } => Value.False,
+        ArgumentSyntax argument when FlagWrites.Exchanged(argument)?.Kind() is SyntaxKind.TrueLiteralExpression => Value.True,
         { Increment.IsUp: true } => s_more,
         _ => s_anything,
     };
@@ -180,14 +187,25 @@ internal sealed partial class Evaluator
         foreach (var (given, written) in GivenAway().ToArray())
         {
             var symbol = (ISymbol)given.Member!;
-            if (S.Get(Variable.Of(symbol)) is { } held && Assumptions.IsPlain(held) && IsKnown(symbol, held) && !IsSetTo(held, written))
-                S.Set(Variable.Of(symbol), After(held, written, at, symbol));
+            var isMember = symbol is IFieldSymbol or IPropertySymbol;
+            foreach (var place in isMember ? S.Variables.Keys.Where(place => place.Owner is not string && IsSame(place.Member, symbol)).ToArray() : [Variable.Of(symbol)])
+            {
+                if (S.Get(place) is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.All(Assumptions.IsPlain))
+                    S.Set(place, Unknown(at, symbol.Name));
+                else if (S.Get(place) is { } held && Assumptions.IsPlain(held) && IsKnown(place, held) && !IsSetTo(held, written))
+                    S.Set(place, After(held, written, at, symbol));
+            }
+
+            if (isMember)
+                ForgetFound(found => IsSame(found.Data, symbol) && !IsSetTo(found, written));
         }
+
+        static bool IsSame(object? one, ISymbol other) => one is ISymbol member && SymbolEqualityComparer.Default.Equals(member.OriginalDefinition, other);
     }
 
     /// <summary>Something was found out about the value, or something else holds it too.</summary>
-    private bool IsKnown(ISymbol variable, Value held) =>
-        held is not UnknownValue || S.Facts.Keys.Any(key => key.Contains(held.Equals)) || S.Variables.Any(other => !other.Key.Equals(Variable.Of(variable)) && other.Value.Contains(held.Equals));
+    private bool IsKnown(Variable variable, Value held) =>
+        held is not UnknownValue || S.Facts.Keys.Any(key => key.Contains(held.Equals)) || S.Variables.Any(other => !other.Key.Equals(variable) && other.Value.Contains(held.Equals));
 
     private bool IsSetTo(Value held, Value written) =>
         written is ConstantValue { Content: bool or null } constant && Assumptions.Decide(S, constant.IsNull ? IsNull(held) : Equality(held, constant)) == true;

@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -13,6 +14,48 @@ internal sealed partial class Evaluator
     {
         foreach (var (variable, type) in NamedBy(worker).Where(named => (IsFedByOthers(named.Type) || named.Type.Name == "ChannelReader") && !Context.Shapes.Of(named.Type).HasCopies))
             ForgetFilled(S.Get(variable));
+    }
+
+    /// <summary>
+    /// Variables that the worker only reads may be set while it runs, by the code behind its start or by another function: <c>var work = Pump(); … stop = true;</c>. Not so
+    /// where whoever sets one also discharges copies, and it may tell that.
+    /// </summary>
+    /// <returns>What the starter itself knows of them.</returns>
+    private List<(Variable Place, Value? Known)> ExpectSetting(Frame worker)
+    {
+        var before = new List<(Variable, Value?)>();
+        if (worker.Method is not { MethodKind: MethodKind.LambdaMethod or MethodKind.LocalFunction } function)
+            return before;
+        foreach (var symbol in UsedBy(function).Where(symbol => IsSimple(symbol) && S.Get(Variable.Of(symbol)) is { } held && Assumptions.IsPlain(held)))
+        {
+            var started = worker;
+            while (started.Caller is { Caller: not null } caller && !SymbolEqualityComparer.Default.Equals(caller.Method?.OriginalDefinition, symbol.ContainingSymbol))
+                started = caller;
+            var starter = started.Caller!.Body;
+            var writes = starter.WritesOf(symbol).Where(write => write.SpanStart > started.Call!.Syntax.Span.End || starter.IsInFunction(write)).ToArray();
+            if (writes.Length == 0 || BodiesFrom(function).Any(part => part.Body.WritesOf(symbol).Any()) || writes.Any(IsBesideDischarge))
+                continue;
+            before.Add((Variable.Of(symbol), S.Get(Variable.Of(symbol))));
+            before.Add((new Variable(SetByOthers, symbol), S.Get(new Variable(SetByOthers, symbol))));
+            LetSet(symbol, writes);
+        }
+
+        return before;
+
+        bool IsBesideDischarge(SyntaxNode write) => write.FirstAncestorOrSelf<BlockSyntax>() is { } block && block.Statements.OfType<ExpressionStatementSyntax>()
+            .Any(statement => Context.Graphs.ModelOf(block.SyntaxTree).GetSymbolInfo(statement.Expression, Context.CancellationToken).Symbol is IMethodSymbol called && !IsSystem(called.ContainingType) && MayDischarge(called));
+    }
+
+    /// <summary>The starter goes on with what it knew.</summary>
+    private static void TakeBack(List<(Variable Place, Value? Known)> before, State state)
+    {
+        foreach (var (place, known) in before)
+        {
+            if (known is null)
+                state.Remove(place);
+            else
+                state.Set(place, known);
+        }
     }
 
     /// <summary>

@@ -12,7 +12,7 @@ internal sealed partial class Evaluator
     /// <summary>The elements of a type; null where it is not known of each of them whether it is.</summary>
     private Value? OfType(IInvocationOperation call, Value source, ITypeSymbol wanted)
     {
-        if (AreAll(source, IsWanted))
+        if (AreAll(source, IsWanted) || OnceMade(source, call, all => IsNone(all) || AreAll(all, IsWanted)))
             return source;
         return Sorted(source, item => S.Object<CopyObject>(item) is { Site.Type: var type } ? IsWanted(type) ? true : MayBe(type) ? null : false : null) is { } found
             ? MakeContainer(call.Syntax, found, isExact: found.Length == 0, "of type")
@@ -27,7 +27,7 @@ internal sealed partial class Evaluator
     private Value? Distinct(IInvocationOperation call, Value source)
     {
         if (!AreAll(source, IsComparedByReference))
-            return IsProjected(source) && call.TargetMethod.TypeArguments is [var element] && Contracts.IsReportable(element) && IsComparedByReference(element) ? source : null;
+            return (IsProjected(source) || MakesCopies(source)) && call.TargetMethod.TypeArguments is [var element] && Contracts.IsReportable(element) && IsComparedByReference(element) ? source : null;
         return S.Object<ContainerObject>(source) is { Acquires: null, IsExact: true } few ? MakeContainer(call.Syntax, few.AllItems.Distinct(), part: "distinct") : source;
     }
 
@@ -57,7 +57,7 @@ internal sealed partial class Evaluator
     private static Value AddedToSet(ContainerObject set, Value value, IInvocationOperation call) =>
         value is AmountValue size && IsSet(call) && (set.IsEmpty == false || Loops.IsInLoop(call.Syntax)) ? size.AsPart() : value;
 
-    private static bool IsComparedByReference(ITypeSymbol type)
+    public static bool IsComparedByReference(ITypeSymbol type)
     {
         for (var current = type; current is { IsReferenceType: true, IsRecord: false, TypeKind: TypeKind.Class }; current = current.BaseType!)
         {

@@ -186,6 +186,15 @@ internal sealed partial class Evaluator
         (S.Object<ContainerObject>(collection)!.AllItems.Any(item => S.Object<CopyObject>(item) is not null) ||
          condition.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol member and (IFieldSymbol or IPropertySymbol) } && Context.Shapes.Of(member.HeldType()).HasCopies));
 
+    /// <summary>
+    /// The elements of another list, as a slice, where a query took them from the front of this one: <c>var done = log.TakeWhile(IsApplied).ToList(); log.RemoveRange(0, done.Count);</c> Else null.
+    /// </summary>
+    private ReferenceValue? HeadOf(ContainerObject list, Value other, IOperation at) =>
+        S.Object<ContainerObject>(other) is { Acquires: null } taken && taken.Id != list.Id && taken.AllItems.ToArray() is { Length: > 0 } items &&
+        list.Segments.Take(1).Concat(list.Halves.Where(half => half.End is TermValue { Data: While })).Any(front => front.Items.Length == items.Length && items.All(front.Items.Contains))
+            ? MakeContainer(at.Syntax, items, isExact: false, "head")
+            : null;
+
     /// <summary>Removes what stands between two positions.</summary>
     private void RemoveSlice(Value collection, ReferenceValue slice, IOperation at)
     {

@@ -15,11 +15,13 @@ internal sealed partial class Evaluator
         source = ReadFirst(source, at);
         if (Taken(source, at) is { } taken)
             return taken;
+        if (IsDraining(source))
+            return Passing(source, null, at);
         source = Force(source, at);
         if (IsFilter(source) && S.Object<ContainerObject>(Underlying(source)) is { Acquires: { } filtered })
-            return EnumerateFiltered(source, () => AcquireFrom(filtered, "elements", isMany: true), at);
+            return EnumerateFiltered(source, isMany => AcquireFrom(filtered, "elements", isMany), at);
         if (IsFilter(source) && IsMadeOnDemand(source))
-            return EnumerateFiltered(source, () => Unknown(at, "element"), at);
+            return EnumerateFiltered(source, _ => Unknown(at, "element"), at);
         if (S.Object<ContainerObject>(source) is { Acquires: { } lazy })
         {
             var made = AcquireFrom(lazy, "elements", isMany: true);
@@ -83,13 +85,19 @@ internal sealed partial class Evaluator
         {
             var sliced = Enumerate(slice[0], at);
             if (slice.Data is SliceKind.Filter && S.Object<ContainerObject>(sliced) is not null)
-                return Passing(sliced, slice[1], at);
+                return Passing(sliced, slice[1], at, slice.Depth);
             return sliced.Equals(slice[0]) && slice.Data is not SliceKind.Filter ? slice
                 : new TermValue(TermKind.Slice, slice.Data is SliceKind.Filter or SliceKind.Range ? SliceKind.Part : slice.Data, sliced);
         }
 
         return source;
     }
+
+    /// <summary>It holds of all that a query or an iterator would give, whichever way that goes; nothing is made by asking.</summary>
+    private bool OnceMade(Value source, IOperation at, Func<Value, bool> holds) => source is TermValue && (IsProjected(source) || MakesCopies(source)) &&
+        Explore(S, () => Value.Boolean(Enumerate(source, at) is var all && (S.IsDead || holds(all)))) is { Count: > 0 } ways && ways.TrueForAll(way => way.Value.Equals(Value.True));
+
+    private bool IsNone(Value collection) => S.Object<ContainerObject>(collection) is { Acquires: null, IsExact: true } none && !none.AllItems.Any();
 
     /// <summary>Does to every object that the item stands for what the action does to one.</summary>
     private Value ForEveryOne(Value item, Func<Value, Value> action)

@@ -51,7 +51,10 @@ internal sealed partial class Evaluator
         if (S.IsDead || shown.Length == 0 || text.Syntax is not InterpolatedStringExpressionSyntax written)
             return Unknown(text);
         var format = string.Concat(written.Contents.Select(part => part is InterpolationSyntax hole ? $"{{{hole.AlignmentClause}{hole.FormatClause}}}" : part.ToString()));
-        return Shown(format, values, text);
+        var made = Shown(format, values, text);
+        if (written.Contents.Any(part => part is InterpolatedStringTextSyntax))
+            S.Learn(made, S.FactOf(made).Excluding(Assumptions.EmptyText));
+        return made;
     }
 
     /// <summary>How values are shown, where nothing else than the values decides it; of copies only a key is made so.</summary>

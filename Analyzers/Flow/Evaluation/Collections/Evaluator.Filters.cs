@@ -15,6 +15,8 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
+    private const string While = "while";
+
     /// <summary>A filter of which it is known what it asks.</summary>
     private static bool IsFilter(Value source) =>
         source is TermValue { Kind: TermKind.Slice or TermKind.Projection } view && (view.Data is SliceKind.Filter || IsFilter(view[0]));
@@ -70,21 +72,18 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>All elements of a sequence that makes them, and filters them as they are made: those that pass.</summary>
-    private Value EnumerateFiltered(Value source, Func<Value> make, IOperation at)
+    /// <param name="make">Makes many of them, or one.</param>
+    private Value EnumerateFiltered(Value source, Func<bool, Value> make, IOperation at)
     {
         if (_choices.Either())
         {
-            ForEveryOne(make(), others =>
-            {
-                PassOver(source, others);
-                return others;
-            });
+            PassOver(source, make(false));
             CollectNow(at);
         }
 
         if (S.IsDead)
             return source;
-        var made = make();
+        var made = make(true);
         var mark = _held;
         var held = InOrder(new Func<Value>[] { () => made, () => ForEveryOne(made, one => ProjectThrough(source, one)) });
         Drop(mark);
@@ -128,6 +127,17 @@ internal sealed partial class Evaluator
         return !groups.IsEmpty;
     }
 
+    /// <summary>Of whichever element the condition holds, nothing is left to do with it.</summary>
+    private bool DropsNoneOf(Value collection, Value condition, IOperation at)
+    {
+        if (!IsClosure(condition) || S.Object<ContainerObject>(collection) is not { Acquires: null } all)
+            return false;
+        Hold(collection);
+        var dropsAny = all.AllItems.Any(item => DropsAny(S.Clone(), () => IsSingle(item) ? item : Instantiate(item, Ids.Of(Frame, at.Syntax, "filtered"), "item"), collection, condition, at, out _, dropped: true));
+        Drop(_held - 1);
+        return !dropsAny;
+    }
+
     /// <summary>A filter leaves out an element with which something is left to do.</summary>
     /// <param name="make">Makes one of the elements, or any of a group.</param>
     private bool DropsAny(State before, Func<Value> make, Value source, Value predicate, IOperation at, out bool settlesEach, bool dropped)
@@ -145,7 +155,10 @@ internal sealed partial class Evaluator
         settlesEach = ids.Length > 0 && ids.All(id => from.Object(id) is CopyObject { IsPending: true }) && outcomes.Count > 0 && outcomes.All(outcome => ids.All(id => outcome.State.Object(id) is CopyObject { IsPending: false, HasReport: true }));
         return outcomes
             .SelectMany(outcome => Assumptions.Assume(outcome.State, outcome.Value, dropped))
-            .Any(without => ids.Length == 0 || ids.Any(id => without.Object(id) is ContainerObject { IsEmpty: not true } || IsLeft(without.Object(id)) || HoldsLeft(without, id)));
+            .Any(without => ids.Length == 0 || ids.Any(id => without.Object(id) is ContainerObject { IsEmpty: not true } || (IsLeft(without.Object(id)) && !WasStored(without, id)) || HoldsLeft(without, id)));
+
+        // `!channel.Writer.TryWrite(batch)`: the filter has given it to an owner.
+        bool WasStored(State state, int id) => from.Object(id) is CopyObject { IsOwned: false, IsPending: true } && state.Object(id) is CopyObject { IsOwned: true, IsPending: false };
 
         bool IsRowOfPending(Value row) => row is TermValue { Kind: TermKind.Tuple } && !CountedIn(row).Any() && CopiesIn(row).TrueForAll(copy => copy.IsPending);
 
@@ -226,13 +239,15 @@ internal sealed partial class Evaluator
         .DescendantNodes().Any(node => node.IsKind(SyntaxKind.LogicalAndExpression) || node.IsKind(SyntaxKind.LogicalOrExpression));
 
     /// <summary>Those that pass as a collection of their own, each asked by itself.</summary>
-    private Value Passing(Value source, Value closure, IOperation at)
+    /// <param name="closure">What is asked; null where all pass.</param>
+    /// <param name="place">Tells it from the other filters that run at the same call.</param>
+    private Value Passing(Value source, Value? closure, IOperation at, int place = 0)
     {
         var mark = _held;
-        var passing = Hold(MakeContainer(at.Syntax, Array.Empty<Value>(), part: "passing"));
+        var passing = Hold(MakeContainer(at.Syntax, Array.Empty<Value>(), part: "passing " + place));
         Accumulate(source, at, Value.Null, (_, element) =>
         {
-            if (InvokeClosure(closure, new[] { element }, at) is { } answer && !S.IsDead && Choose(answer) && !S.IsDead)
+            if ((closure is null ? Value.True : InvokeClosure(closure, new[] { element }, at)) is { } answer && !S.IsDead && Choose(answer) && !S.IsDead)
                 AddItem(S.Get(passing)!, element, at);
             return Value.Null;
         });
@@ -266,5 +281,5 @@ internal sealed partial class Evaluator
     };
 
     /// <summary>The condition holds for an element and for all in front of it.</summary>
-    private static Value UpToThere(Value condition) => new TermValue(TermKind.Operator, "while", condition);
+    private static Value UpToThere(Value condition) => new TermValue(TermKind.Operator, While, condition);
 }

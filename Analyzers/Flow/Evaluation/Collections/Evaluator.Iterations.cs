@@ -222,6 +222,11 @@ internal sealed partial class Evaluator
         {
             S.Put(drained with { IsEmpty = null, Items = iteration.ToCome.Items, Count = null });
             Unown(current, at);
+            if (IsFiltered(iteration.Source) && _choices.Either())
+            {
+                DropDrained(iteration, current, at);
+                return;
+            }
         }
         else if (S.Object<ContainerObject>(source) is { Acquires: null } container && current is not null)
         {
@@ -232,6 +237,16 @@ internal sealed partial class Evaluator
         }
 
         Project(iteration.Id);
+    }
+
+    /// <summary>What a filter passes over was taken out all the same. That is judged here; the loop goes on where it has let one through.</summary>
+    private void DropDrained(IterationObject iteration, Value element, IOperation at)
+    {
+        PassOver(iteration.Source, element);
+        if (!S.IsDead && S.Object(iteration.Id) is IterationObject now)
+            S.Put(now with { Current = null });
+        CollectNow(at);
+        S.IsDead = true;
     }
 
     private static bool IsDraining(Value source) =>

@@ -14,7 +14,7 @@ internal sealed partial class Evaluator
     private Value? KnownCollection(IInvocationOperation call, IMethodSymbol method, Value? receiver, Passed[] arguments, Value[] values)
     {
         var target = receiver;
-        if (target is null && method.IsExtensionMethod && values.Length > 0)
+        if (target is null && (method.IsExtensionMethod || method.Name == "SetCount") && values.Length > 0)
         {
             target = values[0];
             values = values.Skip(1).ToArray();
@@ -122,7 +122,7 @@ internal sealed partial class Evaluator
                 Store(container, values[0], values[1], call);
                 return Value.True;
             case "GetOrAdd" or "GetValue" when values.Length >= 2:
-                return GetOrAdd(container, values[0], values[1], call);
+                return GetOrAdd(container, values[0], values[1], call, [.. values.Skip(2)]);
             case "AddOrUpdate" when values.Length >= 3:
                 return AddOrUpdate(container, values, call);
             case "AddRange" or "UnionWith" or "SymmetricExceptWith" or "PushRange" or "InsertRange" or "EnqueueRange" when values.Length >= 1:
@@ -157,6 +157,12 @@ internal sealed partial class Evaluator
             case "RemoveAll" or "RemoveWhere" when values is [TermValue { Kind: TermKind.Closure } isRemoved]:
                 RemoveWhere(target, isRemoved, call);
                 return Unknown(call);
+            case "RemoveRange" when values is [var start, TermValue { Kind: TermKind.Size } count] && start.Equals(Value.Zero) && HeadOf(container, count[0], call) is { } head:
+                RemoveSlice(target, head, call);
+                return Value.Null;
+            case "SetCount" when values.Length == 1 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
+                RemoveSlice(target, tail, call);
+                return Value.Null;
             case "RemoveRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue removed:
                 RemoveSlice(target, removed, call);
                 return Value.Null;
@@ -282,11 +288,12 @@ internal sealed partial class Evaluator
     private static bool IsKeyed(IMethodSymbol method) =>
         (method.Parameters.Length >= 3 && method.ContainingType.Name == "ImmutableInterlocked") || method.Parameters.Length >= 2 && (IsByKey(method.ContainingType) || method.ContainingType.Name == "CollectionExtensions") && method.ContainingType.Name != "PriorityQueue";
 
-    private Value GetOrAdd(ContainerObject container, Value key, Value value, IOperation at)
+    /// <param name="state">What the factory is passed beside the key.</param>
+    private Value GetOrAdd(ContainerObject container, Value key, Value value, IOperation at, params Value[] state)
     {
         if (KnownAt(container, key) is null && _choices.Either())
         {
-            var added = value is TermValue { Kind: TermKind.Closure } ? InvokeClosure(value, new[] { key }, at) ?? Unknown(at) : value;
+            var added = value is TermValue { Kind: TermKind.Closure } ? InvokeClosure(value, [key, .. state], at) ?? Unknown(at) : value;
             if (!S.IsDead && S.Object(container.Id) is ContainerObject now)
                 Store(now, key, added, at, replaces: false);
             MarkNotNull(added);
@@ -304,7 +311,7 @@ internal sealed partial class Evaluator
     {
         if (KnownAt(container, values[0]) is null && _choices.Either())
         {
-            var added = values[1] is TermValue { Kind: TermKind.Closure } factory ? InvokeClosure(factory, new[] { values[0] }, at) ?? Unknown(at) : values[1];
+            var added = values[1] is TermValue { Kind: TermKind.Closure } factory ? InvokeClosure(factory, [values[0], .. values.Skip(3)], at) ?? Unknown(at) : values[1];
             if (!S.IsDead && S.Object(container.Id) is ContainerObject now)
                 Store(now, values[0], added, at, replaces: false);
             return added;
@@ -313,7 +320,7 @@ internal sealed partial class Evaluator
         if (container.IsExact && container.IsEmpty == true)
             return Impossible();
         var old = container.AllItems.Any() ? ItemAt(container, values[0], at) : Unknown(at);
-        var updated = InvokeClosure(values[2], new[] { values[0], old }, at) ?? Unknown(at);
+        var updated = InvokeClosure(values[2], [values[0], old, .. values.Skip(3)], at) ?? Unknown(at);
         if (!S.IsDead && S.Object(container.Id) is ContainerObject after)
             Store(after, values[0], updated, at);
         return updated;

@@ -24,7 +24,12 @@ internal sealed partial class Evaluator
         if (isAsked && view.Data is IInvocationOperation)
             return Enumerate(view, at);
         var read = ReadFirst(view[0], at, isAsked);
-        return read.Equals(view[0]) ? view : new TermValue(view.Kind, view.Data, view.Arguments.SetItem(0, read));
+        if (read.Equals(view[0]))
+            return view;
+
+        // A filter of elements that are there asks them as they stand.
+        var over = new TermValue(view.Kind, view.Data, view.Arguments.SetItem(0, read));
+        return view.Data is SliceKind.Filter ? Enumerate(over, at) : over;
     }
 
     /// <summary>The same elements in another order.</summary>

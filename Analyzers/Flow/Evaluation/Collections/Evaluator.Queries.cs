@@ -12,13 +12,23 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>LINQ over copies and over collections of copies.</summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>What the query makes on its way stays within reach while its delegates run.</summary>
     private Value? KnownQuery(IInvocationOperation call, IMethodSymbol method, Value[] values)
+    {
+        var mark = _held;
+        var result = HeldQuery(call, method, values);
+        Drop(mark);
+        return result;
+    }
+
+    private Value? HeldQuery(IInvocationOperation call, IMethodSymbol method, Value[] values)
     {
         if (values.Length > 1 && method.Parameters[^1].Type.Name == "CancellationToken")
             values = values.Take(values.Length - 1).ToArray();
         if (values.Length == 0)
             return null;
-        if (QueryOfSameName(method) is { } synchronous)
+        values = WithAwaited(method, values);
+        if (QueryOfSameName(method, values) is { } synchronous)
             return KnownQuery(call, synchronous, values.Where((value, i) => i < values.Length - 1 || !value.Equals(Value.Null)).ToArray()) is { } answer ? new TermValue(TermKind.Task, null, answer) : null;
         values = WithoutComparers(call, values);
         values = values.Select((value, i) => IsMethodGroup(value) ? AsMadeAt((TermValue)value, PlaceOfGroup(call), (IMethodSymbol)((TermValue)value).Data!) : value).ToArray();
@@ -34,7 +44,7 @@ internal sealed partial class Evaluator
         if (IsOrdering(method) && MakesCopies(source))
             return new TermValue(TermKind.Slice, SliceKind.Ordered, source);
         if (method.OriginalDefinition.ReturnType.TypeKind != TypeKind.Interface)
-            source = values[0] = ReadFirst(source, call);
+            Hold(source = values[0] = ReadFirst(source, call));
         if (method.Name == "Repeat" && method.ContainingType.Name == "Enumerable")
             return Repeated(call, values);
         if ((PassedOn(call, values) ?? ByCopies(call, method, source, values)) is { } passedOn)
@@ -54,7 +64,7 @@ internal sealed partial class Evaluator
             return FlattenOnDemand(call, source, values[1]);
         if (source is UnknownValue or TermValue { Kind: TermKind.Member } && IsAcquiringClosure(values[values.Length - 1]) && QueryOfUnknown(call, method, source, values) is { } made)
             return made;
-        if (method.Name == "Where" && values.Length == 2 && IsClosure(values[1]) && IsProjected(source) && IsMadeOnDemand(source) &&
+        if (method.Name == "Where" && values.Length == 2 && IsClosure(values[1]) && IsProjected(source) && (IsMadeOnDemand(source) || IsAcquiring(Underlying(source))) &&
             new TermValue(TermKind.Slice, SliceKind.Filter, source, values[1]) is { IsTooDeep: false } isKept)
         {
             return isKept;
@@ -62,7 +72,7 @@ internal sealed partial class Evaluator
 
         if (method.Name == "Where" && values.Length == 2 && source is TermValue { Kind: TermKind.Projection } && IsFew(Underlying(source)) && PassingOf(call, Enumerate(source, call), values[1]) is { } kept)
             return kept;
-        if (method.Name is "Where" or "OrderBy" && source is TermValue { Kind: TermKind.Projection })
+        if (method.Name is "Where" or "OrderBy" && source is TermValue { Kind: TermKind.Projection } && !IsDraining(source))
             return method.Name == "OrderBy" || (values.Length == 2 && DropsNothing(source, values[1], call, out _)) ? source : Filtered(source, values[1], call);
         if (source is TermValue { Kind: TermKind.Projection or TermKind.Slice } && Underlying(source) is UnknownValue or TermValue { Kind: TermKind.Member })
         {
@@ -78,6 +88,11 @@ internal sealed partial class Evaluator
             return null;
         switch (method.Name)
         {
+            case "Where" when values.Length == 2 && IsClosure(values[1]) && IsDraining(source) && new TermValue(TermKind.Slice, SliceKind.Filter, source, values[1]) is { IsTooDeep: false } drained:
+                return drained;
+            case "First" or "FirstAsync" when values.Length == 1 && source is TermValue { Data: SliceKind.Drain } queue && S.Object<ContainerObject>(queue[0]) is { } waiting:
+                return TakeItem(waiting, call, fromEnd: false) is { } next ? Answered(method, next) : Impossible();
+
             // Tasks of which some have failed are asked one by one.
             case "Where" when values.Length == 2 && IsClosure(values[1]) && FaultIn(source) is not null:
                 return Passing(source, values[1], call);
@@ -95,7 +110,7 @@ internal sealed partial class Evaluator
                 }
 
                 return source;
-            case "SkipWhile" when values.Length == 2 && DropsNothing(source, values[1], call, out _, dropped: true):
+            case "SkipWhile" when values.Length == 2 && (DropsNothing(source, values[1], call, out _, dropped: true) || OnceMade(source, call, all => DropsNoneOf(all, values[1], call))):
                 return source;
             case "Where" when values.Length == 2 && IsClosure(values[1]) && IsAcquiring(Underlying(source)) && new TermValue(TermKind.Slice, SliceKind.Filter, source, values[1]) is { IsTooDeep: false } filter:
                 return filter;
@@ -326,6 +341,7 @@ internal sealed partial class Evaluator
     private Value? Flatten(IInvocationOperation call, Value source, Value selector)
     {
         var all = Enumerate(source, call);
+        Hold(all);
         if (EntriesIn(all) is not null)
             return FlattenEntries(call, all, selector);
         if (S.Object<ContainerObject>(Underlying(all)) is not { } container)

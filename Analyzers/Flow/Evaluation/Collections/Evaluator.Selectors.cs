@@ -14,6 +14,8 @@ internal sealed partial class Evaluator
     private static Value[] WithoutComparers(IInvocationOperation call, Value[] values)
     {
         var parameters = call.TargetMethod.Parameters;
+        if (values is [var source, ConstantValue { IsNull: true }] && Takes(call, 1, "comparer"))
+            return [source];
         if (!Takes(call, 1, "keySelector") && !Takes(call, 2, "outerKeySelector"))
             return values;
         var count = System.Math.Min(values.Length, parameters.Length);
@@ -32,6 +34,7 @@ internal sealed partial class Evaluator
         if (values.Length < 2 || !Takes(call, 1, "keySelector") || !IsClosure(values[1]) || !HasElements(source) || !Acts(source, values[1], call))
             return source;
         var all = Enumerate(source, call);
+        Hold(all);
         ForEach(all, values[1], call);
         return all;
     }

@@ -106,11 +106,18 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>An asynchronous query has the answer of the query of the same name, in a task; null where the queries know it by its own name.</summary>
-    private IMethodSymbol? QueryOfSameName(IMethodSymbol query) =>
-        query is { ContainingType.Name: "AsyncEnumerable", Name: "LastAsync" or "LastOrDefaultAsync" or "SingleOrDefaultAsync" or "ElementAtAsync" or "ElementAtOrDefaultAsync"
-            or "MinByAsync" or "MaxByAsync" or "AggregateAsync" or "ToHashSetAsync" or "ToDictionaryAsync" }
+    private IMethodSymbol? QueryOfSameName(IMethodSymbol query, Value[] values) =>
+        query.ContainingType.Name == "AsyncEnumerable" && (query.Name is "CountAsync" or "LongCountAsync" or "AnyAsync" ? values.Skip(1).Any(IsClosure) : query.Name is "LastAsync" or "LastOrDefaultAsync" or
+            "SingleOrDefaultAsync" or "ElementAtAsync" or "ElementAtOrDefaultAsync" or "MinByAsync" or "MaxByAsync" or "AggregateAsync" or "ToHashSetAsync" or "ToDictionaryAsync" or "ToLookupAsync" or "AllAsync" or
+            "MinAsync" or "MaxAsync" or "AverageAsync")
             ? Context.Compilation.GetTypeByMetadataName("System.Linq.Enumerable")?.GetMembers(query.Name.Substring(0, query.Name.Length - "Async".Length)).OfType<IMethodSymbol>().FirstOrDefault()
             : null;
+
+    /// <summary>An asynchronous query awaits what its asynchronous delegates return: <c>ids.Select(async (id, token) => await cache.TakeAsync(id))</c>.</summary>
+    private static Value[] WithAwaited(IMethodSymbol query, Value[] values) => query.ContainingType.Name != "AsyncEnumerable" ? values : values.Select((value, i) =>
+        value is TermValue { Kind: TermKind.Closure } closure && query.OriginalDefinition.Parameters.ElementAtOrDefault(i)?.Type is INamedTypeSymbol { DelegateInvokeMethod.ReturnType.Name: "ValueTask" }
+            ? new TermValue(TermKind.Closure, closure.Data, closure.Arguments.Add(new TermValue(TermKind.Awaited, null)))
+            : value).ToArray();
 
     /// <summary>What the query gives, in a task where it is an asynchronous one.</summary>
     private static Value Answered(IMethodSymbol query, Value result) =>

@@ -99,23 +99,14 @@ internal sealed partial class Evaluator
 
     private void ConstructBase(PrimaryConstructorBaseTypeSyntax parent, IMethodSymbol constructor, Value instance, Passed[] arguments, IOperation at)
     {
-        if (Context.Graphs.ModelOf(parent.SyntaxTree).GetSymbolInfo(parent, Context.CancellationToken).Symbol is IMethodSymbol inherited && IsInlined(inherited))
-            Construct(inherited, instance, PassedOn(parent.ArgumentList, inherited, constructor, arguments, at).ToArray(), at, ImmutableArray<IArgumentOperation>.Empty);
-    }
-
-    /// <summary>What a primary constructor was passed and passes on as it is.</summary>
-    private static IEnumerable<Passed> PassedOn(ArgumentListSyntax list, IMethodSymbol inherited, IMethodSymbol constructor, Passed[] arguments, IOperation at)
-    {
-        for (var i = 0; i < list.Arguments.Count; i++)
+        if (Context.Graphs.ModelOf(parent.SyntaxTree).GetSymbolInfo(parent, Context.CancellationToken).Symbol is not IMethodSymbol inherited || !IsInlined(inherited) ||
+            Frame.Depth >= MaximumDepth || Context.Graphs.Of(parent, Context.CancellationToken) is not { } call)
         {
-            var (name, expression) = (list.Arguments[i].NameColon?.Name.Identifier.ValueText, list.Arguments[i].Expression);
-            if (expression is IdentifierNameSyntax identifier && constructor.Parameters.FirstOrDefault(p => p.Name == identifier.Identifier.ValueText) is { } parameter &&
-                (name is null ? inherited.Parameters.ElementAtOrDefault(i) : inherited.Parameters.FirstOrDefault(p => p.Name == name)) is { } target)
-            {
-                foreach (var argument in arguments.Where(a => a.Ordinal == parameter.Ordinal))
-                    yield return new Passed(target.Ordinal, argument.Value, at);
-            }
+            return;
         }
+
+        var caller = Frame;
+        Enter(Ids.Frame(caller, at, constructor, () => new Frame(constructor, constructor, call, caller, at)), instance, InParameterOrder(constructor, arguments), ImmutableArray<IArgumentOperation>.Empty, keepsLocation: false);
     }
 
     /// <summary>Whether nothing but this construction can have put anything into the field.</summary>
@@ -123,8 +114,12 @@ internal sealed partial class Evaluator
         Frame.Root.Method is not { } method ||
         (Frame.Caller is not null && Frame.Method is { MethodKind: MethodKind.Constructor } chained && method.MethodKind == MethodKind.Constructor && Value.This.Equals(instance) && !CallsOwnConstructor(chained)) ||
         (method.MethodKind == MethodKind.Constructor && Value.This.Equals(instance) && !(CallsOwnConstructor(method) && HasInitializer(symbol) && IsPrimary(symbol.ContainingType)) &&
-         SymbolEqualityComparer.Default.Equals(symbol.ContainingType.OriginalDefinition, method.ContainingType.OriginalDefinition) ||
+         (SymbolEqualityComparer.Default.Equals(symbol.ContainingType.OriginalDefinition, method.ContainingType.OriginalDefinition) || IsLeftEmptyByBases(method.ContainingType, symbol)) ||
          (method.MethodKind == MethodKind.StaticConstructor && instance is null));
+
+    /// <summary>The member is a base's, and no constructor of a base, nor what these call, names it.</summary>
+    private bool IsLeftEmptyByBases(INamedTypeSymbol type, ISymbol member) => !member.DeclaringSyntaxReferences.IsEmpty && type.BaseType is { } parent &&
+        !CalledMembers.NamesIn(CalledMembers.SourceTypes(parent).SelectMany(source => source.InstanceConstructors), type, Context.CancellationToken).Contains(member.Name);
 
     private bool CallsOwnConstructor(IMethodSymbol constructor) =>
         SyntaxOf(constructor, Context.CancellationToken) is ConstructorDeclarationSyntax { Initializer.ThisOrBaseKeyword.RawKind: (int)Microsoft.CodeAnalysis.CSharp.SyntaxKind.ThisKeyword };

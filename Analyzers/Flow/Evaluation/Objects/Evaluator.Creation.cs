@@ -46,7 +46,10 @@ internal sealed partial class Evaluator
         if (type.IsRecord && !isLinked && PartsOf(type, constructor, arguments) is { } names)
         {
             var sources = SourcesOf(constructor);
-            var parts = names.Select(name => arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name)).Select(a => a.Value).FirstOrDefault() ?? Value.Null);
+            var computed = ComputedParts(constructor, arguments, creation);
+            names = [.. names.Union(computed.Keys)];
+            var parts = names.Select(name => computed.TryGetValue(name, out var part) ? part
+                : arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name)).Select(a => a.Value).FirstOrDefault() ?? Value.Null);
             return type is { TypeKind: TypeKind.Class } && (type.BaseType is { IsRecord: true } || type.Interfaces.Any(i => !IsSystem(i)))
                 ? Composite([.. names, OwnType], [.. parts, new ConstantValue(type)], creation)
                 : Composite(names, parts.ToImmutableArray(), creation);
@@ -84,6 +87,22 @@ internal sealed partial class Evaluator
             instance = Begin(type, instance, creation);
         Construct(constructor, instance, arguments, creation, creation.Arguments);
         return S.Get(held) ?? instance;
+    }
+
+    /// <summary>The numbers of bytes that a private record computes as it is made: <c>record Page(Batch Batch) { public long Bytes { get; } = Batch.TotalBytes; }</c></summary>
+    private Dictionary<string, Value> ComputedParts(IMethodSymbol constructor, Passed[] arguments, IObjectCreationOperation creation)
+    {
+        var computed = new Dictionary<string, Value>();
+        if (!IsInlined(constructor) || OnlyHoldsParts(constructor) || SyntaxOf(constructor, Context.CancellationToken) is not RecordDeclarationSyntax record || Contracts.MayAcquire(record))
+            return computed;
+        var mark = _held;
+        var made = MakeInstance(creation, constructor.ContainingType, "computing");
+        Hold(made);
+        Construct(constructor, made, arguments, creation, creation.Arguments);
+        foreach (var member in S.MembersOf(made.Id).Where(member => member is { Value: AmountValue, Key.Member: IPropertySymbol or IFieldSymbol }))
+            computed[((ISymbol)member.Key.Member!).Name] = member.Value;
+        Drop(mark);
+        return computed;
     }
 
     /// <summary>A record that a loop puts in front of those before it, <c>head = new Node(batch, head)</c>: they are too many to be parts of one another.</summary>

@@ -1,0 +1,58 @@
+using System.Collections.Generic;
+using System.Collections.Immutable;
+using System.Linq;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Flow;
+
+/// <summary>The ways on which an exception leaves private code that is followed from its call.</summary>
+internal sealed partial class Evaluator
+{
+    /// <summary>The exceptions go on to the caller, or stay in the callee's task.</summary>
+    /// <returns>The states in which the caller goes on, with a task that has failed.</returns>
+    private List<State> LeaveThrown(Frame frame, BodyResult result, State before, ImmutableArray<Value> arguments)
+    {
+        var method = frame.Method!;
+        var failed = new List<State>();
+        foreach (var (state, thrown) in result.Thrown)
+        {
+            var fault = AsFault(frame, state, thrown);
+            LeaveToConstructor(state, method, arguments);
+            ForgetOwn(frame, state, method);
+            LeaveFilled(frame, state);
+            TakeBack(frame, state);
+            if (fault is null)
+            {
+                _throws.Add((state, thrown));
+            }
+            else if (!state.IsDead)
+            {
+                state.Set(Variable.Result(frame), fault);
+                state.Unwinding = before.Unwinding;
+                Collect(state, thrown.Source.GetLocation(), null);
+                failed.Add(state);
+            }
+        }
+
+        return failed;
+    }
+
+    /// <summary>A constructor of the chain that takes a copy over and throws is told so itself.</summary>
+    private void LeaveToConstructor(State state, IMethodSymbol method, ImmutableArray<Value> arguments)
+    {
+        if (method.MethodKind != MethodKind.Constructor)
+            return;
+        var contract = Contracts.For(method);
+        for (var i = 0; i < method.Parameters.Length && i < arguments.Length; i++)
+        {
+            if (contract.Parameter(i).Owns is { } owned)
+            {
+                Within(state, () =>
+                {
+                    if (CopiesIn(arguments[i]).Any(copy => copy.IsPending))
+                        Move(arguments[i], owned.Portion, method.Locations[0]);
+                });
+            }
+        }
+    }
+}
