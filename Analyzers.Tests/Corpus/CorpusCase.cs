@@ -24,6 +24,9 @@ internal sealed record CorpusCase(
     /// <summary>File and case name, as every listing shows it.</summary>
     public string DisplayName => $"{File}/{Name}";
 
+    /// <summary>What samples are drawn by, so that programs which come and go leave the others where they are. The same in every process, unlike the hash of a string.</summary>
+    public int Number => DisplayName.Aggregate(17, static (number, letter) => ((number * 31) + letter) & int.MaxValue);
+
     /// <summary>Where the program's source files stand in <see cref="Source"/>.</summary>
     public IEnumerable<TextSpan> Files()
     {

@@ -8,11 +8,11 @@ namespace MemTrace.Analyzers.Tests.Robustness;
 /// <summary>Programs that are cut off, or of which words are missing, as they are while somebody types them.</summary>
 public sealed class BrokenProgramTests
 {
-    private const int CaseStride = 110;
+    private const int CaseStride = 131;
     private const int PrefixStride = 193;
     private const int TokenStride = 31;
 
-    private static readonly CorpusCase[] Cases = [.. AnyCode.Corpus.Where((@case, index) => AnyCode.IsThorough || (index % CaseStride == 0 && !SlowCases.Names.Contains(@case.DisplayName)))];
+    private static readonly CorpusCase[] Cases = [.. AnyCode.Corpus.Where(@case => AnyCode.IsThorough || (@case.Number % CaseStride == 0 && !SlowCases.Names.Contains(@case.DisplayName)))];
 
     [Fact]
     public async Task Prefixes_OfPrograms_CrashNothing()
@@ -27,13 +27,11 @@ public sealed class BrokenProgramTests
     [Fact]
     public async Task Programs_WithoutOneToken_CrashNothing()
     {
-        var first = 0;
         foreach (var @case in Cases)
         {
             var tokens = CSharpSyntaxTree.ParseText(@case.Source, cancellationToken: TestContext.Current.CancellationToken)
                 .GetRoot(TestContext.Current.CancellationToken).DescendantTokens().ToArray();
-            first++;
-            for (var index = AnyCode.IsThorough ? 0 : first % TokenStride; index < tokens.Length; index += AnyCode.IsThorough ? 1 : TokenStride)
+            for (var index = AnyCode.IsThorough ? 0 : @case.Number % TokenStride; index < tokens.Length; index += AnyCode.IsThorough ? 1 : TokenStride)
                 await AnyCode.AssertSoundAsync(@case.Source.Remove(tokens[index].SpanStart, tokens[index].Span.Length));
         }
     }

@@ -13,12 +13,9 @@ internal static class FixSweep
     public static IEnumerable<CorpusCase> All() =>
         CorpusFile.All.Where(item => item.Expected.Any() && item.Directives is { Known: null, AnnotationLines.Count: 0, Unsafe: false });
 
-    /// <summary>One of so many, whichever by its name: programs that come and go leave the others where they are.</summary>
-    public static IEnumerable<CorpusCase> Sample(int stride = Stride, int offset = Offset) => All().Where(item => NumberOf(item.DisplayName) % stride == offset % stride);
+    /// <summary>One of so many, whichever by its name.</summary>
+    public static IEnumerable<CorpusCase> Sample(int stride = Stride, int offset = Offset) => All().Where(item => item.Number % stride == offset % stride);
 
     public static Task<FixWorkspace> OpenAsync(CorpusCase item) =>
         FixWorkspace.CreateAsync(item.Source.Split(CorpusCase.NextFile), item.Directives.TopLevel, item.Directives.Options.Values.Contains("all"));
-
-    /// <summary>The same number in every process, unlike the string's own.</summary>
-    private static int NumberOf(string name) => name.Aggregate(17, static (number, letter) => ((number * 31) + letter) & int.MaxValue);
 }

@@ -10,7 +10,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>Whether types discharge their owned fields: on every path of a disposing member, or of one that reports the object.</summary>
-internal sealed partial class OwnerAnalysis(AnalysisContext context)
+/// <param name="half">What is asked for, where one member reports and another releases; null for both.</param>
+internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func<CopyObject, bool>? half = null)
 {
     private enum Discharge
     {
@@ -60,7 +61,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
             if (results.Values.Any(r => r is null) || reporting.Any(m => results[m]![member] == Discharge.Always))
                 continue;
             var failing = disposing.Where(m => results[m]![member] != Discharge.Always).ToArray();
-            if (disposing.Length > 0 && failing.Length == 0 || LeavesDisposal(type, member))
+            if (disposing.Length > 0 && failing.Length == 0 || LeavesDisposal(type, member) || IsDischargedInHalves(type, member, reporting, disposing))
                 continue;
             var partial = failing.Concat(reporting).FirstOrDefault(m => results[m]![member] == Discharge.Sometimes) ??
                           failing.FirstOrDefault(m => disposing.Any(d => results[d]![member] == Discharge.Always));
@@ -71,6 +72,16 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
             var reason = partial is null ? "by a `Dispose` or `[ReportsMemory]` member of its type" : $"on every path of `{MemberNames.LastPart(partial.Name)}`";
             yield return NotDischarged(member, type, at, reason);
         }
+    }
+
+    /// <summary>The object stands for its copy: a member that is marked so reports it, and the disposal releases it.</summary>
+    private bool IsDischargedInHalves(INamedTypeSymbol type, ISymbol member, IMethodSymbol[] marked, IMethodSymbol[] disposing)
+    {
+        var releasing = marked.Where(method => context.Contracts.For(method).ReleasesReceiver).Concat(disposing).ToArray();
+        return marked.Any(method => context.Contracts.For(method).ReportsReceiver is not null && Does(method, copy => copy is { IsOwned: false, IsPending: false })) &&
+               releasing.Length > 0 && releasing.All(method => Does(method, copy => (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0));
+
+        bool Does(IMethodSymbol method, System.Func<CopyObject, bool> part) => new OwnerAnalysis(context, part).ResultOf(type, method, [member])?[member] == Discharge.Always;
     }
 
     /// <summary>An override does what the member it replaces does for the fields of the base: <c>base.Dispose()</c>, or the same itself.</summary>
@@ -118,7 +129,8 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
                 continue;
             }
 
-            var overridden = type.GetMembers(inner).OfType<IMethodSymbol>().FirstOrDefault(m => m.IsOverride || m.Parameters.Length == 1 && m.Parameters[0].Type.SpecialType == SpecialType.System_Boolean);
+            var overridden = type.GetMembers(inner).OfType<IMethodSymbol>().FirstOrDefault(m => m.IsOverride || m.Parameters.Length == 1 && m.Parameters[0].Type.SpecialType == SpecialType.System_Boolean) ??
+                type.GetMembers().OfType<IMethodSymbol>().FirstOrDefault(m => outer == "Dispose" && m is { Name: "Close" or "ReleaseHandle", OverriddenMethod.DeclaringSyntaxReferences.IsEmpty: true });
             if (overridden is not null)
             {
                 yield return overridden;
@@ -201,7 +213,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context)
         var value = exit.Get(Variable.Of(Value.This, member));
         var isDischarged = contents.Length == 0
             ? value is not null
-            : contents.All(c => c.IsDischarged || IsOwnedByAnother(exit, c));
+            : contents.All(c => (half?.Invoke(c) ?? c.IsDischarged) || IsOwnedByAnother(exit, c));
         return isDischarged || IsEmptyRing(exit, member);
     }
 

@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Tests.Proof.Mutation;
 /// <summary>Every mutant of a correct program that a run shows to be wrong is found.</summary>
 public sealed class RecallTests
 {
-    private const int CaseStride = 20;
+    private const int CaseStride = 23;
 
     [Fact]
     public async Task Mutants_OfGeneratedPrograms_AreFoundWhereARunIsWrong()
@@ -26,7 +26,7 @@ public sealed class RecallTests
     {
         var recall = new ConstructedRecall();
 
-        foreach (var one in CorpusFile.All.Where(one => one.Expected.Count == 0 && one.Directives.Known is null).Where((_, index) => index % CaseStride == 0))
+        foreach (var one in CorpusFile.All.Where(one => one.Expected.Count == 0 && one.Directives.Known is null && one.Number % CaseStride == 0))
             await recall.AddAsync(one, TestContext.Current.CancellationToken);
 
         Assert.True(recall.Wrong > 30, recall.ToString());

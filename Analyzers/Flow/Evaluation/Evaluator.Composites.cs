@@ -23,6 +23,20 @@ internal sealed partial class Evaluator
         return Composite(names, EvaluateEach(parts.Select(p => p.Value)).ToImmutableArray(), anonymous);
     }
 
+    /// <summary>What is shared comes back in the one part of a tuple or record that can hold it, <c>(int Version, Batch Body) Decode([SharesMemory] Batch batch)</c>, or of each of many. Else null.</summary>
+    private Value? InRows(Value shared, Shape result, IOperation at)
+    {
+        if (result is { Kind: ShapeKind.Collection or ShapeKind.Sequence, Inner: { Kind: ShapeKind.Tuple } row } && S.Object<ContainerObject>(shared) is { Acquires: null } all &&
+            all.AllItems.Select(item => InRows(item, row, at)).ToArray() is var rows && !rows.Contains(null))
+        {
+            return MakeContainer(at.Syntax, rows!, isExact: false, "shared");
+        }
+
+        return result.Kind == ShapeKind.Tuple && S.Object<CopyObject>(shared) is not null && result.Parts.Where(part => part.Shape.HasCopies).ToArray() is [{ Shape.Kind: ShapeKind.Copy }]
+            ? Composite([.. result.Parts.Select(part => part.Name)], [.. result.Parts.Select(part => part.Shape.HasCopies ? shared : Unknown(at, part.Name))], at)
+            : null;
+    }
+
     private Value Composite(string[] names, ImmutableArray<Value> parts, IOperation at)
     {
         var term = new TermValue(TermKind.Tuple, names, parts);

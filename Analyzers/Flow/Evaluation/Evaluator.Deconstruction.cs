@@ -67,9 +67,9 @@ internal sealed partial class Evaluator
         var contract = Contracts.For(method);
         if (contract == MemberContract.None && IsInlined(method))
             return FollowDeconstruct(value, method, offset, at);
+        Use(value, at);
         if (contract == MemberContract.None)
             return null;
-        Use(value, at);
         return new TermValue(TermKind.Tuple, null, parameters.Select((parameter, i) => contract.Parameter(parameter.Ordinal).Tracks is { } tracks
             ? Acquire(parameter.Type, tracks, at, method, parameter.Name, places[i])
             : Borrow(parameter.Type, null, places[i], at)).ToImmutableArray());

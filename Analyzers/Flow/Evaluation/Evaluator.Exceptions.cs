@@ -134,7 +134,7 @@ internal sealed partial class Evaluator
     {
         if (S.Object<InstanceObject>(exception) is { } made && S.MembersOf(made.Id).Any())
             S.Set(Carrier, exception);
-        return MadeAs(exception) ?? (FoundToBe(exception) is { } found && IsDerived(found, declared) ? found : declared);
+        return MadeAs(exception) ?? (FoundToBe(exception) is { } found && IsDerived(found, declared) ? found : declared is null ? null : Bound(declared, Frame));
     }
 
     /// <summary>What a method that does not return throws, where its source says so, or the exception that it is a member of; else one of any type.</summary>
@@ -164,7 +164,7 @@ internal sealed partial class Evaluator
     /// <summary>Whether the handler surely, never, or perhaps takes the exception.</summary>
     private bool? Catches(ControlFlowRegion handler, Thrown thrown)
     {
-        var caught = handler.ExceptionType;
+        var caught = handler.ExceptionType is { } declared ? Bound(declared, Frame) : null;
         if (caught is null || caught.SpecialType == SpecialType.System_Object || caught is { Name: "Exception", ContainingNamespace.Name: "System" })
             return true;
         if (thrown.OtherThan.Any(other => IsDerived(caught, other)))

@@ -340,7 +340,7 @@ internal sealed partial class Evaluator
             case UnaryOperatorKind.Minus:
                 return operand switch
                 {
-                    AmountValue amount => amount.Negate(),
+                    AmountValue amount => amount.Negate().With(amount.Terms.All(t => t.Factor > 0) ? AmountFaults.Negated : AmountFaults.None),
                     ConstantValue { Content: long number } => new ConstantValue(-number),
                     _ => new TermValue(TermKind.Operator, unary.OperatorKind, operand) is { IsTooDeep: false } term ? term : Unknown(unary),
                 };
@@ -360,19 +360,22 @@ internal sealed partial class Evaluator
             var operand = Evaluate(conversion.Operand);
             if (CallOperator(method, conversion, (operand, conversion.Operand)) is { } called)
                 return called;
+            Use(operand, conversion);
 
             // Span, memory and the like: the same elements under another type.
             return operand is ConstantValue { Content: string } or ReferenceValue or TermValue { Kind: TermKind.Slice } or TermValue { IsView: true } && method.ContainingNamespace?.Name is "System" or "Channels" ? operand : Unknown(conversion);
         }
 
         var value = Evaluate(conversion.Operand);
-        if (conversion.IsTryCast && value is ReferenceValue or UnknownValue && conversion.Operand.Type is { } from && conversion.Type is { } to &&
+        if (conversion.IsTryCast && (value is ReferenceValue or UnknownValue || MadeAs(value) is not null) && conversion.Operand.Type is { } from && conversion.Type is { } to &&
             !Context.Compilation.ClassifyCommonConversion(from, to).IsImplicit)
         {
             // `x as T`: null where the type is another.
             return Choose(IsType(value, to, from, negated: false)) ? value : Value.Null;
         }
 
+        if (AsSequence(value, conversion) is { } sequence)
+            return sequence;
         if (IsNullable(conversion.Operand) && conversion.Type is { } plain)
             return FlagOf(value, plain);
 

@@ -86,8 +86,8 @@ internal sealed partial class Evaluator
 
         foreach (var subpattern in recursive.PropertySubpatterns)
         {
-            // A marked property is read, and makes its copy, only where everything before it matched; so runs the code of one that is followed.
-            if (subpattern.Member is IPropertyReferenceOperation { Property: { } read } && (Contracts.For(read).Tracks is not null || IsReadThrough(read, value)))
+            // A marked property is read, and makes its copy, only where everything before it matched; so runs the code of one that is followed, or of a `Lazy`.
+            if (subpattern.Member is IPropertyReferenceOperation { Property: { } read } && (Contracts.For(read).Tracks is not null || IsReadThrough(read, value) || read is { Name: "Value", ContainingType.Name: "Lazy" }))
             {
                 if (!Choose(result) || S.IsDead)
                     return Value.False;
@@ -109,6 +109,7 @@ internal sealed partial class Evaluator
             case IPropertyReferenceOperation property:
                 if (ReadKnownProperty(property, value) is { } known)
                     return known;
+                Use(value, subpattern);
                 return TupleElement(value, property.Property) ?? ReadThrough(property.Property, value, property, ImmutableArray<Value>.Empty) ?? ReadMember(value, property.Property, property.Property.Type, property);
             case IFieldReferenceOperation field:
                 return TupleElement(value, field.Field) ?? ReadMember(value, field.Field, field.Field.Type, field);

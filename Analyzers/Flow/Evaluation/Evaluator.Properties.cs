@@ -20,6 +20,8 @@ internal sealed partial class Evaluator
         var instance = operation.Instance is null ? null : values[0];
         var arguments = operation.Arguments.Select((a, i) => (Argument: a, Value: values[i + 1])).ToArray();
         var contract = Contracts.For(property);
+        if (property.GetMethod is { } marked && contract.Parameters.Any(parameter => parameter is { Reports: not null } or { Releases: true } or { Owns: not null }))
+            return CallByContract(marked, operation, instance, [.. arguments.Select(a => new Passed(a.Argument.Parameter?.Ordinal ?? 0, a.Value, a.Argument))], property.Type);
         if (contract.Tracks is { } tracks)
         {
             foreach (var (argument, _) in arguments)
@@ -122,6 +124,12 @@ internal sealed partial class Evaluator
         if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter) || MayDischargeAgain(setter, instance)) && HasBody(setter))
         {
             Inline(setter, operation, instance, ImmutableArray.Create(value), ImmutableArray<IArgumentOperation>.Empty);
+            return;
+        }
+
+        if (property.SetMethod is { } marked && contract.Owns is null && Contracts.For(marked).Parameter(0) is { Reports: not null } or { Releases: true })
+        {
+            CallByContract(marked, at, instance, [new Passed(0, value, at is IAssignmentOperation { Value: var passed } ? passed : at)], marked.ReturnType);
             return;
         }
 

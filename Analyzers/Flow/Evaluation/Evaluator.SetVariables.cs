@@ -18,9 +18,23 @@ internal sealed partial class Evaluator
     {
         if (S.IsDead || SetBy(assignment) is not { } set || Assumptions.DecideNull(S, value) is not null || !IsAskedForNull(assignment.Target))
             return;
+        LearnIfNeverNull(set, value);
+    }
 
-        if (!_isNeverNull.TryGetValue(set, out var isNeverNull))
-            _isNeverNull.Add(set, isNeverNull = Context.Graphs.ModelOf(set.SyntaxTree).GetTypeInfo(set, Context.CancellationToken).Nullability.FlowState == NullableFlowState.NotNull);
+    /// <summary>Private code whose result may be null, <c>string? Put(…)</c>, returns something that is not: <c>return error.Message;</c></summary>
+    private void NoteReturned(IOperation returned, Value value)
+    {
+        if (Frame is { Caller: not null, Method.ReturnType: { } type } && (TypeShapes.TaskResult(type) ?? type) is { IsReferenceType: true, NullableAnnotation: NullableAnnotation.Annotated } &&
+            Assumptions.IsPlain(value) && Assumptions.DecideNull(S, value) is null && returned.Syntax is ExpressionSyntax written)
+        {
+            LearnIfNeverNull(written, value);
+        }
+    }
+
+    private void LearnIfNeverNull(ExpressionSyntax written, Value value)
+    {
+        if (!_isNeverNull.TryGetValue(written, out var isNeverNull))
+            _isNeverNull.Add(written, isNeverNull = Context.Graphs.ModelOf(written.SyntaxTree).GetTypeInfo(written, Context.CancellationToken).Nullability.FlowState == NullableFlowState.NotNull);
         if (isNeverNull)
             LearnThere(value);
     }

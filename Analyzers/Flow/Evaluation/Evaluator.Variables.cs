@@ -492,6 +492,8 @@ internal sealed partial class Evaluator
         if (capture.Value is IArrayElementReferenceOperation or IPropertyReferenceOperation { Arguments.IsEmpty: false } && Context.Graphs.IsOnlyWritten(Frame.Graph, capture.Id))
             return Unknown(capture);
         var value = Evaluate(capture.Value);
+        if (capture.Value.Syntax.Parent is ConditionalExpressionSyntax { Parent: ReturnStatementSyntax or ArrowExpressionClauseSyntax } or SwitchExpressionArmSyntax && !S.IsDead)
+            NoteReturned(capture.Value, value);
         if (IsOperandOfWith(capture.Value))
         {
             // What the expression changes is another struct.

@@ -257,6 +257,7 @@ internal sealed partial class Evaluator
             if (branch?.Semantics == ControlFlowBranchSemantics.Return)
             {
                 state.Set(Variable.Result(walk.Frame), value);
+                Within(state, () => NoteReturned(operation, value));
                 state.LeftAt = operation.Syntax;
                 if (walk.Frame.Caller is null && !IsHandedOutLast(walk.Frame, branch))
                     Within(state, () => HandOut(value, operation.Syntax.GetLocation()));

@@ -168,6 +168,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 Context.Graphs.Register(Frame.Graph, function);
                 NoteSurroundings(function.Symbol);
                 return Closure(function.Symbol);
+            case IMethodReferenceOperation { Method.MethodKind: MethodKind.DelegateInvoke } invoke:
+                return Evaluate(invoke.Instance);
             case IMethodReferenceOperation method:
                 return method.Instance is null || method.Method.MethodKind == MethodKind.LocalFunction
                     ? Closure(method.Method)
@@ -213,6 +215,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
             case IInterpolatedStringHandlerCreationOperation or IInterpolatedStringOperation or IDynamicInvocationOperation
                 or IDynamicObjectCreationOperation or IDynamicMemberReferenceOperation or IDynamicIndexerAccessOperation:
                 EvaluateChildren(operation);
+                if (operation is IDynamicInvocationOperation)
+                    MayThrow(operation);
                 return Unknown(operation);
             default:
                 if (EvaluateStackAllocation(operation) is { } allocated)
@@ -379,6 +383,11 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         // An object that was made here is of the very type that it was made as.
         if (MadeAs(value) is { } made && !IsOpen(made) && !IsOpen(type))
             return Value.Boolean(Context.Compilation.ClassifyCommonConversion(made, type) is { IsImplicit: true, IsUserDefined: false } != negated);
+
+        // A number or truth value in a box is of no class.
+        if (value is ConstantValue { Content: long or bool or double } && type is { TypeKind: TypeKind.Class, SpecialType: not (SpecialType.System_Object or SpecialType.System_ValueType or SpecialType.System_Enum) })
+            return Value.Boolean(negated);
+
         // `number is int known` asks whether there is one.
         if (staticType is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T, TypeArguments: [var plain] })
             staticType = plain;

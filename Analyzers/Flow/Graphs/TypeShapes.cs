@@ -117,7 +117,11 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             return OfParts(type, named.GetMembers().OfType<IPropertySymbol>().Select(p => (p.Name, p.Type)), depth);
         if (named.OriginalDefinition.MetadataName == "PriorityQueue`2")
             return Around(ShapeKind.Collection, type, Find(named.TypeArguments[0], depth + 1));
-        if (IsHolder(named) || named.OriginalDefinition.MetadataName is "KeyValuePair`2")
+        if (named is { MetadataName: "KeyValuePair`2", TypeArguments: [var key, var held] })
+            return Find(held, depth + 1) is { HasCopies: true } value ? new Shape(ShapeKind.Tuple, type, null, [("Key", Empty(key)), ("Value", value)]) : Empty(type);
+        if (named is { Name: "Tuple", ContainingNamespace.Name: "System" })
+            return OfParts(type, named.TypeArguments.Select((item, i) => ("Item" + (i + 1), item)), depth);
+        if (IsHolder(named))
             return Around(ShapeKind.Collection, type, Find(named.TypeArguments[named.TypeArguments.Length - 1], depth + 1));
         if (SequenceElement(named) is { } element)
         {
@@ -174,7 +178,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     /// <summary>Of the containers, those that hold one value at most.</summary>
     public static bool HoldsOne(ITypeSymbol type) =>
-        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "AsyncLocal`1" or "WeakReference`1" or "KeyValuePair`2" &&
+        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "AsyncLocal`1" or "WeakReference`1" &&
         type.ContainingNamespace.ToDisplayString().StartsWith("System", System.StringComparison.Ordinal);
 
     private static bool IsLazy(INamedTypeSymbol type) =>

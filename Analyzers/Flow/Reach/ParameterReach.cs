@@ -252,6 +252,9 @@ internal sealed class ParameterReach
     {
         IInvocationOperation call => Arrives(call.TargetMethod, call.Instance, call.Arguments, member),
         IObjectCreationOperation { Constructor: { } constructor } creation => Arrives(constructor, null, creation.Arguments, member),
+
+        // Whoever calls it may pass anything: `batches.ForEach(trace.Report)`.
+        IMethodReferenceOperation { Method: var method } => _contracts.For(method) is var contract && (Discharges(contract) || contract.Parameters.Any(Takes)),
         IPropertyReferenceOperation property => Carries(property.Instance, member) && Discharges(_contracts.For(property.Property)),
         IBinaryOperation { OperatorMethod: not null } or IUnaryOperation { OperatorMethod: not null } or IConversionOperation { OperatorMethod: not null } or IDynamicInvocationOperation =>
             operation.ChildOperations.Any(part => Carries(part, member)),
@@ -267,8 +270,10 @@ internal sealed class ParameterReach
             return method.MethodKind == MethodKind.DelegateInvoke && (Carries(receiver, member) || arguments.Any(a => Carries(a.Value, member)));
         if (Discharges(contract))
             return Carries(receiver, member) || arguments.Any(a => Carries(a.Value, member));
-        return arguments.Any(a => contract.Parameter(a.Parameter?.Ordinal ?? -1) is { } part && (part.Reports is not null || part.Releases || part.Owns is not null) && Carries(a.Value, member));
+        return arguments.Any(a => contract.Parameter(a.Parameter?.Ordinal ?? -1) is { } part && Takes(part) && Carries(a.Value, member));
     }
+
+    private static bool Takes(ParameterContract parameter) => parameter.Reports is not null || parameter.Releases || parameter.Owns is not null;
 
     private bool Owns(ISymbol place) => _contracts.For(place).Owns is not null;
 

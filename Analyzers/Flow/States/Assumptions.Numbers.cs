@@ -43,7 +43,7 @@ internal static partial class Assumptions
                 return (0, amount.Terms.IsEmpty ? 0 : long.MaxValue);
 
             // Bytes that are given back by their sign, `Adjust(-bytes)`; where there are none, it is all the same what becomes of them.
-            case AmountValue { Faults: AmountFaults.None } negated when negated.Terms.All(t => t.Factor < 0):
+            case AmountValue { Faults: AmountFaults.Negated } negated when negated.Terms.All(t => t.Factor < 0):
                 return (long.MinValue, -1);
             default:
                 return (long.MinValue, long.MaxValue);

@@ -23,6 +23,9 @@ internal enum AmountFaults
 
     /// <summary>Something that is no copy's bytes was subtracted, so that it may also be below zero: <c>batch.TotalBytes - last</c>. By itself it is no fault.</summary>
     Lowered = 8,
+
+    /// <summary>Nothing but bytes with a minus in front, <c>-batch.TotalBytes</c>. By itself it is no fault.</summary>
+    Negated = 16,
 }
 
 /// <summary>One summand: how often the bytes of one portion of one copy are in the number.</summary>
@@ -61,14 +64,14 @@ internal sealed class AmountValue : Value
         new(Split(portion).Select(p => new AmountTerm(copy, p, 1, isPart, version)).ToImmutableArray(), AmountFaults.None);
 
     public static AmountValue Plus(AmountValue left, AmountValue right, int sign = 1) =>
-        Normalize(left.Terms.Concat(right.Terms.Select(t => t with { Factor = sign * t.Factor })), left.Faults | right.Faults);
+        Normalize(left.Terms.Concat(right.Terms.Select(t => t with { Factor = sign * t.Factor })), (left.Faults | right.Faults) & ~AmountFaults.Negated);
 
     public AmountValue With(AmountFaults faults) => new(Terms, Faults | faults);
 
     public AmountValue AsPart(SliceRange? range = null) =>
         Normalize(Terms.Select(t => t with { IsPart = true, Factor = Math.Abs(t.Factor), Range = t.IsPart ? null : range }), Faults);
 
-    public AmountValue Negate() => Normalize(Terms.Select(t => t with { Factor = -t.Factor }), Faults);
+    public AmountValue Negate() => Normalize(Terms.Select(t => t with { Factor = -t.Factor }), Faults & ~AmountFaults.Negated);
 
     public AmountValue Map(Func<AmountTerm, AmountTerm?> map) =>
         Normalize(Terms.Select(map).Where(t => t is not null).Select(t => t!.Value), Faults);

@@ -191,9 +191,6 @@ internal enum TermKind
     /// <summary>Among a delegate's arguments: what becomes of each element of the sequence that it returns, by the delegate that is the argument.</summary>
     Results,
 
-    /// <summary>Among a delegate's arguments: who calls it awaits the task that it returns.</summary>
-    Awaited,
-
     /// <summary>A view of a sequence (<c>Where</c>, <c>Skip</c>): argument is the source, data the <see cref="SliceKind"/>.</summary>
     Slice,
 
@@ -232,6 +229,9 @@ internal enum TermKind
 
     /// <summary>The element that a <c>ref</c> local or parameter stands for: collection and key.</summary>
     ElementPlace,
+
+    /// <summary>Among a delegate's arguments: who calls it awaits the task that it returns.</summary>
+    Awaited,
 }
 
 /// <summary>An operator or constructor applied to values.</summary>

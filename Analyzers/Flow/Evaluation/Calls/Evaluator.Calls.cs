@@ -40,9 +40,11 @@ internal sealed partial class Evaluator
             return Value.Null;
         }
 
-        if (invocation.Instance is not IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax })
+        if (DisposeByFramework(method, receiver, invocation) is { } disposed)
+            return disposed;
+        if (invocation.Instance is not IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax } && !IsOfKnownStruct(invocation.Instance))
             SettleType(receiver, method, arguments);
-        method = Implementation(method, invocation.Instance, receiver);
+        method = Implementation(method, invocation.Instance, receiver, invocation.ConstrainedToType);
         var contract = Contracts.For(method);
         if (Throws(method, invocation, receiver, arguments))
             return Value.Null;
@@ -298,6 +300,8 @@ internal sealed partial class Evaluator
             {
                 if (isNumber)
                     ReportAmount(argument.Value, reports.Portion, argument.Operation);
+                else if (argument.Ordinal < method.Parameters.Length && IsNumeric(TypeShapes.SequenceElement(method.Parameters[argument.Ordinal].Type)) && HoldsSizes(argument.Value) && Sum(argument.Value, null, at) is AmountValue sum)
+                    ReportAmount(sum, reports.Portion, argument.Operation);
                 else
                     Report(Enumerated(argument.Value, at), reports.Portion, at);
             }
@@ -328,9 +332,12 @@ internal sealed partial class Evaluator
         if (contract.Owns is { } ownsReceiver && receiver is not null && ExtensionBlocks.Receiver(method) is not null && Holds(ownsReceiver))
             Move(Enumerated(receiver, at), ownsReceiver.Portion, location);
         if (contract.ChangesReceiver)
-            Change(receiver);
+            Change(receiver ?? arguments.FirstOrDefault(argument => method.IsExtensionMethod && argument.Ordinal == 0).Value);
         if (!operations.IsDefault)
         {
+            // `Drop(ref lease)`: who takes a copy by reference, and writes there, leaves none behind.
+            foreach (var argument in operations.Where(a => a.Parameter is { RefKind: RefKind.Ref } parameter && contract.Parameter(parameter.Ordinal) is { Releases: true } or { Owns.When: null } && IsCleared(parameter)))
+                Assign(argument.Value, Value.Null, argument);
             foreach (var argument in operations.Where(a => a.Parameter?.RefKind == RefKind.Out))
             {
                 Value value = contract.Parameter(argument.Parameter!.Ordinal).Tracks is { } tracks
@@ -342,6 +349,11 @@ internal sealed partial class Evaluator
 
         return ResultOf(method, contract, at, receiver, arguments, returnType, returned);
     }
+
+    /// <summary>The method sets the parameter to nothing; of one whose source is elsewhere, nothing else is a reason to take it by reference.</summary>
+    private bool IsCleared(IParameterSymbol parameter) => SyntaxOf(parameter.ContainingSymbol.OriginalDefinition, Context.CancellationToken) is { } source
+        ? Writes.In(source, parameter.Name).ToArray() is { Length: > 0 } writes && writes.All(write => write.Kind == WriteKind.ByReference || (write.Value is { } value && FlagWrites.IsDefault(value, null)))
+        : parameter.Type.IsReferenceType;
 
     /// <summary>A copy that comes out where the method returned the value that its contract names is there.</summary>
     private Value NotNull(Value value, PortionContract tracks)
@@ -387,8 +399,10 @@ internal sealed partial class Evaluator
             return new TermValue(TermKind.Task, null, value);
         if (method.Name == "Unwrap" && value is TermValue { Kind: TermKind.Task, Arguments: [TermValue { Kind: TermKind.Task } inner] })
             return inner;
-        if (method.Name == "GetResult" && value is TermValue { Kind: TermKind.Task } task)
+        if (value is TermValue { Kind: TermKind.Task } task && (method.Name == "GetResult" || Context.Shapes.Of(returnType).Kind is ShapeKind.Copy or ShapeKind.Collection) && TypeShapes.TaskResult(returnType) is null)
             value = ResultOf(task, at);
+        if (!IsSystem(method.ContainingType) && InRows(value, Context.Shapes.Of(returnType), at) is { } rows)
+            return rows;
         if (method is { Name: "GetValueOrDefault", Parameters.IsEmpty: true } && IsNumeric(returnType) && value is not ConstantValue && Assumptions.IsPlain(value) && Choose(IsNull(value)))
             return Value.Zero;
         var positions = arguments.OrderBy(a => a.Ordinal).Where(a => method.Parameters[a.Ordinal].Type.SpecialType is SpecialType.System_Int32).Select(a => a.Value).ToArray();

@@ -38,7 +38,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The call runs nothing that could fail before what it is given is kept, reported or computed from.</summary>
     private bool IsSafe(IInvocationOperation call, IMethodSymbol method, Value? receiver, Passed[] arguments) =>
-        NeverFails(method) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
+        NeverFails(method) || IsStepOfIterator(receiver) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
 
     /// <summary><c>batches.ForEach(batch => …)</c> fails where its lambda does, as the loop would that it stands for.</summary>
     private bool RunsOnlyFollowed(IMethodSymbol method, Value? receiver, Passed[] arguments) =>

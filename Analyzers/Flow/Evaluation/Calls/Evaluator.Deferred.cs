@@ -58,6 +58,9 @@ internal sealed partial class Evaluator
     /// <summary>What the root returns, with the elements that whoever enumerates it makes and receives.</summary>
     private IEnumerable<(State State, Value Value)> Delivered(State state, Value value, IOperation at)
     {
+        // An enumerator that has not begun brings all that it goes through.
+        if (value is TermValue { Kind: TermKind.Enumerator, Data: int id } enumerator && state.Object(id) is IterationObject { HasPassed: false, Resume: null })
+            value = enumerator[0];
         if (!IsForOthers(state, value))
             return new[] { (state, value) };
         var throws = _throws;

@@ -14,7 +14,8 @@ internal sealed partial class Evaluator
     /// An interface's member on a type that is known: <c>Dispose</c> of a <c>using</c> is the type's own, also where the variable is of a
     /// type parameter, and where <c>ConfigureAwait</c> stands between.
     /// </summary>
-    private IMethodSymbol Implementation(IMethodSymbol method, IOperation? instance, Value? receiver)
+    /// <param name="constrained">The type parameter whose static member is called: <c>TPolicy.Account(batch)</c>.</param>
+    private IMethodSymbol Implementation(IMethodSymbol method, IOperation? instance, Value? receiver, ITypeSymbol? constrained = null)
     {
         if ((Contracts.For(method) != MemberContract.None && !(S.Object<InstanceObject>(receiver)?.Type is { } made && IsPrivate(made))) || instance is IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax })
             return method;
@@ -28,10 +29,27 @@ internal sealed partial class Evaluator
             return method;
         while (instance is IConversionOperation { OperatorMethod: null } conversion)
             instance = conversion.Operand;
-        var type = instance?.Type;
+        var type = (instance?.Type ?? constrained) is { } declared ? Bound(declared, Frame) : null;
         if ((isConfigured || type is null or { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } || !type.AllInterfaces.Contains(method.ContainingType, SymbolEqualityComparer.Default)) && S.Object<CopyObject>(receiver) is { } copy)
             type = copy.Site.Type;
         return type?.FindImplementationForInterfaceMember(member) is IMethodSymbol found && !(found.DeclaringSyntaxReferences.IsEmpty && found.MethodKind == MethodKind.ExplicitInterfaceImplementation) ? found : DisposalOf(type, member) ?? method;
+    }
+
+    /// <summary>Generic code was called for a struct, which nothing derives from.</summary>
+    private bool IsOfKnownStruct(IOperation? instance) => instance?.Type is ITypeParameterSymbol open && Bound(open, Frame) is { TypeKind: TypeKind.Struct };
+
+    /// <summary>Where an owner is disposed, what a stream's <c>Dispose()</c>, <c>Close()</c> and <c>DisposeAsync()</c> of the framework come to is its own <c>Dispose(true)</c>.</summary>
+    /// <returns>What the call gives; null where it is no such call.</returns>
+    private Value? DisposeByFramework(IMethodSymbol method, Value? receiver, IInvocationOperation call)
+    {
+        if (Frame.Root is not { FollowsDisposal: true, OwnerType: { } owner } || !Value.This.Equals(receiver) || method is not { Parameters.IsEmpty: true, DeclaringSyntaxReferences.IsEmpty: true } || !IsDisposal(method) ||
+            CalledMembers.SourceTypes(owner).SelectMany(type => type.GetMembers("Dispose")).OfType<IMethodSymbol>().FirstOrDefault(own => own is { IsOverride: true, Parameters.Length: 1 }) is not { } flagged)
+        {
+            return null;
+        }
+
+        Inline(flagged, call, receiver, [Value.True], []);
+        return method.ReturnsVoid ? Value.Null : new TermValue(TermKind.Task, null, Value.Null);
     }
 
     /// <summary>The interface of a copy says that its disposal releases: <c>interface IView : IDisposable { [ReleasesMemory] new void Dispose(); }</c>. A <c>using</c> names the other one.</summary>
@@ -50,6 +68,12 @@ internal sealed partial class Evaluator
         var owner = Value.This.Equals(receiver) && Frame.Root.FollowsDisposal ? Frame.Root.OwnerType : null;
         if ((TypeOf(receiver) ?? owner) is not { } type || !(method.IsAbstract || method.IsVirtual || method.IsOverride) || !(owner is not null || IsPrivate(method) || IsSystem(method.ContainingType)))
             return null;
+        return OwnOf(type, method);
+    }
+
+    /// <summary>What the type has for a member of a base or an interface.</summary>
+    private static IMethodSymbol? OwnOf(ITypeSymbol type, IMethodSymbol method)
+    {
         if (method.ContainingType.TypeKind == TypeKind.Interface)
             return type.FindImplementationForInterfaceMember(method) as IMethodSymbol ?? ImplementationOfAny(type, method);
         for (var current = type; current is not null; current = current.BaseType)
@@ -90,12 +114,13 @@ internal sealed partial class Evaluator
         MadeAs(receiver) ?? (receiver is null ? null : S.Facts.FirstOrDefault(fact => fact.Value.Truth == true && fact.Key is TermValue { Kind: TermKind.IsType, Data: INamedTypeSymbol { IsAbstract: false } type } test && test[0].Equals(receiver) && IsPrivate(type)).Key is TermValue { Data: ITypeSymbol known } ? known : null);
 
     /// <summary>
-    /// What a private type leaves to those that derive from it or implement it, all of which are known: where one of its members is passed a copy, each of them is followed.
+    /// What a private type leaves to those that derive from it or implement it, all of which are known: where one of its members is passed a copy, hands one out or throws while one
+    /// waits, each of them is followed.
     /// </summary>
     private void SettleType(Value? receiver, IMethodSymbol method, Passed[] arguments)
     {
         if (receiver is not (UnknownValue or TermValue { Kind: TermKind.This or TermKind.Member }) || !(method.IsAbstract || method.IsVirtual) || method.ContainingType is not { TypeKind: TypeKind.Class or TypeKind.Interface, ContainingType: not null } type ||
-            !IsPrivate(method) || Contracts.For(method) != MemberContract.None || TypeOf(receiver) is not null || !arguments.Any(a => CopiesIn(a.Value).Any(copy => copy.IsPending)))
+            !IsPrivate(method) || Contracts.For(method) != MemberContract.None || TypeOf(receiver) is not null)
         {
             return;
         }
@@ -103,8 +128,14 @@ internal sealed partial class Evaluator
         var outermost = type;
         while (outermost.ContainingType is { } outer)
             outermost = outer;
-        if (_choices.From(() => (IReadOnlyList<INamedTypeSymbol>)NestedIn(outermost).Where(nested => nested.TypeKind is TypeKind.Class or TypeKind.Struct && !nested.IsAbstract && !nested.IsGenericType && nested.SelfAndBases().Contains(type, SymbolEqualityComparer.Default)).ToArray()) is { } chosen)
+        var kinds = NestedIn(outermost).Where(nested => nested.TypeKind is TypeKind.Class or TypeKind.Struct && !nested.IsAbstract && !nested.IsGenericType && nested.SelfAndBases().Contains(type, SymbolEqualityComparer.Default)).ToArray();
+        var matters = arguments.Any(a => CopiesIn(a.Value).Any(copy => copy.IsPending)) || kinds.Select(kind => OwnOf(kind, method)).OfType<IMethodSymbol>().Any(Matters);
+        if (matters && _choices.From(() => kinds) is { } chosen)
             S.Learn(new TermValue(TermKind.IsType, chosen, receiver), Fact.Nothing with { Truth = true });
+
+        bool Matters(IMethodSymbol own) =>
+            (Context.Shapes.Of(own.ReturnType).HasCopies && SyntaxOf(own, Context.CancellationToken) is { } source && Contracts.MayAcquire(source)) ||
+            (S.Copies.Any(copy => !copy.IsBorrowed && (copy.IsPending || copy.NeedsRelease)) && Context.Graphs.MayThrow(own, Context.CancellationToken));
 
         static IEnumerable<INamedTypeSymbol> NestedIn(INamedTypeSymbol containing) => containing.GetTypeMembers().SelectMany(nested => NestedIn(nested).Prepend(nested));
     }

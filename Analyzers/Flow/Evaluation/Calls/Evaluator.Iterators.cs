@@ -31,6 +31,14 @@ internal sealed partial class Evaluator
     private Value Force(Value source, IOperation at) =>
         source is TermValue { Kind: TermKind.Iterator, Data: IteratorCall call } iterator ? RunIterator(call, iterator, at) : source;
 
+    /// <summary>An object of a private type that the framework is passed as a sequence, <c>new Reader(cache).ToList()</c>, is the iterator that gives its enumerator; null of any other.</summary>
+    private Value? AsSequence(Value value, IConversionOperation conversion) =>
+        conversion is { Parent: IArgumentOperation { Parameter.ContainingType: { } taker }, Type: INamedTypeSymbol { MetadataName: "IEnumerable`1" or "IAsyncEnumerable`1" } sequence } && IsSystem(taker) &&
+        MadeAs(value) is { } type && IsPrivate(type) && sequence.GetMembers().OfType<IMethodSymbol>().FirstOrDefault() is { } asked && OwnOf(type, asked) is { } own &&
+        Context.Graphs.Of(own, Context.CancellationToken) is { IsIterator: true }
+            ? Inline(own, conversion, value, [.. own.Parameters.Select(parameter => Unknown(conversion, parameter.Name))], default)
+            : null;
+
     /// <summary>Runs an iterator method's body and collects what it yields.</summary>
     private Value RunIterator(IteratorCall call, TermValue iterator, IOperation at)
     {
@@ -105,7 +113,7 @@ internal sealed partial class Evaluator
     private Value Step(IterationObject iteration, int resume, IOperation at)
     {
         S.Put(iteration with { Current = null });
-        if (resume == Ended || (IsPrefix(iteration.Source) && !_choices.Either()))
+        if (resume == Ended || (resume != 0 && IsPrefix(iteration.Source) && !_choices.Either()))
             return Value.False;
         if (IsFiltered(iteration.Source) && _choices.Either())
         {
@@ -126,6 +134,10 @@ internal sealed partial class Evaluator
         Project(iteration.Id);
         return Value.True;
     }
+
+    /// <summary>The enumerator runs private code, which throws where one of its own calls does.</summary>
+    private bool IsStepOfIterator(Value? enumerator) =>
+        enumerator is TermValue { Kind: TermKind.Enumerator, Data: int id, Arguments: [TermValue { Kind: TermKind.Iterator }] } && S.Object(id) is IterationObject { Resume: not null };
 
     private static bool IsPrefix(Value source) => source is TermValue { Kind: TermKind.Slice or TermKind.Projection } view && (view.Data is SliceKind.Prefix || IsPrefix(view[0]));
 

@@ -23,6 +23,8 @@ internal sealed partial class Evaluator
         WaitForFault(call, method, receiver, values);
         if (S.IsDead || FillsPlainValues(call, method, receiver, values))
             return Value.Null;
+        if (method is { Name: "Empty", IsStatic: true, Parameters.IsEmpty: true, ContainingType.Name: "Array" or "Enumerable" or "AsyncEnumerable" })
+            return MakeContainer(call.Syntax, []);
         if (AnswerByActing(call, method, receiver, values) is { } acted)
             return acted;
         if (CallOnce(call, method, receiver, values) is { } calledOnce)
@@ -31,6 +33,8 @@ internal sealed partial class Evaluator
             return hasEnded;
         switch (type.Name)
         {
+            case "Array" when S.Object<CopyObject>(values.FirstOrDefault()) is { Site.Type: IArrayTypeSymbol } && ReleasedIn(values[0]) is not null:
+                return null;
             case "Task" or "ValueTask" or "TaskFactory" or "TaskExtensions":
                 return KnownTask(call, method, receiver, values);
             case "Thread" when method.Name is "Start" or "UnsafeStart":
@@ -61,13 +65,17 @@ internal sealed partial class Evaluator
                 return KnownNumber(method, values);
             case "Enumerable" or "ParallelEnumerable" or "AsyncEnumerable" or "Queryable" or "ImmutableArrayExtensions" or "ImmutableArray" or "ImmutableList"
                 or "FrozenSet" or "FrozenDictionary" or "ImmutableDictionary" or "ImmutableSortedDictionary" or "ImmutableSortedSet" or "MemoryExtensions" or "CollectionsMarshal" or "CollectionExtensions" or "ImmutableQueue" or "ImmutableStack" or "ImmutableHashSet":
-                if (method.Name == "CreateBuilder" && type.Name is "ImmutableList" or "ImmutableArray")
+                if (method.Name == "CreateBuilder" && type.Name is "ImmutableList" or "ImmutableArray" or "ImmutableDictionary" or "ImmutableSortedDictionary")
                     return MakeContainer(call.Syntax, Array.Empty<Value>());
+                if (method.Name == "CreateRange" && values is [var selected, TermValue { Kind: TermKind.Closure } selector])
+                    return Materialize(call, new TermValue(TermKind.Projection, null, selected, selector));
                 if (type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "CreateRange" && values.Length > 0)
                     return Materialize(call, values[values.Length - 1]);
                 return type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "Create"
                     ? MakeContainer(call.Syntax, method.OriginalDefinition.Parameters is [{ Type: not ITypeParameterSymbol }] && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems : values)
                     : KnownQuery(call, method, values) is { } answer ? AsPair(answer, method.ReturnType) : KnownCollection(call, method, receiver, arguments, values);
+            case "ImmutableCollectionsMarshal" when method.Name is "AsImmutableArray" or "AsArray":
+                return values[0];
             case "Object" when method is { Name: "ReferenceEquals", IsStatic: true }:
                 return Equality(values[0], values[1]);
             case "Object" when method.Name == "Equals" && (receiver is null ? values : values.Prepend(receiver).ToArray()) is [var first, var second]:
@@ -341,91 +349,6 @@ internal sealed partial class Evaluator
         }
 
         return Merged([.. ended], BoundFor(Frame), Frame, id);
-    }
-
-    private Value? KnownAtomic(IInvocationOperation call, IMethodSymbol method, Passed[] arguments)
-    {
-        var ordered = arguments.OrderBy(a => a.Ordinal).ToArray();
-        if (ordered.Length == 0 || ordered[0].Operation is not IArgumentOperation { Value: { } place })
-            return null;
-        var old = ordered[0].Value;
-        switch (method.ContainingType.Name == "ImmutableInterlocked" ? method.Name.Replace("Interlocked", string.Empty) : method.Name)
-        {
-            case "Update" when ordered.Length >= 2 && ordered[1].Value is TermValue { Kind: TermKind.Closure } change:
-                if (InvokeClosure(change, ordered.Skip(2).Select(a => a.Value).Prepend(old).ToArray(), call) is not { } updated || S.IsDead)
-                    return null;
-                Assign(place, updated, call);
-                return Value.True;
-            case "Exchange" when ordered.Length == 2:
-                Swap(place, old, ordered[1].Value, call);
-                return old;
-            case "CompareExchange" when ordered.Length == 3:
-                if (place is IFieldReferenceOperation shared && old is ConstantValue { IsNull: true } && ordered[2].Value.Equals(old) && !_choices.Either())
-                    return WonByAnother(shared, call);
-                if (place is IArrayElementReferenceOperation { ArrayReference: IFieldReferenceOperation, Indices.Length: 1 } slot && old is ConstantValue { IsNull: true } && ordered[2].Value.Equals(old) && !_choices.Either())
-                    return SlotWonByAnother(slot, call);
-                if (!Choose(Equality(old, ordered[2].Value)))
-                    return old;
-                if (S.IsDead)
-                    return Value.Null;
-                var current = ordered[2].Value is ConstantValue ? ordered[2].Value : old;
-                Swap(place, current, ordered[1].Value, call);
-                return current;
-            case "Read":
-                var isShared = place is IFieldReferenceOperation { Field: var read } ? IsSetByOthers(old, read)
-                    : place is ILocalReferenceOperation { Local: var captured } && old is UnknownValue && Frame is { Caller: null, Method: { } function } && !IsIn(captured, function);
-                return isShared ? Unknown(call) : old;
-            case "Write" when ordered.Length == 2:
-                Assign(place, ordered[1].Value, call);
-                return Value.Null;
-            case "Increment" or "Decrement":
-                _hasCountedAtomically = true;
-                var next = Arithmetic(method.Name == "Increment" ? BinaryOperatorKind.Add : BinaryOperatorKind.Subtract, old, Value.One, call);
-                Assign(place, next, call);
-                return next;
-            case "Add" when ordered.Length == 2:
-                var sum = Arithmetic(BinaryOperatorKind.Add, old, ordered[1].Value, call);
-                Assign(place, sum, call);
-                return sum;
-            case "Or" or "And" when ordered.Length == 2:
-                Assign(place, WithBits(method.Name, old, ordered[1].Value, call), call);
-                return old;
-            default:
-                // An immutable collection that a variable holds is changed as a mutable one is.
-                return method.ContainingType.Name == "ImmutableInterlocked" && S.Object<ContainerObject>(old) is { Acquires: null } container
-                    ? KnownCollectionCall(call, method, old, container, arguments, ordered.Skip(1).Select(a => a.Value).ToArray())
-                    : null;
-        }
-    }
-
-    /// <summary>The field was null when it was looked at; before this thread came to exchange it, another did.</summary>
-    private Value WonByAnother(IFieldReferenceOperation field, IOperation at)
-    {
-        var instance = field.Instance is null ? null : Evaluate(field.Instance);
-        var theirs = Contracts.For(field.Field).Owns is { } owns
-            ? OwnedContent(instance, field.Field, field.Field.Type, owns, at)
-            : Borrow(field.Field.Type, field.Field, at.Syntax, at);
-        S.Set(Variable.Of(instance, field.Field), theirs);
-        MarkNotNull(theirs);
-        return theirs;
-    }
-
-    /// <summary>Stores without losing what was there: it comes out as the result.</summary>
-    private void Swap(IOperation place, Value old, Value value, IOperation at)
-    {
-        if (place is IFieldReferenceOperation field && Storing(field.Field) is var member && Contracts.For(member).Owns is { } owns)
-        {
-            var instance = field.Instance is null ? null : Evaluate(field.Instance);
-            S.Set(Variable.Of(instance, member), value);
-            Unown(old, at);
-            Move(value, owns.Portion, at.Syntax.GetLocation(), place: new OwnedPlace(member, owns.Portion));
-            if (S.Object<ContainerObject>(value) is { } container)
-                S.Put(container with { Owner = new OwnedPlace(member, owns.Portion) });
-            return;
-        }
-
-        if (!WriteWhereRead(place, old, value, at))
-            Assign(place, value, at);
     }
 
     /// <summary>The call looks at values that never change, and says the same each time.</summary>

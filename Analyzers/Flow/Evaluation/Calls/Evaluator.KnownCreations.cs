@@ -12,8 +12,10 @@ internal sealed partial class Evaluator
 {
     private Value? KnownCreation(IObjectCreationOperation creation, INamedTypeSymbol type, Passed[] arguments)
     {
-        var isSystem = IsSystem(type);
-        if (!isSystem && !(type.BaseType is { } parent && IsSystem(parent) && TypeShapes.SequenceElement(parent) is not null))
+        // `class AsyncLazy<T> : Lazy<Task<T>>` is what its base is.
+        if (type.BaseType is { MetadataName: "Lazy`1" or "TaskCompletionSource`1" } holder && IsSystem(holder) && arguments.All(argument => IsClosure(argument.Value) || Assumptions.IsPlain(argument.Value)))
+            type = holder;
+        if (!IsSystem(type) && !(type.BaseType is { } parent && IsSystem(parent) && TypeShapes.SequenceElement(parent) is not null))
             return null;
         var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
         switch (type.MetadataName)
@@ -55,6 +57,7 @@ internal sealed partial class Evaluator
 
         if ((TypeShapes.SequenceElement(type) is null && !IsUntyped(type)) || type.SpecialType == SpecialType.System_String)
             return null;
+        Use(values.FirstOrDefault(), creation);
         if (values.Length > 0 && IsOfKeys(values[0]))
             return values[0];
         if (values.Length > 0 && Enumerated(values[0], creation) is var source && S.Object<ContainerObject>(Underlying(source)) is { } copied)

@@ -25,7 +25,7 @@ internal sealed partial class Evaluator
             case { Name: "Add" or "AddFirst" or "AddLast" or "Enqueue" or "Push" }:
                 AddItem(receiver!, element, at);
                 return method.ReturnsVoid ? Value.Null : Unknown(at, "stored");
-            case { Name: "TryWrite" or "TryAdd" } when at is IInvocationOperation call:
+            case { Name: "TryWrite" or "TryAdd" or "SetResult" or "TrySetResult" } when at is IInvocationOperation call:
                 return KnownCollectionCall(call, method, receiver!, container, [new Passed(0, element, at)], arguments);
             default:
                 return null;

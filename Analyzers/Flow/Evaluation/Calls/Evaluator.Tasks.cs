@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using System.Threading.Tasks;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -19,7 +20,7 @@ internal sealed partial class Evaluator
         if (isStep)
             NoteSuspension(await, null);
         var isMadeThere = MadeBy(await);
-        var task = EvaluateAwaited(await.Operation, isMadeThere);
+        var task = AsAwaited(EvaluateAwaited(await.Operation, isMadeThere), await);
         AwaitFault(task, await);
         if (S.IsDead)
             return Value.Null;
@@ -43,7 +44,7 @@ internal sealed partial class Evaluator
         NoteWaitedFor(task, await.Operation);
 
         if (task is TermValue { Kind: TermKind.Task } known)
-            return await.Type is { TypeKind: TypeKind.Delegate } ? known[0] : Arrive(known[0]);
+            return await.Type is { TypeKind: TypeKind.Delegate } ? known[0] : NumberOf(Arrive(known[0]), await.Type);
         if (await.Type is { } awaited && StepsOfAwaiting(await.Operation.Type).FirstOrDefault(step => Contracts.For(step).Tracks is not null) is { } marked)
             return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
@@ -58,6 +59,8 @@ internal sealed partial class Evaluator
         S = S.Clone();
         if (task is TermValue { Kind: TermKind.Task } failed)
             Assumptions.BecomeEmpty(S, failed[0]);
+        if (task is TermValue { Kind: TermKind.Task } none && S.Object<CopyObject>(none[0]) is { IsInTask: true, IsMany: false } unmade)
+            S.Put(unmade.With(MemoryPortion.All, _ => PortionStates.None));
         MayThrow(at);
         S = outer;
     }
@@ -82,8 +85,11 @@ internal sealed partial class Evaluator
     {
         WaitFor(task, at);
         ThrowFault(task, isWrapped: at is IPropertyReferenceOperation);
-        return Arrive(task[0]);
+        return NumberOf(Arrive(task[0]), at.Type);
     }
+
+    /// <summary>The task of a completion source has that for its result; a number is what was put in.</summary>
+    private Value NumberOf(Value result, ITypeSymbol? type) => IsNumeric(type) && S.Object<ContainerObject>(result)?.AllItems.ToArray() is [AmountValue bytes] ? bytes : result;
 
     /// <summary>A task's result is here. What another task in it brings, as the first of several to end, is not here before that is awaited too.</summary>
     private Value Arrive(Value value)

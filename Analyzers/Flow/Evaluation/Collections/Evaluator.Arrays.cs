@@ -159,8 +159,19 @@ internal sealed partial class Evaluator
         var mark = _held;
         var elements = InOrder(collection.Elements.Select(e => e is ISpreadOperation s ? (Func<Value>)(() => Spread(s)) : () => Evaluate(e)).ToArray());
         var made = Collected(collection, elements);
+        PassToOwnType(collection, made);
         Drop(mark);
         return made;
+    }
+
+    /// <summary>A type that is not the framework's gets the elements by its <c>Add</c>, or by its builder: as their contracts say.</summary>
+    private void PassToOwnType(ICollectionExpressionOperation collection, ReferenceValue elements)
+    {
+        var taker = collection.ConstructMethod is { IsStatic: true } builder ? builder
+            : collection.Type is INamedTypeSymbol type && !IsSystem(type) && type.GetMembers("Add").OfType<IMethodSymbol>().Where(add => add.Parameters.Length == 1).ToArray() is [var only] ? only
+            : null;
+        if (taker is not null && !IsSystem(taker.ContainingType) && Contracts.For(taker).Parameter(0) is { Owns.When: null } or { Reports.When: null } && !S.IsDead)
+            CallByContract(taker, collection, null, [new Passed(0, elements, collection)], Context.Compilation.GetSpecialType(SpecialType.System_Void));
     }
 
     private ReferenceValue Collected(ICollectionExpressionOperation collection, Value[] elements)

@@ -160,7 +160,7 @@ internal sealed partial class Evaluator
             case "RemoveRange" when values is [var start, TermValue { Kind: TermKind.Size } count] && start.Equals(Value.Zero) && HeadOf(container, count[0], call) is { } head:
                 RemoveSlice(target, head, call);
                 return Value.Null;
-            case "SetCount" when values.Length == 1 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
+            case "SetCount" when values.Length == 1 && CopiesIn(target).Count > 0 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
                 RemoveSlice(target, tail, call);
                 return Value.Null;
             case "RemoveRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue removed:
@@ -200,6 +200,8 @@ internal sealed partial class Evaluator
                 return Materialize(call, new TermValue(TermKind.Projection, null, target, values[0]));
             case "GetConsumingEnumerable" or "ReadAllAsync":
                 return new TermValue(TermKind.Slice, SliceKind.Drain, target);
+            case "ItemRef" when values.Length == 1:
+                return ElementAt(target, values[0], call);
             case "Clone":
                 return Cloned(container, call);
             case "ToArray" or "ToList" or "AsSpan" or "AsMemory" or "AsReadOnly" when method.Name is not ("AsSpan" or "AsMemory") || values.Length == 0:

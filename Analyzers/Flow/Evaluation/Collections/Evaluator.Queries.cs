@@ -321,65 +321,6 @@ internal sealed partial class Evaluator
         value is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol method } &&
         (Contracts.For(method).Tracks is not null || (Context.Graphs.Of(method, Context.CancellationToken) is { } body && Contracts.MayAcquire(body.Graph.OriginalOperation.Syntax)));
 
-    /// <summary>What an unknown sequence's elements lead to: made as it is asked for, where they lead to lazy sequences.</summary>
-    private Value? FlattenOnDemand(IInvocationOperation call, Value source, Value selector)
-    {
-        var results = Explore(S, () => InvokeClosure(selector, new[] { UnknownElement(source, call) }, call) ?? Unknown(call));
-        if (results.Count > 0 && results.All(r => r.State.Object<ContainerObject>(r.Value) is { Acquires: not null }))
-            return new TermValue(TermKind.Projection, Flattened, source, selector);
-        if (InvokeClosure(selector, new[] { UnknownElement(source, call) }, call) is not { } inner)
-            return null;
-        var entries = EntriesIn(inner = Enumerate(inner, call));
-        if ((entries is null ? S.Object<ContainerObject>(Underlying(inner))?.AllItems.ToArray() : new[] { entries }) is not { } items)
-            return null;
-        foreach (var item in items)
-            BecomeMany(item);
-        var flat = MakeContainer(call.Syntax, items, isExact: false, "flattened");
-        return entries is null && IsPartial(inner) ? new TermValue(TermKind.Slice, SliceKind.Part, flat) : flat;
-    }
-
-    private Value? Flatten(IInvocationOperation call, Value source, Value selector)
-    {
-        var all = Enumerate(source, call);
-        Hold(all);
-        if (EntriesIn(all) is not null)
-            return FlattenEntries(call, all, selector);
-        if (S.Object<ContainerObject>(Underlying(all)) is not { } container)
-            return null;
-        var items = new List<Value>();
-        var isExact = container.IsExact && !IsPartial(all);
-        var isPart = IsPartial(all);
-        var known = S.Copies.Select(copy => copy.Id).ToArray();
-        foreach (var item in container.AllItems.ToArray())
-        {
-            var inner = item is TermValue { Kind: TermKind.Entries } group
-                ? FlattenEntries(call, Over(all, ViewOf(group)), selector) ?? item
-                : Enumerate(isPart ? InnerOf(item) : ForEveryOne(item, InnerOf), call);
-            if (EntriesIn(inner) is { } entries)
-            {
-                items.Add(entries);
-                isExact = false;
-                continue;
-            }
-
-            // Beside entries may stand one that is no copy's.
-            if (HasEntries(Underlying(all)) && CopiesIn(item).Count == 0)
-                continue;
-            if (S.Object<ContainerObject>(Underlying(inner)) is not { } held || held.AllItems.Any(result => IsOfSeveral(result, known)))
-                return null;
-            items.AddRange(held.AllItems);
-            isExact &= held.IsExact && !IsPartial(inner);
-            isPart |= IsPartial(inner);
-        }
-
-        var ofEach = SelectorOfEach(items, call);
-        var flat = MakeContainer(call.Syntax, items, isExact && items.Count <= MaximumExactItems, "flattened");
-        Value results = ofEach is null ? flat : new TermValue(TermKind.Projection, null, flat, ofEach);
-        return isPart ? new TermValue(TermKind.Slice, SliceKind.Part, results) : results;
-
-        Value InnerOf(Value item) => InvokeClosure(selector, new[] { ProjectThrough(all, item) }, call) ?? item;
-    }
-
     private bool IsAcquiring(Value source) => S.Object<ContainerObject>(Underlying(source)) is { Acquires: not null } || source is TermValue { Kind: TermKind.Iterator };
 
     /// <summary>Asking whether there is one makes it.</summary>
@@ -479,7 +420,8 @@ internal sealed partial class Evaluator
         var sequence = call.Instance ?? call.Arguments.FirstOrDefault()?.Value;
         while (sequence is IConversionOperation { OperatorMethod: null } conversion)
             sequence = conversion.Operand;
-        return sequence?.Type is { } known && TypeShapes.SequenceElement(known) is { } element && Context.Compilation.ClassifyCommonConversion(element, type).IsImplicit;
+        return sequence?.Type is { } known && TypeShapes.SequenceElement(known) is { } element &&
+               Context.Compilation.ClassifyCommonConversion(element is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T, TypeArguments: [var plain] } && !IsNumeric(plain) ? plain : element, type).IsImplicit;
     }
 
     /// <summary>The sum of what a selector counts of every element.</summary>

@@ -13,6 +13,7 @@ internal sealed partial class Evaluator
     private void WriteSlot(IOperation collection, IEnumerable<IOperation> indexes, Value value, IOperation at)
     {
         var (slots, keys) = EvaluateSlot(collection, indexes, ref value);
+        Use(slots, at);
         WriteElement(slots, keys, value, at);
     }
 

@@ -11,7 +11,7 @@ internal sealed partial class Evaluator
 
     /// <summary>Its elements stand under keys, not at positions.</summary>
     private static bool IsByKey(INamedTypeSymbol type) =>
-        type.TypeArguments.Length == 2 || type is { Arity: 0, Name: "IDictionary" or "Hashtable" or "SortedList" or "OrderedDictionary" or "ListDictionary" or "HybridDictionary" };
+        type.TypeArguments.Length == 2 || type is { Name: "Builder", ContainingType.Arity: 2 } || type is { Arity: 0, Name: "IDictionary" or "Hashtable" or "SortedList" or "OrderedDictionary" or "ListDictionary" or "HybridDictionary" };
 
     /// <summary><c>MemberwiseClone()</c> of an object that was made here: another one, with the same in its fields.</summary>
     private Value? Cloned(Value? instance, IOperation at) =>

@@ -29,10 +29,10 @@ internal sealed partial class Evaluator
     private Value? NestedDefaultOf(IFieldSymbol field, IOperation at, string part) =>
         IsLookedInto(field.Type) && !HasInitializer(Storing(field)) ? DefaultOf(field.Type, at, $"{part}.{field.Name}") : null;
 
-    /// <summary><c>List&lt;Page> Pages = new();</c> Of what has copies only in its members, or by a wider type, no shape tells that the collection matters.</summary>
+    /// <summary><c>List&lt;Page> Pages = new();</c> Of what has copies only in its members, by a wider type or as numbers of bytes, no shape tells that the collection matters.</summary>
     private Value? EmptyCollectionOf(IFieldSymbol field, IOperation at, string part) =>
         field.Type is INamedTypeSymbol { TypeArguments: [.., var element] } type && IsSystem(type) && TypeShapes.SequenceElement(type) is not null &&
-        (element is { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } or { SpecialType: SpecialType.System_Object } || (element.IsReferenceType && IsPrivate(element))) && !Context.Shapes.Of(type).HasCopies &&
+        (element is { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } or { SpecialType: SpecialType.System_Object or SpecialType.System_Int64 } || (element.IsReferenceType && IsPrivate(element))) && !Context.Shapes.Of(type).HasCopies &&
         InitializerOf(Storing(field), Context.CancellationToken) is BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 }, Initializer: null } or CollectionExpressionSyntax { Elements.Count: 0 }
             ? MakeContainer(at.Syntax, ImmutableArray<Value>.Empty, part: $"{part}.{field.Name}")
             : null;
@@ -66,6 +66,8 @@ internal sealed partial class Evaluator
     {
         if (PlainDefaultOf(type) is { } plain)
             return plain;
+        if (TypeShapes.TaskResult(type) is { } result)
+            return new TermValue(TermKind.Task, System.Threading.Tasks.TaskStatus.RanToCompletion, DefaultOf(result, at, part));
         var shape = Context.Shapes.Of(type);
         if (shape.Kind == ShapeKind.Tuple)
             return new TermValue(TermKind.Tuple, shape.Parts.Select(p => p.Name).ToArray(), shape.Parts.Select(p => DefaultOf(p.Shape.Type, at, $"{part}.{p.Name}")).ToImmutableArray());

@@ -49,9 +49,9 @@ internal sealed partial class Evaluator
             var computed = ComputedParts(constructor, arguments, creation);
             names = [.. names.Union(computed.Keys)];
             var parts = names.Select(name => computed.TryGetValue(name, out var part) ? part
-                : arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name)).Select(a => a.Value).FirstOrDefault() ?? Value.Null);
+                : arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name)).Select(a => a.Value).FirstOrDefault() ?? PartAsDeclared(type, name, creation)).ToArray();
             return type is { TypeKind: TypeKind.Class } && (type.BaseType is { IsRecord: true } || type.Interfaces.Any(i => !IsSystem(i)))
-                ? Composite([.. names, OwnType], [.. parts, new ConstantValue(type)], creation)
+                ? Composite([.. names, OwnType], [.. parts, new ConstantValue(Bound(type, Frame))], creation)
                 : Composite(names, parts.ToImmutableArray(), creation);
         }
 
@@ -105,6 +105,16 @@ internal sealed partial class Evaluator
         return computed;
     }
 
+    /// <summary>A part of a record that its constructor is not passed: <c>public List&lt;Batch> Batches { get; } = [];</c></summary>
+    private Value PartAsDeclared(INamedTypeSymbol record, string name, IOperation at) =>
+        record.SelfAndBases().SelectMany(type => type.GetMembers(name)).FirstOrDefault() is not { } part ? Value.Null : InitializerOf(part, Context.CancellationToken) switch
+        {
+            null => Value.Null,
+            BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 }, Initializer: null } or CollectionExpressionSyntax { Elements.Count: 0 }
+                when Context.Shapes.Of(part.HeldType()).Kind == ShapeKind.Collection => MakeContainer(at.Syntax, [], part: name),
+            var first => Context.Graphs.ModelOf(first.SyntaxTree).GetConstantValue(first, Context.CancellationToken) is { HasValue: true } constant ? Constant(constant.Value) : Borrow(part.HeldType(), part, first, at),
+        };
+
     /// <summary>A record that a loop puts in front of those before it, <c>head = new Node(batch, head)</c>: they are too many to be parts of one another.</summary>
     private static bool IsLinkedInLoop(INamedTypeSymbol record, IObjectCreationOperation creation) =>
         Loops.IsInLoop(creation.Syntax) && creation.Arguments.Any(argument => !argument.Value.ConstantValue.HasValue && SymbolEqualityComparer.Default.Equals(argument.Parameter?.Type, record));
@@ -157,10 +167,14 @@ internal sealed partial class Evaluator
     {
         if (Context.Shapes.Of(record) is { Kind: ShapeKind.Tuple } shape)
             return shape.Parts.Select(p => p.Name).ToArray();
-        if (!(arguments.Any(a => a.Value is AmountValue) || IsOpen(record) || IsKnownByParts(record, constructor, arguments)) || SyntaxOf(constructor, Context.CancellationToken) is not TypeDeclarationSyntax)
+        if (!(arguments.Any(a => a.Value is AmountValue) || CarriesCopies(record, arguments) || IsOpen(record) || IsKnownByParts(record, constructor, arguments)) || SyntaxOf(constructor, Context.CancellationToken) is not TypeDeclarationSyntax)
             return null;
         return constructor.Parameters.Select(p => p.Name).ToArray();
     }
+
+    /// <summary>A record that reports accept stands for the copies that it is made of: <c>trace.Report(new Job(cache.Take()))</c>.</summary>
+    private bool CarriesCopies(INamedTypeSymbol record, Passed[] arguments) =>
+        Contracts.IsReportable(record) && arguments.Any(a => CopiesIn(a.Value).Exists(copy => !copy.IsBorrowed)) && record.GetMembers().All(member => Contracts.For(member).Owns is null);
 
     /// <summary>A record's parameters that are owned properties take over what is passed.</summary>
     private void HandOver(IMethodSymbol constructor, Value instance, Passed[] arguments, IOperation at)

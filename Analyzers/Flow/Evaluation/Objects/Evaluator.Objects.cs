@@ -20,6 +20,7 @@ internal sealed partial class Evaluator
     private Value Acquire(ITypeSymbol type, PortionContract contract, IOperation at, ISymbol member, string part = "", SyntaxNode? place = null)
     {
         LetOthersSet(at);
+        type = Bound(type, Frame);
         if (PlainTypes.IsScalar(TypeShapes.TaskResult(type) ?? type))
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
         var shape = Context.Shapes.OfMarked(type);

@@ -381,16 +381,19 @@ internal sealed partial class Evaluator
         SetOwnerOfHolders(value, place: null);
         foreach (var copy in CopiesIn(value))
         {
-            if (copy.Site.Kind != SiteKind.Borrowed && IsOwnedStill(copy.Id))
+            var kept = copy.Site.Kind == SiteKind.Borrowed ? null : OwnedStill(copy.Id);
+            if (kept == MemoryPortion.All || (kept is not null && copy.Site.Portion == kept))
                 continue;
-            var open = copy;
-            foreach (var portion in AmountValue.Split(MemoryPortion.All))
+
+            // What was reported in a place that it has left is reported by no other, which does not own that portion.
+            var open = kept is { } others && copy.ReportedInPlace is { } reported && Verdict.InPlace.TryGetValue(reported, out var report) && (report.Portion & others) == 0 ? copy with { ReportedInPlace = null } : copy;
+            foreach (var portion in AmountValue.Split(MemoryPortion.All & ~(kept ?? MemoryPortion.None)))
             {
                 if ((open[portion] & PortionStates.Owned) != 0)
                     open = open.With(portion, s => (s & ~PortionStates.Owned) | PortionStates.Pending);
             }
 
-            if ((open.Release & ReleaseStates.Owned) != 0)
+            if (kept is null && (open.Release & ReleaseStates.Owned) != 0)
                 open = open with { Release = (open.Release & ~ReleaseStates.Owned) | ReleaseStates.Open };
             if (!ReferenceEquals(open, copy))
                 S.Put(open with { TakenAt = at });
@@ -399,11 +402,12 @@ internal sealed partial class Evaluator
         }
     }
 
-    /// <summary>Another owned field or collection, to which it was passed on, holds the copy.</summary>
-    private bool IsOwnedStill(int id)
+    /// <summary>The portions that other owned fields or collections own, to which the copy was passed on; null where none holds it.</summary>
+    private MemoryPortion? OwnedStill(int id)
     {
-        return S.Variables.Any(v => v.Key is { IsMember: true, Member: ISymbol member } && v.Value is ReferenceValue or TermValue { Kind: TermKind.Tuple } && Contracts.For(member).Owns is not null &&
-                                    (Holds(v.Value) || S.Object<ContainerObject>(v.Value) is { } container && container.AllItems.Any(Holds)));
+        return S.Variables.Where(v => v.Key is { IsMember: true, Member: ISymbol member } && v.Value is ReferenceValue or TermValue { Kind: TermKind.Tuple } && Contracts.For(member).Owns is not null &&
+                                      (Holds(v.Value) || S.Object<ContainerObject>(v.Value) is { } container && container.AllItems.Any(Holds)))
+            .Aggregate((MemoryPortion?)null, (all, v) => (all ?? MemoryPortion.None) | Contracts.For((ISymbol)v.Key.Member!).Owns!.Value.Portion);
 
         bool Holds(Value item) => item is ReferenceValue held && held.Id == id || item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds) ||
             S.Object<InstanceObject>(item) is { IsHolder: true } holder && HeldBy(holder).Any(Holds);

@@ -199,7 +199,7 @@ internal sealed partial class Evaluator
             return;
         Within(state, () =>
         {
-            foreach (var copy in CopiesIn(held).Where(copy => !copy.IsBorrowed && !IsOwnedStill(copy.Id)))
+            foreach (var copy in CopiesIn(held).Where(copy => !copy.IsBorrowed && OwnedStill(copy.Id) is null))
             {
                 NoteDischargedAgain(copy, left.Instance);
                 S.Put(copy.LeftToOwner());
