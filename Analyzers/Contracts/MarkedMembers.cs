@@ -8,23 +8,37 @@ namespace MemTrace.Analyzers.Contracts;
 /// <summary>Draws from the marked members what the table answers without looking at them again: names, and types.</summary>
 internal static class MarkedMembers
 {
-    /// <summary>Types of which copies are reported: by a parameter, a member of their own, or a number of bytes.</summary>
+    /// <summary>Types of which copies are reported: by a parameter, a member of their own, or a number of bytes. A parameter that takes anything takes what marked members hand out.</summary>
     public static AcceptedTypes Reportable(Compilation compilation, ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => Collect(
         compilation,
         marked,
         static contract => contract.ReportsReceiver is not null || contract.Bytes is not null,
         static parameter => parameter.Reports is not null,
-        static contract => contract.Bytes is not null);
+        static contract => contract.Bytes is not null,
+        type => type is ITypeParameterSymbol { ConstraintTypes.IsEmpty: true } or { SpecialType: SpecialType.System_Object } ? HandedOut(marked) : []);
+
+    /// <summary>The types whose values are copies one by one, and not only the entries of a larger one: a marked member hands one out, or a report takes one.</summary>
+    public static ImmutableHashSet<ISymbol> Single(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => HandedOut(marked)
+        .Concat(marked.SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Reports is not null)).Select(static parameter => parameter.Type))
+        .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
+
+    /// <summary>The types that marked members hand out, but for those of the framework, which only hold copies.</summary>
+    private static IEnumerable<ITypeSymbol> HandedOut(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => marked
+        .SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Tracks is not null).Select(static parameter => parameter.Type)
+            .Append(one.Contract.Tracks is null ? null : one.Member is IMethodSymbol method ? ResultTypes.Of(method) : (one.Member as IPropertySymbol)?.Type))
+        .OfType<INamedTypeSymbol>().Where(static type => !IsOfFramework(type));
+
+    private static bool IsOfFramework(ITypeSymbol type) => type.ContainingNamespace?.ToDisplayString().StartsWith("System", StringComparison.Ordinal) == true;
 
     /// <summary>Types with a release half; a parameter that takes many, <c>params Page[]</c>, gives one to each.</summary>
     public static AcceptedTypes Releasable(Compilation compilation, ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, AcceptedTypes reportable) => Collect(
         compilation, marked, static contract => contract.ReleasesReceiver, static parameter => parameter.Releases, static _ => false,
-        type => ElementOf(type) is { } element && reportable.Contains(element) ? element : null);
+        type => ElementOf(type) is { } element && reportable.Contains(element) ? [element] : []);
 
     private static ITypeSymbol? ElementOf(ITypeSymbol type) => type switch
     {
         IArrayTypeSymbol array => array.ElementType,
-        INamedTypeSymbol { TypeArguments: [var element], ContainingNamespace: { } place } when place.ToDisplayString().StartsWith("System", StringComparison.Ordinal) => element,
+        INamedTypeSymbol { TypeArguments: [var element] } when IsOfFramework(type) => element,
         _ => null,
     };
 
@@ -97,7 +111,7 @@ internal static class MarkedMembers
         Func<MemberContract, bool> meansReceiver,
         Func<ParameterContract, bool> meansParameter,
         Func<MemberContract, bool> meansFirstParameter,
-        Func<ITypeSymbol, ITypeSymbol?>? elementOf = null)
+        Func<ITypeSymbol, IEnumerable<ITypeSymbol>> takenWith)
     {
         var holders = ImmutableHashSet.CreateBuilder<ISymbol>(SymbolEqualityComparer.Default);
         var parameterTypes = ImmutableArray.CreateBuilder<ITypeSymbol>();
@@ -126,8 +140,8 @@ internal static class MarkedMembers
         {
             if (!NumericTypes.IsNumeric(type))
                 parameterTypes.Add(type);
-            if (elementOf?.Invoke(type) is { } element)
-                AddType(element);
+            foreach (var other in takenWith(type))
+                AddType(other);
         }
     }
 

@@ -18,6 +18,7 @@ internal sealed class MemoryContracts
     private readonly ImmutableHashSet<ISymbol> _annotatedMembers;
     private readonly AcceptedTypes _reportable;
     private readonly AcceptedTypes _releasable;
+    private readonly ImmutableHashSet<ISymbol> _single;
     private readonly NameGate _gate;
 
     // Answers are kept, not changed: which thread computes one first makes no difference.
@@ -49,6 +50,7 @@ internal sealed class MemoryContracts
         _annotatedMembers = annotatedMembers.ToImmutableHashSet(SymbolEqualityComparer.Default)!;
         var marked = markedMembers.Select(member => (member, For(member))).ToImmutableArray();
         _reportable = MarkedMembers.Reportable(compilation, marked);
+        _single = MarkedMembers.Single(marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
         HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
         _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names));
@@ -113,6 +115,9 @@ internal sealed class MemoryContracts
 
     /// <summary>A value of the type is itself a copy: a report accepts it, or it has a reporting or [MemoryBytes] member.</summary>
     public bool IsReportable(ITypeSymbol? type) => _reportable.Contains(type);
+
+    /// <summary>Values of the type are handed out or reported one by one: a collection of them is many copies, whoever takes it as a whole.</summary>
+    public bool IsSingleCopy(ITypeSymbol type) => _single.Contains(type.OriginalDefinition);
 
     /// <summary>Whether analysing the body could matter: a set look-up a token, nothing semantic.</summary>
     public bool MayMatter(SyntaxNode body) => _gate.MayMatter(body);

@@ -120,6 +120,8 @@ internal sealed partial class Evaluator
     {
         var property = operation.Property;
         var instance = operation.Instance is null ? null : Evaluate(operation.Instance);
+        if (property.Name == "Value" && WriteNode(instance, value, at))
+            return;
         var contract = Contracts.For(property);
         if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter) || MayDischargeAgain(setter, instance)) && HasBody(setter))
         {
@@ -246,18 +248,10 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.Slice, SliceKind.Keys, instance);
             case "Values" or "Writer" or "Reader" or "Span" or "Memory" or "UnorderedItems" when S.Object<ContainerObject>(instance) is not null && IsSystem(property.ContainingType):
                 return instance;
-            case "Values" when instance is TermValue && IsSystem(property.ContainingType) && EntriesIn(instance) is not null:
+            case "Values" when instance is TermValue && IsSystem(property.ContainingType) && (EntriesIn(instance) is not null || S.Object<CopyObject>(Underlying(instance)) is not null):
                 return instance;
             default:
-                // A view of a copy's entries: `batch.Span`, `batch.Entries`.
-                if (S.Object<CopyObject>(instance) is { } copy && Contracts.For(property) == MemberContract.None &&
-                    Context.Shapes.Of(property.Type).Kind is ShapeKind.Collection or ShapeKind.Sequence)
-                {
-                    Use(instance, operation);
-                    return new TermValue(TermKind.Slice, SliceKind.Whole, new ReferenceValue(copy.Id));
-                }
-
-                return null;
+                return ViewOfEntries(instance, property, property.Type, operation);
         }
     }
 }

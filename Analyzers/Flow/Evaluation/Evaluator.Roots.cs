@@ -206,7 +206,7 @@ internal sealed partial class Evaluator
         var isPrivate = root.Method is null || IsPrivate(root.Method);
         foreach (var copy in copies)
         {
-            if (copy.IsBorrowed || copy.Site.Kind == SiteKind.OwnedField && !copy.IsPending)
+            if (copy.IsBorrowed || (copy.Site.Kind == SiteKind.OwnedField && !copy.IsPending && !(isPrivate && copy.NeedsRelease)))
                 continue;
 
             // An entry is done with when its copy is: `var first = batch[0]; trace.Report(batch); return first;`

@@ -23,6 +23,8 @@ internal sealed partial class Evaluator
             return element;
         if (IsUnwrapped(instance, operation.Instance, operation.Field.Type))
             return instance!;
+        if (ViewOfEntries(instance, operation.Field, operation.Field.Type, operation) is { } entries)
+            return entries;
         if (IsSlot(instance, operation.Field))
             return ElementAt(instance!, Value.Zero, operation);
         var held = ReadMember(instance, Storing(operation.Field), operation.Field.Type, operation);

@@ -98,7 +98,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         switch (operation)
         {
             case ILocalReferenceOperation local:
-                return Read(Variable.Of(local.Local), local.Local.Type, local);
+                return AsOwnNode(Read(Variable.Of(local.Local), local.Local.Type, local), local);
             case IParameterReferenceOperation parameter:
                 return Captured(parameter.Parameter) is { } captured ? S.Get(captured) ?? ReadOfOther(parameter) : Read(Variable.Of(parameter.Parameter), parameter.Parameter.Type, parameter);
             case IInstanceReferenceOperation instance:

@@ -17,9 +17,12 @@ internal sealed partial class TypeShapes
 
     /// <summary>
     /// The shape of what an owned field holds. A node that leads to others of its kind is followed in a collection, which has them all; the first of a chain stands for the chain.
+    /// A collection of what is only known to be disposable holds copies.
     /// </summary>
     public Shape OfOwned(ITypeSymbol type) =>
-        !Of(type).HasCopies && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape : OfMarked(type);
+        !Of(type).HasCopies && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape
+        : !Of(type).HasCopies && Evaluator.IsSystem(type) && SequenceElement(type) is { Name: nameof(System.IDisposable) or "IAsyncDisposable" } disposed ? new Shape(ShapeKind.Collection, type, OfMarked(disposed), [])
+        : OfMarked(type);
 
     /// <summary>The fields, properties and captured parameters in which an object of the type has copies that it does not own itself.</summary>
     public ImmutableArray<ISymbol> HeldMembers(ITypeSymbol? type) => type is null ? [] : _heldMembers.GetOrAdd(

@@ -100,7 +100,20 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         if (depth > MaximumDepth || type.TypeKind is TypeKind.Error or TypeKind.Dynamic || type.SpecialType is SpecialType.System_String or SpecialType.System_Object)
             return Empty(type);
         if (contracts.IsReportable(type) || (isReleased && contracts.HasReleaseHalf(type)))
-            return new Shape(ShapeKind.Copy, type, null, ImmutableArray<(string, Shape)>.Empty);
+            return OnlyCarries(type) && Inside(type, depth) is var inside && HasSingleCopies(inside) ? inside : new Shape(ShapeKind.Copy, type, null, ImmutableArray<(string, Shape)>.Empty);
+        return Inside(type, depth);
+    }
+
+    /// <summary>A collection, task or tuple of the framework, or a record or list without a release of its own: who reports it reports the copies in it.</summary>
+    private bool OnlyCarries(ITypeSymbol type) =>
+        Evaluator.IsSystem(type) || ((type.IsRecord || type.BaseType is { IsGenericType: true } list && Evaluator.IsSystem(list)) && !contracts.HasReleaseHalf(type));
+
+    private bool HasSingleCopies(Shape shape) =>
+        shape.Innermost is var inner && (inner.Kind == ShapeKind.Copy ? contracts.IsSingleCopy(inner.Type) : inner.Parts.Any(part => HasSingleCopies(part.Shape)));
+
+    /// <summary>The shape that the type has by what is in it.</summary>
+    private Shape Inside(ITypeSymbol type, int depth)
+    {
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
             return Find(nullable.TypeArguments[0], depth + 1) with { MayBeNull = true };
         if (TaskResult(type) is { } result)

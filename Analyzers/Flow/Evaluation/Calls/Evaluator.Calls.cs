@@ -326,7 +326,9 @@ internal sealed partial class Evaluator
             ForgetMembersOf(receiver);
         if (contract.ReportsReceiver is { } reportsReceiver && Holds(reportsReceiver))
             Report(receiver, reportsReceiver.Portion, at);
-        if (contract.ReleasesReceiver)
+
+        // What is said of everything that is disposed does not reach into the framework's collections.
+        if (contract.ReleasesReceiver && !(IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver) is not null))
             Release(receiver, at);
         // An extension block may take its receiver over.
         if (contract.Owns is { } ownsReceiver && receiver is not null && ExtensionBlocks.Receiver(method) is not null && Holds(ownsReceiver))
@@ -372,7 +374,11 @@ internal sealed partial class Evaluator
         IMethodSymbol method, MemberContract contract, IOperation at, Value? receiver, Passed[] arguments, ITypeSymbol returnType, bool? returned)
     {
         if (contract.Bytes is { } bytes && (receiver ?? arguments.OrderBy(a => a.Ordinal).FirstOrDefault().Value) is { } measured)
-            return BytesOf(measured, bytes, method, at);
+        {
+            var isOfMany = receiver is null && measured is not ConstantValue && S.Object<CopyObject>(measured) is null && IsSystem(method.Parameters[0].Type) && TypeShapes.SequenceElement(method.Parameters[0].Type) is not null;
+            return (isOfMany ? Measure(measured, at, element => BytesOf(element, bytes, method, at), Value.Zero) : null) ?? BytesOf(measured, bytes, method, at);
+        }
+
         var shared = arguments.Where(a => contract.Parameter(a.Ordinal).Shares).Select(a => a.Value).ToList();
         if (contract.SharesReceiver && receiver is not null)
             shared.Insert(0, receiver);

@@ -83,6 +83,8 @@ internal sealed partial class Evaluator
     {
         if (type.SpecialType == SpecialType.System_Void)
             return Value.Null;
+        if (at is IInvocationOperation { TargetMethod: { Parameters.IsEmpty: true } asked } && !IsSystem(asked.ContainingType) && ViewOfEntries(receiver, asked, type, at) is { } entries)
+            return entries;
         if (TypeShapes.TaskResult(type) is { } result && Context.Shapes.Of(result).HasCopies)
             return new TermValue(TermKind.Task, null, Borrow(result, null, at.Syntax, at));
         var parts = arguments.Select(a => a.Value).ToList();

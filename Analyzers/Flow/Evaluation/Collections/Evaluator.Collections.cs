@@ -77,7 +77,7 @@ internal sealed partial class Evaluator
         return item ?? Unknown(at);
     }
 
-    private static bool IsSystem(ITypeSymbol type)
+    public static bool IsSystem(ITypeSymbol type)
     {
         for (var space = type.ContainingNamespace; space is { IsGlobalNamespace: false }; space = space.ContainingNamespace)
         {

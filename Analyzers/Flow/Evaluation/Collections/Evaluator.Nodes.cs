@@ -33,6 +33,37 @@ internal sealed partial class Evaluator
         return LooseNode(arguments[0].Value);
     }
 
+    /// <summary>
+    /// A node that was looked up somewhere, <c>_index.TryGetValue(key, out var node)</c>, is one of the owned list where the object has no other list of such nodes.
+    /// </summary>
+    private Value AsOwnNode(Value value, ILocalReferenceOperation use)
+    {
+        if (use is not { Type: INamedTypeSymbol { Name: "LinkedListNode", TypeArguments: [var element] }, Parent: IPropertyReferenceOperation or IArgumentOperation } || value is ConstantValue || !Assumptions.IsPlain(value) ||
+            Frame.Method is not { IsStatic: false, ContainingType: { } owner } ||
+            FieldsOf(owner).Where(field => IsLinkedList(field.Type) && SymbolEqualityComparer.Default.Equals(TypeShapes.SequenceElement(field.Type), element)).ToArray() is not [var only] || Contracts.For(Storing(only)).Owns is null ||
+            S.Object<ContainerObject>(ReadMember(ThisValue(), Storing(only), only.Type, use)) is not { } list || SomeItem(list, value, use) is not { } held)
+        {
+            return value;
+        }
+
+        MarkNotNull(held);
+        var node = NodeOf(new ReferenceValue(list.Id), held);
+        S.Set(Variable.Of(use.Local), node);
+        return node;
+    }
+
+    /// <summary><c>node.Value = batch</c>: it takes the place of what stood there. False where the node is in no list that is known.</summary>
+    private bool WriteNode(Value? instance, Value value, IOperation at)
+    {
+        if (instance is not TermValue { Kind: TermKind.Node, Data: null } node || S.Object<ContainerObject>(node[0]) is not { } list)
+            return false;
+        S.Rewrite(known => known.Equals(node) ? NodeOf(node[0], value) : null);
+        RemoveItem(list, node[1].Equals, at);
+        AddItem(node[0], value, at);
+        CollectNow(at);
+        return true;
+    }
+
     private Value? ReadNode(TermValue node, string property, IOperation at) => property switch
     {
         "Value" or "ValueRef" => node[1],

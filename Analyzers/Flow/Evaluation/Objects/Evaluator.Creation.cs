@@ -167,14 +167,10 @@ internal sealed partial class Evaluator
     {
         if (Context.Shapes.Of(record) is { Kind: ShapeKind.Tuple } shape)
             return shape.Parts.Select(p => p.Name).ToArray();
-        if (!(arguments.Any(a => a.Value is AmountValue) || CarriesCopies(record, arguments) || IsOpen(record) || IsKnownByParts(record, constructor, arguments)) || SyntaxOf(constructor, Context.CancellationToken) is not TypeDeclarationSyntax)
+        if (!(arguments.Any(a => a.Value is AmountValue) || IsOpen(record) || IsKnownByParts(record, constructor, arguments)) || SyntaxOf(constructor, Context.CancellationToken) is not TypeDeclarationSyntax)
             return null;
         return constructor.Parameters.Select(p => p.Name).ToArray();
     }
-
-    /// <summary>A record that reports accept stands for the copies that it is made of: <c>trace.Report(new Job(cache.Take()))</c>.</summary>
-    private bool CarriesCopies(INamedTypeSymbol record, Passed[] arguments) =>
-        Contracts.IsReportable(record) && arguments.Any(a => CopiesIn(a.Value).Exists(copy => !copy.IsBorrowed)) && record.GetMembers().All(member => Contracts.For(member).Owns is null);
 
     /// <summary>A record's parameters that are owned properties take over what is passed.</summary>
     private void HandOver(IMethodSymbol constructor, Value instance, Passed[] arguments, IOperation at)

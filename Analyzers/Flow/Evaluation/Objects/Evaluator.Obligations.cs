@@ -347,7 +347,7 @@ internal sealed partial class Evaluator
                 var second = NoteInPlace(copy, at, portion);
                 copy = place is null ? copy with { ReportedInPlace = second } : copy with { StoredAgain = second };
             }
-            else if (portions.Length == 0 && movesRelease && value is ReferenceValue && (copy.Release & ReleaseStates.Owned) != 0)
+            else if (portions.Length == 0 && movesRelease && (value is ReferenceValue or TermValue { Kind: TermKind.Tuple } || (value is TermValue { Kind: TermKind.Task } task && S.Object<CopyObject>(task[0]) is not null)) && (copy.Release & ReleaseStates.Owned) != 0)
             {
                 copy = copy with { ReleasedInPlace = NoteInPlace(copy, at, MemoryPortion.All) };
             }
@@ -376,9 +376,13 @@ internal sealed partial class Evaluator
 
     private void Unown(Value? value, Location at)
     {
-        if (S.Object<ContainerObject>(value) is { Owner: not null } taken)
-            S.Put(taken with { Owner = null });
-        SetOwnerOfHolders(value, place: null);
+        if (value is not ReferenceValue whole || OwnedStill(whole.Id) is null)
+        {
+            if (S.Object<ContainerObject>(value) is { Owner: not null } taken)
+                S.Put(taken with { Owner = null });
+            SetOwnerOfHolders(value, place: null);
+        }
+
         foreach (var copy in CopiesIn(value))
         {
             var kept = copy.Site.Kind == SiteKind.Borrowed ? null : OwnedStill(copy.Id);
@@ -405,12 +409,17 @@ internal sealed partial class Evaluator
     /// <summary>The portions that other owned fields or collections own, to which the copy was passed on; null where none holds it.</summary>
     private MemoryPortion? OwnedStill(int id)
     {
-        return S.Variables.Where(v => v.Key is { IsMember: true, Member: ISymbol member } && v.Value is ReferenceValue or TermValue { Kind: TermKind.Tuple } && Contracts.For(member).Owns is not null &&
-                                      (Holds(v.Value) || S.Object<ContainerObject>(v.Value) is { } container && container.AllItems.Any(Holds)))
+        var seen = new HashSet<Value>();
+        return S.Variables.Where(v => v.Key is { IsMember: true, Member: ISymbol member } && Contracts.For(member).Owns is not null && Holds(v.Value))
             .Aggregate((MemoryPortion?)null, (all, v) => (all ?? MemoryPortion.None) | Contracts.For((ISymbol)v.Key.Member!).Owns!.Value.Portion);
 
-        bool Holds(Value item) => item is ReferenceValue held && held.Id == id || item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds) ||
-            S.Object<InstanceObject>(item) is { IsHolder: true } holder && HeldBy(holder).Any(Holds);
+        bool Holds(Value item) => item switch
+        {
+            ReferenceValue held when held.Id == id => true,
+            ReferenceValue when S.Object<InstanceObject>(item) is { IsHolder: true } holder => seen.Add(item) && HeldBy(holder).Any(Holds),
+            ReferenceValue when S.Object<ContainerObject>(item) is { } container => seen.Add(item) && container.AllItems.Any(Holds),
+            _ => item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds),
+        };
     }
 
     /// <summary>The changed size makes numbers that were read before stale.</summary>
