@@ -12,6 +12,9 @@ internal sealed partial class Evaluator
     /// <summary>What the property says now; null where nobody but the code here changes it.</summary>
     private Value? ReadChanging(Value? instance, IPropertySymbol property, IPropertyReferenceOperation at)
     {
+        // A stream moves on by the readers around it, too.
+        if (property is { Name: "Position", ContainingType.Name: "Stream" or "FileStream" or "MemoryStream" } && at.Parent is { } compared && IsLoopCondition(compared))
+            return Unknown(at);
         if (instance is null || property.IsIndexer || !Assumptions.IsPlain(instance) || property.ContainingType is not { } type || !IsSystem(type))
             return null;
         switch (type.Name, property.Name)

@@ -12,7 +12,7 @@ internal sealed partial class Evaluator
     private Value EvaluateCompound(ICompoundAssignmentOperation compound)
     {
         var (old, operand) = EvaluateBoth(compound.Target, compound.Value);
-        if (compound.IsLifted && IsSumWithNull(old, operand))
+        if (compound.IsLifted && IsSumWithNull(compound, old, operand))
         {
             Assign(compound.Target, Value.Null, compound);
             return Value.Null;

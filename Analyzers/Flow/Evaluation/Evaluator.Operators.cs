@@ -28,6 +28,10 @@ internal sealed partial class Evaluator
         Use(left is ReferenceValue && !IsComparison(binary) ? left : null, binary);
         if (IsComparison(binary) && EqualContents(binary.OperatorMethod?.ContainingType, left, right) is { } areEqual)
             return binary.OperatorKind == BinaryOperatorKind.Equals ? areEqual : Not(areEqual);
+
+        // `version == new Version(1, 0)`: an operator may find two objects equal.
+        if (IsComparison(binary) && binary.OperatorMethod is { IsImplicitlyDeclared: false } && !left.Equals(right) && S.Object<InstanceObject>(left) is not null && S.Object<InstanceObject>(right) is not null)
+            return Unknown(binary);
         if (IsComparison(binary) && (IsNullable(binary.LeftOperand) || IsNullable(binary.RightOperand)))
         {
             // A nullable flag is true, false or neither.
@@ -37,7 +41,7 @@ internal sealed partial class Evaluator
             return binary.OperatorKind == BinaryOperatorKind.Equals ? equality : Not(equality);
         }
 
-        if (binary is { IsLifted: true, Type.OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } && IsSumWithNull(left, right))
+        if (binary.IsLifted && IsSumWithNull(binary, left, right))
             return Value.Null;
         MayOverflow(binary, binary.IsChecked);
         var combined = binary.IsTurned ? Combine(binary.Relation, right, left, binary, binary.IsChecked) : Combine(binary.OperatorKind, left, right, binary, binary.IsChecked);
@@ -50,8 +54,10 @@ internal sealed partial class Evaluator
         Value IsThere(IOperation operand, Value value) => operand.Type?.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T ? Not(IsNull(value)) : Value.True;
     }
 
-    /// <summary>A sum of which one part is null is null, whatever the other counts.</summary>
-    private static bool IsSumWithNull(Value left, Value right) => (left, right) is (ConstantValue { IsNull: true }, AmountValue) or (AmountValue, ConstantValue { IsNull: true });
+    /// <summary>A sum of which one part is null is null, whatever the other is. Truth values are not summed: <c>null | true</c> is true.</summary>
+    private static bool IsSumWithNull(IOperation sum, Value left, Value right) =>
+        sum.Type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T, TypeArguments: [{ SpecialType: not SpecialType.System_Boolean }] } &&
+        (left is ConstantValue { IsNull: true } || right is ConstantValue { IsNull: true });
 
     /// <summary><c>message.GetType() == typeof(Applied)</c> says that <c>message is Applied</c>, and of a sealed type no more.</summary>
     private Value? AsksForType(IBinaryOperation binary, Value left, Value right)

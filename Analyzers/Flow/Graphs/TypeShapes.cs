@@ -104,9 +104,9 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         return Inside(type, depth);
     }
 
-    /// <summary>A collection, task or tuple of the framework, or a record or list without a release of its own: who reports it reports the copies in it.</summary>
+    /// <summary>A collection, task or tuple of the framework, or a record without a release of its own: who reports it reports the copies in it.</summary>
     private bool OnlyCarries(ITypeSymbol type) =>
-        Evaluator.IsSystem(type) || ((type.IsRecord || type.BaseType is { IsGenericType: true } list && Evaluator.IsSystem(list)) && !contracts.HasReleaseHalf(type));
+        Evaluator.IsSystem(type) || (type.IsRecord && !contracts.HasReleaseHalf(type));
 
     private bool HasSingleCopies(Shape shape) =>
         shape.Innermost is var inner && (inner.Kind == ShapeKind.Copy ? contracts.IsSingleCopy(inner.Type) : inner.Parts.Any(part => HasSingleCopies(part.Shape)));

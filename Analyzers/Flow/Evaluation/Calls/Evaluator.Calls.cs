@@ -375,7 +375,7 @@ internal sealed partial class Evaluator
     {
         if (contract.Bytes is { } bytes && (receiver ?? arguments.OrderBy(a => a.Ordinal).FirstOrDefault().Value) is { } measured)
         {
-            var isOfMany = receiver is null && measured is not ConstantValue && S.Object<CopyObject>(measured) is null && IsSystem(method.Parameters[0].Type) && TypeShapes.SequenceElement(method.Parameters[0].Type) is not null;
+            var isOfMany = receiver is null && measured is not ConstantValue && S.Object<CopyObject>(measured) is null && IsSystem(method.Parameters[0].Type) && Context.Shapes.Of(TypeShapes.SequenceElement(method.Parameters[0].Type)).HasCopies;
             return (isOfMany ? Measure(measured, at, element => BytesOf(element, bytes, method, at), Value.Zero) : null) ?? BytesOf(measured, bytes, method, at);
         }
 

@@ -68,7 +68,9 @@ internal sealed partial class Evaluator
 
         if (values.Length > 0 && EntriesIn(values[0]) is { } entries)
             return MakeContainer(creation.Syntax, new[] { entries }, isExact: false);
-        return TakesElements(creation)
+
+        // A collection with code of its own may begin with anything.
+        return TakesElements(creation) || (creation.Constructor is { IsImplicitlyDeclared: false, DeclaringSyntaxReferences.IsEmpty: false } && !Context.Shapes.Of(type).HasCopies)
             ? MakeContainer(creation.Syntax, Array.Empty<Value>(), isExact: false)
             : WithComparer(AsTally(MakeContainer(creation.Syntax, Array.Empty<Value>()), type is { TypeArguments: [.., var value], Name: "List" or "Dictionary" or "SortedDictionary" } ? value : null), creation);
     }

@@ -58,6 +58,8 @@ internal sealed partial class Evaluator
         else if (S.Object<InstanceObject>(receiver) is not null && method.MethodKind != MethodKind.Constructor)
         {
             ForgetChangedBy(method, receiver!);
+            if (MadeAs(receiver) is { IsReferenceType: true } made && IsSystem(made) && question is null)
+                ForgetMembersOf(receiver!);
         }
         else if (method.Name is "Fill" or "Clear")
         {

@@ -43,7 +43,8 @@ internal sealed partial class Evaluator
 
     /// <summary>All that a view of a copy's entries shows, as what another collection holds; null where it is none.</summary>
     private Value? EntriesIn(Value view) =>
-        Underlying(view) is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy && TypeShapes.SequenceElement(copy.Site.Type) is { } element && !IsNumeric(element)
+        Underlying(view) is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy &&
+        (TypeShapes.SequenceElement(copy.Site.Type) is { } element ? !IsNumeric(element) : view is TermValue && copy.Whole == 0 && ShowsEntries(copy.Site.Type))
             ? IsWhole(view) ? new TermValue(TermKind.Entries, null, reference) : new TermValue(TermKind.Entries, null, reference, view)
             : null;
 
@@ -286,6 +287,17 @@ internal sealed partial class Evaluator
             : item is TermValue row ? new TermValue(TermKind.Projection, EntryShape.Row, view, row.Rewrite(part => part.Equals(entry) ? AnyElement : null)) : view;
     }
 
+    /// <summary>A loop has found no entries: no later one does, and a number that was reported of them needs no giving back.</summary>
+    private void FindWithoutEntries(CopyObject copy)
+    {
+        var empty = new ReferenceValue(copy.Id);
+        if (copy is { IsMany: false, Dangling: PortionStates.ReportedAsNumber, NonDangling: PortionStates.ReportedAsNumber } && (copy.Release & ReleaseStates.AsNumber) == 0)
+            S.Put(copy.With(MemoryPortion.All, _ => PortionStates.None));
+        Assumptions.BecomeEmpty(S, empty);
+        if (copy is { IsMany: false, IsBorrowed: false, Whole: 0 } && SizeOf(empty) is { } size)
+            S.Learn(size, S.FactOf(size) with { Minimum = 0, Maximum = 0 });
+    }
+
     private void EndOfCopy(IterationObject iteration, CopyObject copy)
     {
         var range = RangeOf(iteration.Source);
@@ -293,7 +305,7 @@ internal sealed partial class Evaluator
         if (!iteration.HasPassed)
         {
             if (!iteration.IsPart)
-                Assumptions.BecomeEmpty(S, new ReferenceValue(copy.Id));
+                FindWithoutEntries(copy);
             return;
         }
 
@@ -318,9 +330,11 @@ internal sealed partial class Evaluator
 
             if (whole.IsPending && !iteration.HasKept && AreReported(iteration, passed))
                 whole = whole.With(MemoryPortion.All, s => (s & PortionStates.Pending) != 0 ? PortionStates.ReportedAsNumber : s);
+
+            // What was given back entry by entry is given back.
+            whole = whole with { Release = whole.Release | (done.Release & ReleaseStates.AsNumber) };
             S.Put(whole.IsPending ? whole : whole with { IsPartlyReported = false });
         }
-
         else if (range is not null && !iteration.Uncovered && AmountValue.Split(MemoryPortion.All).All(p => (done[p] & PortionStates.AnyReport) != 0 && (done[p] & PortionStates.Pending) == 0))
         {
             CountQuietly(copy.Id, range);

@@ -66,6 +66,10 @@ internal sealed partial class Evaluator
         { Kind: SymbolKind.Local or SymbolKind.Parameter } symbol => S.Get(Variable.Of(symbol)),
         { Field: not null } when model.GetOperation(collection) is IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation } field => Evaluate(field),
 
+        // `batch.Entries[i]`
+        { Kind: SymbolKind.Field or SymbolKind.Property } member when collection is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax owner } && model.GetOperation(collection) is { Type: { } type } read =>
+            ViewOfEntries(Indexed(owner, model), member, type, read),
+
         // `rows[row][column]`
         _ when collection is ElementAccessExpressionSyntax { Expression: IdentifierNameSyntax, ArgumentList.Arguments: [{ Expression: IdentifierNameSyntax }] } && model.GetOperation(collection) is { } row => Evaluate(row),
         _ => null,

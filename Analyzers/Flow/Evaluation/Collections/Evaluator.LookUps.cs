@@ -93,6 +93,10 @@ internal sealed partial class Evaluator
                 RemoveItem(container, item => item.Equals(key), call);
             else
                 RemoveByValue(container, call);
+
+            // It may equal one that is there.
+            if (!isThere && S.Object(container.Id) is ContainerObject data && data.Items.Any(item => Assumptions.IsPlain(item) ? item is not ConstantValue || key is not ConstantValue : item is TermValue { Kind: TermKind.Tuple }) && CopiesIn(new ReferenceValue(data.Id)).Count == 0)
+                S.Put(Changed(data) with { IsExact = false, IsEmpty = null, Count = null });
             CollectNow(call);
             return isSurely ? Value.True : Unknown(call);
         }

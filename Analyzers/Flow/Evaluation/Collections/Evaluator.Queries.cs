@@ -149,6 +149,8 @@ internal sealed partial class Evaluator
                 return SliceOf(source, values, 1, call);
             case "OrderBy" or "OrderByDescending" or "Order" or "OrderDescending" or "Reverse" or "Shuffle" when source is ReferenceValue && method.ContainingType.Name != "MemoryExtensions":
                 return Reordered(call, source);
+            case "DefaultIfEmpty" when S.Object<ContainerObject>(source) is { HoldsOnlyData: true, IsEmpty: not false } && !Context.Shapes.Of(call.Type).HasCopies:
+                return Unknown(call);
             case "OfType" when method.TypeArguments is [var wanted] && !HoldsOnly(call, wanted):
                 return OfType(call, source, wanted) ?? new TermValue(TermKind.Slice, SliceKind.Part, source);
             case "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending" or "Order" or "OrderDescending" or "Reverse" or "Shuffle" or "AsEnumerable" or "AsParallel"

@@ -49,7 +49,7 @@ internal sealed partial class Evaluator
             var computed = ComputedParts(constructor, arguments, creation);
             names = [.. names.Union(computed.Keys)];
             var parts = names.Select(name => computed.TryGetValue(name, out var part) ? part
-                : arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name)).Select(a => a.Value).FirstOrDefault() ?? PartAsDeclared(type, name, creation)).ToArray();
+                : arguments.Where(a => constructor.Parameters[a.Ordinal].Name == (sources.TryGetValue(name, out var source) ? source : name) && !IsMadeOver(constructor.Parameters[a.Ordinal], a.Value)).Select(a => a.Value).FirstOrDefault() ?? PartAsDeclared(type, name, creation)).ToArray();
             return type is { TypeKind: TypeKind.Class } && (type.BaseType is { IsRecord: true } || type.Interfaces.Any(i => !IsSystem(i)))
                 ? Composite([.. names, OwnType], [.. parts, new ConstantValue(Bound(type, Frame))], creation)
                 : Composite(names, parts.ToImmutableArray(), creation);
@@ -104,6 +104,10 @@ internal sealed partial class Evaluator
         Drop(mark);
         return computed;
     }
+
+    /// <summary>The record declares the property itself, and computes it from a plain value: <c>public int Size { get; } = Math.Max(1, Size);</c></summary>
+    private bool IsMadeOver(IParameterSymbol parameter, Value passed) => Assumptions.IsPlain(passed) && parameter.ContainingType.GetMembers(parameter.Name) is [IPropertySymbol declared] &&
+        InitializerOf(declared, Context.CancellationToken) is not (null or IdentifierNameSyntax);
 
     /// <summary>A part of a record that its constructor is not passed: <c>public List&lt;Batch> Batches { get; } = [];</c></summary>
     private Value PartAsDeclared(INamedTypeSymbol record, string name, IOperation at) =>

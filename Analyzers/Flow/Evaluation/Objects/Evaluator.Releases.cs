@@ -48,13 +48,15 @@ internal sealed partial class Evaluator
         var call = argument?.Parent ?? at;
         foreach (var group in amount.Terms.GroupBy(t => t.Copy).ToArray())
         {
-            if (S.Object(group.Key) is not CopyObject copy || copy.IsBorrowed || copy.Whole != 0)
+            if (S.Object(group.Key) is not CopyObject copy || copy.IsBorrowed)
                 continue;
             var record = Verdict.Of(copy.Site);
             record.AnyRelease = true;
             NoteFinally(record, copy);
             var portions = group.Select(t => t.Portion).Distinct().ToArray();
-            if (portions.Any(copy.IsGivenBack) && !copy.IsImprecise)
+            if (copy.Whole != 0)
+                portions = [.. portions.Where(p => (copy[p] & PortionStates.ReportedAsNumber) != 0)];
+            else if (portions.Any(copy.IsGivenBack) && !copy.IsImprecise)
                 Verdict.Note(record.ReleasedTwice, Where(call, copy.Site), S.Path, MemoryPortion.All, string.Empty);
             else if (portions.Any(p => copy[p] != PortionStates.None && (copy[p] & (PortionStates.ReportedAsNumber | PortionStates.Owned | PortionStates.Moved)) == 0) && !copy.IsImprecise)
             {
