@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -32,7 +33,7 @@ internal sealed partial class Evaluator
     private Value Owned(Frame frame, IParameterSymbol parameter, PortionContract owned)
     {
         var place = parameter.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) ?? frame.Graph.OriginalOperation.Syntax;
-        var identifier = place is Microsoft.CodeAnalysis.CSharp.Syntax.ParameterSyntax { Identifier: var token } ? token.GetLocation() : place.GetLocation();
+        var identifier = place is ParameterSyntax { Identifier: var token } ? token.GetLocation() : place.GetLocation();
         return Make(
             Context.Shapes.OfMarked(parameter.Type),
             new Source(SiteKind.OwnedParameter, place, identifier, string.Empty, owned, parameter), "owned", isMany: false);
@@ -59,7 +60,7 @@ internal sealed partial class Evaluator
             var place = parameter.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) ?? frame.Graph.OriginalOperation.Syntax;
 
             // What a primary constructor takes over its members discharge, not the call of its base.
-            var owns = frame.Graph.OriginalOperation.Syntax is Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax ? null : part.Owns ?? (parameter.Ordinal == method.Parameters.Length - 1 ? propertyOwns : null);
+            var owns = frame.Graph.OriginalOperation.Syntax is TypeDeclarationSyntax ? null : part.Owns ?? (parameter.Ordinal == method.Parameters.Length - 1 ? propertyOwns : null);
             Value value;
             if (onlyArgument is not null)
             {
@@ -432,8 +433,8 @@ internal sealed partial class Evaluator
             var answer = returned is TermValue { Kind: TermKind.Task } later ? later[0] : returned;
             var outcome = thrown is not null ? !copy.Site.When : answer is null ? null : Assumptions.Decide(state, answer);
 
-            // An answer that has nothing to do with what became of the copy may be either.
-            if (outcome is null && answer is not null && IsTakenOver(copy) && !copy.IsImprecise && answer is not TermValue { Kind: TermKind.Fault })
+            // An answer that is computed at the end, and has nothing to do with what became of the copy, may be either.
+            if (outcome is null && answer is not null && IsTakenOver(copy) && !copy.IsImprecise && answer is not TermValue { Kind: TermKind.Fault } && !IsOfLocal(state.LeftAt))
                 outcome = !copy.Site.When;
             if (outcome is null || outcome == copy.Site.When)
                 continue;
@@ -445,6 +446,8 @@ internal sealed partial class Evaluator
 
             state.RemoveObject(copy.Id);
         }
+
+        static bool IsOfLocal(SyntaxNode? result) => result is IdentifierNameSyntax or PrefixUnaryExpressionSyntax { Operand: IdentifierNameSyntax };
     }
 
     /// <summary>Something was done of what the contract takes over: a portion reported or passed on, or, of a copy that came reported, <c>[OwnsMemory(None, When = true)]</c>, its release.</summary>

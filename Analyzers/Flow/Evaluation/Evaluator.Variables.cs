@@ -453,7 +453,7 @@ internal sealed partial class Evaluator
                 ForgetFilled(value);
             Recount(instance, member, value, at);
             LeaveToCallers(instance, value);
-            S.Forget(key => key.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol data } && SymbolEqualityComparer.Default.Equals(data.OriginalDefinition, member.OriginalDefinition)) && !IsOfGuard(key, value));
+            ForgetAskedOf(instance, member, value);
             ForgetPerhapsWritten(variable, value);
             S.Set(variable, value);
             MakeUnowned(member, value, at);

@@ -114,8 +114,8 @@ internal sealed partial class Evaluator
         MadeAs(receiver) ?? (receiver is null ? null : S.Facts.FirstOrDefault(fact => fact.Value.Truth == true && fact.Key is TermValue { Kind: TermKind.IsType, Data: INamedTypeSymbol { IsAbstract: false } type } test && test[0].Equals(receiver) && IsPrivate(type)).Key is TermValue { Data: ITypeSymbol known } ? known : null);
 
     /// <summary>
-    /// What a private type leaves to those that derive from it or implement it, all of which are known: where one of its members is passed a copy, hands one out or throws while one
-    /// waits, each of them is followed.
+    /// What a private type leaves to those that derive from it or implement it, all of which are known: where one of its members is passed a copy or hands one out, or throws in all of them while
+    /// one waits, each of them is followed.
     /// </summary>
     private void SettleType(Value? receiver, IMethodSymbol method, Passed[] arguments)
     {
@@ -129,13 +129,13 @@ internal sealed partial class Evaluator
         while (outermost.ContainingType is { } outer)
             outermost = outer;
         var kinds = NestedIn(outermost).Where(nested => nested.TypeKind is TypeKind.Class or TypeKind.Struct && !nested.IsAbstract && !nested.IsGenericType && nested.SelfAndBases().Contains(type, SymbolEqualityComparer.Default)).ToArray();
-        var matters = arguments.Any(a => CopiesIn(a.Value).Any(copy => copy.IsPending)) || kinds.Select(kind => OwnOf(kind, method)).OfType<IMethodSymbol>().Any(Matters);
+        var owns = kinds.Select(kind => OwnOf(kind, method)).OfType<IMethodSymbol>().ToArray();
+        var matters = arguments.Any(a => CopiesIn(a.Value).Any(copy => copy.IsPending)) || owns.Any(HandsOut) ||
+                      (S.Copies.Any(copy => !copy.IsBorrowed && (copy.IsPending || copy.NeedsRelease)) && owns.All(own => Context.Graphs.MayThrow(own, Context.CancellationToken)));
         if (matters && _choices.From(() => kinds) is { } chosen)
             S.Learn(new TermValue(TermKind.IsType, chosen, receiver), Fact.Nothing with { Truth = true });
 
-        bool Matters(IMethodSymbol own) =>
-            (Context.Shapes.Of(own.ReturnType).HasCopies && SyntaxOf(own, Context.CancellationToken) is { } source && Contracts.MayAcquire(source)) ||
-            (S.Copies.Any(copy => !copy.IsBorrowed && (copy.IsPending || copy.NeedsRelease)) && Context.Graphs.MayThrow(own, Context.CancellationToken));
+        bool HandsOut(IMethodSymbol own) => Context.Shapes.Of(own.ReturnType).HasCopies && SyntaxOf(own, Context.CancellationToken) is { } source && Contracts.MayAcquire(source);
 
         static IEnumerable<INamedTypeSymbol> NestedIn(INamedTypeSymbol containing) => containing.GetTypeMembers().SelectMany(nested => NestedIn(nested).Prepend(nested));
     }

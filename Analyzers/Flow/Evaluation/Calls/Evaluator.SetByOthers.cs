@@ -143,9 +143,9 @@ internal sealed partial class Evaluator
         !Frame.Root.FollowsDisposal && !Context.Shapes.Of(member.HeldType()).HasCopies && Contracts.For(member) == MemberContract.None && CountedIn(member) is null && !FilledBy(member).Any();
 
     /// <summary>From here on others may come to these writes.</summary>
-    private void LetSet(ISymbol symbol, IEnumerable<SyntaxNode> writes)
+    private void LetSet(ISymbol symbol, IEnumerable<SyntaxNode> writes, string since = SetByOthers)
     {
-        var variable = new Variable(SetByOthers, symbol);
+        var variable = new Variable(since, symbol);
         foreach (var written in writes.Select(WrittenAt))
         {
             _hasGivenAway = true;

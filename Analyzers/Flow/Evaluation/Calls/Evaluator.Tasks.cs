@@ -32,6 +32,7 @@ internal sealed partial class Evaluator
             task = task.Rewrite(value => WithoutReads(value, read));
         NoteEnded(task, AwaitedBy(await));
         LetOthersIn(await.Syntax);
+        LetStarterGoOn();
         LetOthersSet(await);
 
         // What a call here starts throws as the call does; private code that has been followed to its end does not fail.

@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Workers that run beside the code that starts them, <c>_ = Task.Run(() => { while (true) … });</c>: that goes on though they never end, and may feed them later.</summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>As <see cref="SetByOthers"/>, but not before an asynchronous function that was called here comes to its first await.</summary>
+    private const string SetOnceSuspended = "set once suspended";
+
     /// <summary>What is in a queue of plain values that the worker reads is not known at its start.</summary>
     private void ExpectFeeding(Frame worker)
     {
@@ -35,15 +38,26 @@ internal sealed partial class Evaluator
             var writes = starter.WritesOf(symbol).Where(write => write.SpanStart > started.Call!.Syntax.Span.End || starter.IsInFunction(write)).ToArray();
             if (writes.Length == 0 || BodiesFrom(function).Any(part => part.Body.WritesOf(symbol).Any()) || writes.Any(IsBesideDischarge))
                 continue;
-            before.Add((Variable.Of(symbol), S.Get(Variable.Of(symbol))));
-            before.Add((new Variable(SetByOthers, symbol), S.Get(new Variable(SetByOthers, symbol))));
-            LetSet(symbol, writes);
+            before.AddRange(new[] { Variable.Of(symbol), new(SetByOthers, symbol), new(SetOnceSuspended, symbol) }.Select(place => (place, S.Get(place))));
+            LetSet(symbol, writes, worker.StartsApart ? SetByOthers : SetOnceSuspended);
         }
 
         return before;
 
         bool IsBesideDischarge(SyntaxNode write) => write.FirstAncestorOrSelf<BlockSyntax>() is { } block && block.Statements.OfType<ExpressionStatementSyntax>()
             .Any(statement => Context.Graphs.ModelOf(block.SyntaxTree).GetSymbolInfo(statement.Expression, Context.CancellationToken).Symbol is IMethodSymbol called && !IsSystem(called.ContainingType) && MayDischarge(called));
+    }
+
+    /// <summary>The worker awaits something: from here on its starter goes on.</summary>
+    private void LetStarterGoOn()
+    {
+        if (!_hasGivenAway)
+            return;
+        foreach (var waiting in S.Variables.Where(variable => SetOnceSuspended.Equals(variable.Key.Owner)).ToArray())
+        {
+            S.Remove(waiting.Key);
+            S.Set(new Variable(SetByOthers, waiting.Key.Member), waiting.Value);
+        }
     }
 
     /// <summary>The starter goes on with what it knew.</summary>

@@ -112,7 +112,7 @@ internal sealed partial class Evaluator
         foreach (var shares in items.OfType<TermValue>().Where(item => IsEntries(item) && !IsProjected(ViewOf(item)) && RangeOf(ViewOf(item)) is not null).GroupBy(item => item[0]).ToArray())
         {
             if (SliceRange.Coalesce(shares.Select(share => RangeOf(ViewOf(share))!.Value)) is [{ IsWhole: true }])
-                items = [.. items.Except(shares), EntriesIn(shares.Key)!];
+                items = [.. items.Except(shares), new TermValue(TermKind.Entries, null, shares.Key)];
         }
 
         return items;

@@ -44,7 +44,7 @@ internal sealed partial class Evaluator
     /// <summary>All that a view of a copy's entries shows, as what another collection holds; null where it is none.</summary>
     private Value? EntriesIn(Value view) =>
         Underlying(view) is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy &&
-        (TypeShapes.SequenceElement(copy.Site.Type) is { } element ? !IsNumeric(element) : view is TermValue && copy.Whole == 0 && ShowsEntries(copy.Site.Type))
+        (TypeShapes.SequenceElement(copy.Site.Type) is { } element ? !IsNumeric(element) : copy.Whole == 0 && view is TermValue && ShowsEntries(copy.Site.Type))
             ? IsWhole(view) ? new TermValue(TermKind.Entries, null, reference) : new TermValue(TermKind.Entries, null, reference, view)
             : null;
 

@@ -38,7 +38,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private Value AsOwnNode(Value value, ILocalReferenceOperation use)
     {
-        if (use is not { Type: INamedTypeSymbol { Name: "LinkedListNode", TypeArguments: [var element] }, Parent: IPropertyReferenceOperation or IArgumentOperation } || value is ConstantValue || !Assumptions.IsPlain(value) ||
+        if (use is not { Type: INamedTypeSymbol { Name: "LinkedListNode", TypeArguments: [var element] }, Local.IsForEach: false, Parent: IPropertyReferenceOperation or IArgumentOperation } || value is ConstantValue || !Assumptions.IsPlain(value) ||
             Frame.Method is not { IsStatic: false, ContainingType: { } owner } ||
             FieldsOf(owner).Where(field => IsLinkedList(field.Type) && SymbolEqualityComparer.Default.Equals(TypeShapes.SequenceElement(field.Type), element)).ToArray() is not [var only] || Contracts.For(Storing(only)).Owns is null ||
             S.Object<ContainerObject>(ReadMember(ThisValue(), Storing(only), only.Type, use)) is not { } list || SomeItem(list, value, use) is not { } held)

@@ -90,8 +90,8 @@ internal sealed partial class Evaluator
         {
             case "Where" when values.Length == 2 && IsClosure(values[1]) && IsDraining(source) && new TermValue(TermKind.Slice, SliceKind.Filter, source, values[1]) is { IsTooDeep: false } drained:
                 return drained;
-            case "First" or "FirstAsync" when values.Length == 1 && source is TermValue { Data: SliceKind.Drain } queue && S.Object<ContainerObject>(queue[0]) is { } waiting:
-                return TakeItem(waiting, call, fromEnd: false) is { } next ? Answered(method, next) : Impossible();
+            case "First" or "FirstAsync" or "FirstOrDefault" or "FirstOrDefaultAsync" when values.Length == 1 && source is TermValue { Data: SliceKind.Drain } queue && S.Object<ContainerObject>(queue[0]) is { } waiting:
+                return method.Name.Contains("Default") && _choices.Either() ? Answered(method, Value.Null) : TakeItem(waiting, call, fromEnd: false) is { } next ? Answered(method, next) : Impossible();
 
             // Tasks of which some have failed are asked one by one.
             case "Where" when values.Length == 2 && IsClosure(values[1]) && FaultIn(source) is not null:

@@ -37,6 +37,17 @@ internal sealed partial class Evaluator
         return declared.ContainingSymbol is IMethodSymbol { IsAbstract: true } or IMethodSymbol { MethodKind: MethodKind.DelegateInvoke } || declared.DeclaringSyntaxReferences.IsEmpty || IsChanged(declared);
     }
 
+    /// <summary>
+    /// A member is written, of this object or one that may be another's too. What a local has of its old value stays known: <c>var room = _count &lt; 10; if (room) _count++; if (room) …</c>
+    /// </summary>
+    private void ForgetAskedOf(Value? instance, ISymbol member, Value written)
+    {
+        var old = AsFound(instance, member);
+        var isKept = S.Variables.Any(variable => variable.Key is { Owner: ILocalSymbol, Member: null } && variable.Value.Contains(old.Equals));
+        S.Forget(key => key.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol data } && SymbolEqualityComparer.Default.Equals(data.OriginalDefinition, member.OriginalDefinition) && !(isKept && part.Equals(old))) &&
+                        !IsOfGuard(key, written));
+    }
+
     private static bool IsSettable(object? member) => member is IFieldSymbol { IsReadOnly: false } or IPropertySymbol { SetMethod.IsInitOnly: false };
 
     /// <summary>A flag of this object that was set here, <c>_stopped = false; await …</c>, and that another member sets otherwise.</summary>
