@@ -52,7 +52,7 @@ internal sealed class AcceptedTypes(
         if (parameter.SpecialType is SpecialType.System_Object or SpecialType.System_ValueType or SpecialType.System_Enum || parameter.TypeKind is TypeKind.Dynamic or TypeKind.Error)
             return false;
         if (parameter is ITypeParameterSymbol generic)
-            return generic.ConstraintTypes.Any(constraint => Accepts(constraint, type));
+            return generic.ConstraintTypes.Any(constraint => Accepts(constraint, type)) && Unifies(generic, type);
         if (MentionsTypeParameter(parameter))
             return type.SelfAndBases().Any(candidate => Unifies(parameter, candidate));
 
@@ -60,10 +60,13 @@ internal sealed class AcceptedTypes(
         if (type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T)
             return SymbolEqualityComparer.Default.Equals(type, parameter);
         var conversion = ((CSharpCompilation)compilation).ClassifyConversion(type, parameter);
-        return conversion.IsIdentity || (conversion.IsImplicit && !conversion.IsUserDefined && (conversion.IsReference || conversion.IsBoxing));
+        return conversion.IsIdentity || (conversion.IsImplicit && (IsView(parameter) ? IsSystem(type) : !conversion.IsUserDefined && (conversion.IsReference || conversion.IsBoxing || conversion.IsPointer)));
     }
 
-    private static bool MentionsTypeParameter(ITypeSymbol type) => type switch
+    /// <summary>An array that is passed as a span is still that array.</summary>
+    private static bool IsView(ITypeSymbol type) => type.MetadataName is "Span`1" or "ReadOnlySpan`1" or "Memory`1" or "ReadOnlyMemory`1" && IsSystem(type);
+
+    public static bool MentionsTypeParameter(ITypeSymbol type) => type switch
     {
         ITypeParameterSymbol => true,
         IArrayTypeSymbol array => MentionsTypeParameter(array.ElementType),
@@ -77,7 +80,8 @@ internal sealed class AcceptedTypes(
         switch (pattern)
         {
             case ITypeParameterSymbol generic:
-                return generic.ConstraintTypes.All(constraint => MentionsTypeParameter(constraint) || Accepts(constraint, type));
+                return generic.ConstraintTypes.All(constraint => MentionsTypeParameter(constraint) || Accepts(constraint, type) || type.SelfAndBases().Contains(constraint, SymbolEqualityComparer.Default)) &&
+                       !(generic.HasValueTypeConstraint && type.IsReferenceType) && !(generic.HasReferenceTypeConstraint && type.IsValueType);
             case IArrayTypeSymbol array:
                 return type is IArrayTypeSymbol other && other.Rank == array.Rank && Unifies(array.ElementType, other.ElementType);
             case INamedTypeSymbol named when MentionsTypeParameter(named):

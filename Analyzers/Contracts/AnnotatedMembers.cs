@@ -12,6 +12,7 @@ internal static class AnnotatedMembers
         .. files.SelectMany(static file => file.Lines)
             .Where(static line => line.Annotation is not null)
             .SelectMany(line => Resolve(line.Annotation!, compilation, out _))
+            .Select(static member => member is IMethodSymbol { MethodKind: MethodKind.DelegateInvoke } ? member.ContainingType : member)
             .Distinct(SymbolEqualityComparer.Default)!,
     ];
 

@@ -111,9 +111,11 @@ internal sealed class ContractReader(AnnotationTable annotations)
         if (property.GetMethod is { } getter)
             marks = marks.Or(AttributesOf(getter) with { Owns = null });
         if (property.SetMethod is { } setter && setter.Parameters is [.., var value])
-            marks = marks.Or(MemoryMarks.None with { Owns = MemoryMarks.Read(value.GetAttributes()).Owns });
+            marks = marks.Or(MemoryMarks.None with { Owns = MarksOf(setter, value).Owns });
         return marks;
     }
+
+    private MemoryMarks MarksOf(ISymbol owner, IParameterSymbol parameter) => MemoryMarks.Read(parameter.GetAttributes()).Or(annotations.For(owner, parameter.Ordinal));
 
     private MemoryMarks MarksOf(IFieldSymbol field)
     {
@@ -145,11 +147,11 @@ internal sealed class ContractReader(AnnotationTable annotations)
         if (marks.Owns is not null || property.IsIndexer)
             return marks;
 
-        // `[field: OwnsMemory]`, and the positional parameter of a record: the property is where the copy is kept.
+        // `[field: OwnsMemory]`, `[field: MemoryBytes]`, and the positional parameter of a record: the property is where the copy is kept.
         foreach (var member in property.ContainingType.GetMembers())
         {
             if (member is IFieldSymbol { AssociatedSymbol: { } associated } field && SymbolEqualityComparer.Default.Equals(associated, property))
-                marks = marks.Or(MemoryMarks.None with { Owns = MemoryMarks.Read(field.GetAttributes()).Owns });
+                marks = marks.Or(MemoryMarks.Read(field.GetAttributes()));
         }
 
         return marks.Owns is null && PositionalParameter(property) is { } parameter
@@ -178,7 +180,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
         if (accessor.MethodKind == MethodKind.PropertyGet)
             return marks.Or(MarksOf(property) with { Owns = null }).ToMember(indexes);
 
-        var value = MemoryMarks.Read(accessor.Parameters[accessor.Parameters.Length - 1].GetAttributes());
+        var value = MarksOf(accessor, accessor.Parameters[accessor.Parameters.Length - 1]);
         value = value.Or(MemoryMarks.None with { Owns = MarksOf(property).Owns });
         return marks.ToMember(indexes.Add(value.ToParameter()));
     }
@@ -200,7 +202,9 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var contracts = ImmutableArray.CreateBuilder<ParameterContract>(parameters.Length);
         foreach (var parameter in parameters)
         {
-            var marks = MemoryMarks.Read(parameter.GetAttributes()).Or(annotations.For(owner, parameter.Ordinal));
+            var marks = MarksOf(owner, parameter);
+            if (owner is INamedTypeSymbol { DelegateInvokeMethod: { } invoke })
+                marks = marks.Or(annotations.For(invoke, parameter.Ordinal));
             if (marks.Tracks is { When: null } tracks)
                 marks = marks with { Tracks = tracks with { When = ImpliedWhen(parameter) } };
             contracts.Add(marks.ToParameter());

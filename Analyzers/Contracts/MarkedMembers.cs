@@ -15,20 +15,32 @@ internal static class MarkedMembers
         static contract => contract.ReportsReceiver is not null || contract.Bytes is not null,
         static parameter => parameter.Reports is not null,
         static contract => contract.Bytes is not null,
-        type => type is ITypeParameterSymbol { ConstraintTypes.IsEmpty: true } or { SpecialType: SpecialType.System_Object } ? HandedOut(marked) : []);
+        type => TakesAnything(type) ? HandedOver(marked) : []);
+
+    private static bool TakesAnything(ITypeSymbol type) =>
+        type is { SpecialType: SpecialType.System_Object } || (type is ITypeParameterSymbol generic && generic.ConstraintTypes.All(static constraint => IsSystem(constraint)));
 
     /// <summary>The types whose values are copies one by one, and not only the entries of a larger one: a marked member hands one out, or a report takes one.</summary>
     public static ImmutableHashSet<ISymbol> Single(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => HandedOut(marked)
-        .Concat(marked.SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Reports is not null)).Select(static parameter => parameter.Type))
+        .Concat(marked.SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Reports is not null)).Select(OneOf))
         .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
 
     /// <summary>The types that marked members hand out, but for those of the framework, which only hold copies.</summary>
-    private static IEnumerable<ITypeSymbol> HandedOut(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => marked
-        .SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Tracks is not null).Select(static parameter => parameter.Type)
-            .Append(one.Contract.Tracks is null ? null : one.Member is IMethodSymbol method ? ResultTypes.Of(method) : (one.Member as IPropertySymbol)?.Type))
-        .OfType<INamedTypeSymbol>().Where(static type => !IsOfFramework(type));
+    private static IEnumerable<ITypeSymbol> HandedOut(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) =>
+        Outputs(marked).OfType<INamedTypeSymbol>().Where(static type => !IsSystem(type));
 
-    private static bool IsOfFramework(ITypeSymbol type) => type.ContainingNamespace?.ToDisplayString().StartsWith("System", StringComparison.Ordinal) == true;
+    /// <summary>What marked members hand out or take over, also within the framework's collections and tuples where it is the one thing in them that is not the framework's.</summary>
+    private static IEnumerable<ITypeSymbol> HandedOver(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => Outputs(marked)
+        .Concat(marked.SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Owns is not null)).Select(static parameter => parameter.Type))
+        .OfType<ITypeSymbol>().Select(OnlyOwnIn).OfType<ITypeSymbol>().Where(static type => !AcceptedTypes.MentionsTypeParameter(type));
+
+    /// <summary>The type of one argument for the parameter: of <c>params Page[]</c> and <c>Page?</c> a page.</summary>
+    private static ITypeSymbol OneOf(IParameterSymbol parameter) =>
+        (parameter.IsParams || parameter.Type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T ? ElementOf(parameter.Type) : null) ?? parameter.Type;
+
+    private static IEnumerable<ITypeSymbol?> Outputs(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => marked
+        .SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Tracks is not null).Select(static parameter => parameter.Type)
+            .Append(one.Contract.Tracks is null ? null : one.Member is IMethodSymbol method ? ResultTypes.Of(method) : (one.Member as IPropertySymbol)?.Type));
 
     /// <summary>Types with a release half; a parameter that takes many, <c>params Page[]</c>, gives one to each.</summary>
     public static AcceptedTypes Releasable(Compilation compilation, ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, AcceptedTypes reportable) => Collect(
@@ -38,7 +50,7 @@ internal static class MarkedMembers
     private static ITypeSymbol? ElementOf(ITypeSymbol type) => type switch
     {
         IArrayTypeSymbol array => array.ElementType,
-        INamedTypeSymbol { TypeArguments: [var element] } when IsOfFramework(type) => element,
+        INamedTypeSymbol { TypeArguments: [var element] } when IsSystem(type) => element,
         _ => null,
     };
 
@@ -59,6 +71,8 @@ internal static class MarkedMembers
                 continue;
             names.AddMember(name, RoleOf(member, contract), member is IMethodSymbol { MethodKind: MethodKind.Constructor });
             AddPrimaryParameters(names, member, contract);
+            if (contract.Tracks is not null && ImplicitUses.StandInFor(member) is { } standIn)
+                names.AddMember(standIn, MentionRole.Copy);
 
             // Who sets the counter of an owned array changes what it holds. A public property's name, `Count`, is too common to look for.
             if (contract.Owns is not null && FillCounters.Of(member) is (IFieldSymbol or { DeclaredAccessibility: Accessibility.Private }) and var counter)
@@ -120,8 +134,11 @@ internal static class MarkedMembers
             var parameters = ParametersOf(member);
             for (var ordinal = 0; ordinal < parameters.Length; ordinal++)
             {
-                if (meansParameter(contract.Parameter(ordinal)))
-                    AddType(parameters[ordinal].Type);
+                if (!meansParameter(contract.Parameter(ordinal)))
+                    continue;
+                AddType(parameters[ordinal].Type);
+                if (OneOf(parameters[ordinal]) is var one && !ReferenceEquals(one, parameters[ordinal].Type))
+                    AddType(one);
             }
 
             if (!meansReceiver(contract))

@@ -58,7 +58,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         var results = reporting.Concat(disposing).Distinct<IMethodSymbol>(SymbolEqualityComparer.Default).ToDictionary(m => m, m => ResultOf(type, m, owned), (IEqualityComparer<IMethodSymbol>)SymbolEqualityComparer.Default);
         foreach (var member in owned)
         {
-            if (results.Values.Any(r => r is null) || reporting.Any(m => results[m]![member] == Discharge.Always))
+            if (results.Values.Any(r => r is null) || reporting.Any(m => results[m]![member] == Discharge.Always && StandsForDisposal(m, disposing)))
                 continue;
             var failing = disposing.Where(m => results[m]![member] != Discharge.Always).ToArray();
             if (disposing.Length > 0 && failing.Length == 0 || LeavesDisposal(type, member) || IsDischargedInHalves(type, member, reporting, disposing))
@@ -74,22 +74,26 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         }
     }
 
+    /// <summary>A member that reports the object does; one that only releases it, where no disposal goes by without it.</summary>
+    private bool StandsForDisposal(IMethodSymbol marked, IMethodSymbol[] disposing) => context.Contracts.For(marked).ReportsReceiver is not null ||
+        disposing.Contains(marked, SymbolEqualityComparer.Default) || disposing.All(disposal => context.Graphs.NamesReachedFrom(disposal).Contains(marked.Name));
+
     /// <summary>The object stands for its copy: a member that is marked so reports it, and the disposal releases it.</summary>
     private bool IsDischargedInHalves(INamedTypeSymbol type, ISymbol member, IMethodSymbol[] marked, IMethodSymbol[] disposing)
     {
         var releasing = marked.Where(method => context.Contracts.For(method).ReleasesReceiver).Concat(disposing).ToArray();
         return marked.Any(method => context.Contracts.For(method).ReportsReceiver is not null && Does(method, copy => copy is { IsOwned: false, IsPending: false })) &&
-               releasing.Length > 0 && releasing.All(method => Does(method, copy => (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0));
+               releasing.Length > 0 && releasing.All(method => Does(method, copy => (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0 || copy.Release.HasFlag(ReleaseStates.AsNumber)));
 
         bool Does(IMethodSymbol method, System.Func<CopyObject, bool> part) => new OwnerAnalysis(context, part).ResultOf(type, method, [member])?[member] == Discharge.Always;
     }
 
-    /// <summary>An override does what the member it replaces does for the fields of the base: <c>base.Dispose()</c>, or the same itself.</summary>
+    /// <summary>An override, or a member that hides another, does what the member it replaces does for the fields of the base: <c>base.Dispose()</c>, or the same itself.</summary>
     private IEnumerable<Finding> CheckInherited(INamedTypeSymbol type, ISymbol[] inherited)
     {
-        foreach (var member in DisposingMembers(type).Where(m => m.IsOverride && SymbolEqualityComparer.Default.Equals(m.ContainingType, type)))
+        foreach (var member in DisposingMembers(type).Where(m => SymbolEqualityComparer.Default.Equals(m.ContainingType, type)))
         {
-            if (member.OverriddenMethod is not { IsAbstract: false, DeclaringSyntaxReferences.Length: > 0 } replaced ||
+            if ((member.OverriddenMethod ?? DisposingMembers(type.BaseType!).FirstOrDefault(hidden => IsNamed(member, hidden.Name))) is not { IsAbstract: false, DeclaringSyntaxReferences.Length: > 0 } replaced ||
                 ResultOf(type.BaseType!, replaced, inherited) is not { } before || ResultOf(type, member, inherited) is not { } now)
             {
                 continue;
@@ -184,7 +188,13 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         {
             // A member that only throws is not written yet.
             var result = evaluator.Run(frame, new[] { begin });
-            var exits = result.Normal.Count == 0 ? [] : result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false }).Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit).Select(exit => exit.State)).ToList();
+            var normal = result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false });
+
+            // A report takes effect where it returns, and with the answer that it names.
+            var reports = Evaluator.IsDisposal(method) ? null : context.Contracts.For(method).ReportsReceiver;
+            var exits = result.Normal.Count == 0 ? []
+                : reports is { When: var when } ? normal.Where(exit => when is null || exit.Get(Variable.Result(frame)) is not { } answer || Assumptions.Decide(exit, answer) != !when).ToList()
+                : normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit || context.Options.AllExceptions).Select(exit => exit.State)).ToList();
             foreach (var member in members)
                 results[member] = Judge(type, method, member, exits);
         }

@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Flow;
 
 /// <summary>
 /// Primary constructors that take a copy over and only look at it: no owned field begins with the parameter, and no member does more than read from it.
-/// A primary constructor has no body to follow; a member that passes the parameter anywhere is given the benefit of the doubt.
+/// A primary constructor has no body to follow; a member that passes the parameter where it might be kept is given the benefit of the doubt.
 /// </summary>
 internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
 {
@@ -60,6 +60,9 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
         passedToBase.OriginalDefinition is var parameter && parameter.ContainingSymbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken) is { } declaration &&
         declaration is not RecordDeclarationSyntax && IsOnlyLookedAt(declaration, parameter);
 
+    /// <summary>Nothing comes back of what it is passed, and it is no collection that might be owned.</summary>
+    private static bool OnlyBorrows(IMethodSymbol callee) => callee is { ReturnsVoid: true, MethodKind: MethodKind.Ordinary } && (!IsSystem(callee.ContainingType) || callee.ContainingType.Name is "Console" or "Debug" or "GC");
+
     /// <summary>The parameter is compared, or something of it is read that does not go to a report: <c>_count = batch.Count</c>.</summary>
     private bool IsLook(IOperation reference)
     {
@@ -78,7 +81,7 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
                     var contract = context.Contracts.For(passed.ContainingSymbol).Parameter(passed.Ordinal);
                     if (contract.Reports is not null || contract.Owns is not null || contract.Releases || Evaluator.IsPrivate(passed.ContainingSymbol))
                         return false;
-                    isRead |= parent.Parent is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Constructor } && IsOnlyLookedAt(passed);
+                    isRead |= parent.Parent is IInvocationOperation { TargetMethod: var callee } && (callee.MethodKind == MethodKind.Constructor ? IsOnlyLookedAt(passed) : OnlyBorrows(callee));
                     break;
                 case IConversionOperation or IParenthesizedOperation or IConditionalAccessOperation:
                     break;

@@ -11,7 +11,7 @@ internal static class PlainTypes
         null or { SpecialType: SpecialType.System_Byte } => false,
         { SpecialType: SpecialType.System_String or SpecialType.System_Boolean or SpecialType.System_Char or SpecialType.System_DateTime } or { TypeKind: TypeKind.Enum } => true,
         IArrayTypeSymbol array => IsPlain(array.ElementType),
-        INamedTypeSymbol { TypeArguments: { IsEmpty: false } arguments } generic => IsOfFramework(generic) && arguments.All(IsPlain),
+        INamedTypeSymbol { TypeArguments: { IsEmpty: false } arguments } generic => IsSystem(generic) && arguments.All(IsPlain),
         _ => NumericTypes.IsNumeric(type),
     };
 
@@ -20,12 +20,4 @@ internal static class PlainTypes
         ResultTypes.IsPlainValue(type) || type.TypeKind == TypeKind.Enum || type.SpecialType is SpecialType.System_Char or SpecialType.System_DateTime ||
         type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T, TypeArguments: [var underlying] } && IsScalar(underlying) ||
         type is { Name: "DateTimeOffset" or "DateOnly" or "TimeOnly" or "TimeSpan" or "Guid", ContainingNamespace: { Name: "System", ContainingNamespace.IsGlobalNamespace: true } };
-
-    private static bool IsOfFramework(INamedTypeSymbol type)
-    {
-        var space = type.ContainingNamespace;
-        while (space?.ContainingNamespace is { IsGlobalNamespace: false } outer)
-            space = outer;
-        return space?.Name == "System";
-    }
 }

@@ -1,3 +1,6 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
 namespace MemTrace.Analyzers.Contracts.Gate;
 
 /// <summary>What stands in the source where a member is used without its name.</summary>
@@ -5,6 +8,18 @@ internal static class ImplicitUses
 {
     /// <summary>Any body may use it: an operator, a conversion, a deconstruction.</summary>
     public const string Everywhere = "everywhere";
+
+    /// <summary>
+    /// The name that stands for a use which the compiler writes: <c>with</c> calls a record's copy constructor, a collection expression a constructor or a builder, and a deconstruction reads positional properties.
+    /// </summary>
+    public static string? StandInFor(ISymbol member) => member switch
+    {
+        IMethodSymbol { MethodKind: MethodKind.Constructor, ContainingType.IsRecord: true, Parameters: [var original] } when SymbolEqualityComparer.Default.Equals(original.Type, member.ContainingType) => "with",
+        IMethodSymbol { MethodKind: MethodKind.Constructor, Parameters.IsEmpty: true } when member.ContainingType.AllInterfaces.Any(type => type.SpecialType == SpecialType.System_Collections_IEnumerable) => "this[]",
+        IMethodSymbol { IsStatic: true } builder when builder.ReturnType.GetAttributes().Any(a => a is { AttributeClass.Name: "CollectionBuilderAttribute", ConstructorArguments: [_, var name] } && builder.Name.Equals(name.Value)) => "this[]",
+        IPropertySymbol { ContainingType.IsRecord: true, DeclaringSyntaxReferences: [var declared] } when declared.GetSyntax() is ParameterSyntax => "Deconstruct",
+        _ => null,
+    };
 
     /// <summary>The keywords, or single characters, by which the member is used; none for most members.</summary>
     public static IEnumerable<string> Of(string memberName) => memberName switch

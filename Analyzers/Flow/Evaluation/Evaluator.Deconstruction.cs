@@ -36,6 +36,8 @@ internal sealed partial class Evaluator
     /// <summary>The value taken apart as far as the target's tuples go.</summary>
     private Value Deconstructed(Value value, IOperation target, DeconstructionInfo info, IOperation at)
     {
+        if (info.Conversion?.MethodSymbol is { } converter && Contracts.For(converter).Tracks is { } tracks && !S.IsDead)
+            return Acquire(converter.ReturnType, tracks, at, converter, place: target.Syntax);
         if (target is not ITupleOperation tuple || S.IsDead)
             return value;
         var parts = value is TermValue { Kind: TermKind.Tuple } known && known.Arguments.Length >= tuple.Elements.Length
@@ -61,7 +63,7 @@ internal sealed partial class Evaluator
             var properties = parameters.Select(p => method.ContainingType.GetMembers(p.Name).OfType<IPropertySymbol>().FirstOrDefault()).ToArray();
             return properties.Any(p => p is null)
                 ? null
-                : new TermValue(TermKind.Tuple, null, properties.Select(p => ReadMember(value, p!, p!.Type, at)).ToImmutableArray());
+                : new TermValue(TermKind.Tuple, null, properties.Select((p, i) => Contracts.For(p).Tracks is { } tracks ? Acquire(p!.Type, tracks, at, p, p.Name, places[i]) : ReadMember(value, p!, p!.Type, at)).ToImmutableArray());
         }
 
         var contract = Contracts.For(method);

@@ -110,9 +110,11 @@ internal sealed partial class Evaluator
                 if (ReadKnownProperty(property, value) is { } known)
                     return known;
                 Use(value, subpattern);
+                if (IsUnwrapped(value, property.Instance, property.Property.Type))
+                    return value;
                 return TupleElement(value, property.Property) ?? ReadThrough(property.Property, value, property, ImmutableArray<Value>.Empty) ?? ReadMember(value, property.Property, property.Property.Type, property);
             case IFieldReferenceOperation field:
-                return TupleElement(value, field.Field) ?? ReadMember(value, field.Field, field.Field.Type, field);
+                return IsUnwrapped(value, field.Instance, field.Field.Type) ? value : AskWrapper(value, field) ?? TupleElement(value, field.Field) ?? ReadMember(value, field.Field, field.Field.Type, field);
             default:
                 return Unknown(subpattern);
         }

@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
         var instance = operation.Instance is null ? null : values[0];
         var arguments = operation.Arguments.Select((a, i) => (Argument: a, Value: values[i + 1])).ToArray();
         var contract = Contracts.For(property);
-        if (property.GetMethod is { } marked && contract.Parameters.Any(parameter => parameter is { Reports: not null } or { Releases: true } or { Owns: not null }))
+        if (property.GetMethod is { } marked && (ActsBy(Contracts.For(marked)) || contract.Parameters.Any(parameter => parameter.Owns is not null)))
             return CallByContract(marked, operation, instance, [.. arguments.Select(a => new Passed(a.Argument.Parameter?.Ordinal ?? 0, a.Value, a.Argument))], property.Type);
         if (contract.Tracks is { } tracks)
         {
@@ -94,7 +94,9 @@ internal sealed partial class Evaluator
 
     private bool StoreByContract(IPropertyReferenceOperation indexer, Value value, IOperation at)
     {
-        if (Contracts.For(indexer.Property).Owns is not { } owns || indexer.Property.SetMethod is { } setter && IsOwnSetter(setter) && HasBody(setter))
+        if (Contracts.For(indexer.Property).Owns is not { } owns)
+            return ActsBy(Contracts.For(indexer.Property.SetMethod)) && SetByContract(indexer.Property, EvaluateEach(indexer.Arguments.Select(argument => argument.Value).Prepend(indexer.Instance!))[0], value, at);
+        if (indexer.Property.SetMethod is { } setter && IsOwnSetter(setter) && HasBody(setter))
             return false;
         Evaluate(indexer.Instance);
         Move(value, owns.Portion, at.Syntax.GetLocation());
@@ -116,6 +118,19 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>Calls a setter that is marked, or whose value is; false of any other.</summary>
+    private bool SetByContract(IPropertySymbol property, Value? instance, Value value, IOperation at)
+    {
+        if (property.SetMethod is not { } setter || !ActsBy(Contracts.For(setter)))
+            return false;
+        CallByContract(setter, at, instance, [new Passed(setter.Parameters.Length - 1, value, at is IAssignmentOperation { Value: var passed } ? passed : at)], setter.ReturnType);
+        return true;
+    }
+
+    /// <summary>An accessor does something to its object, or to what it is passed, as a method would.</summary>
+    private static bool ActsBy(MemberContract accessor) =>
+        accessor is { ReportsReceiver: not null } or { ReleasesReceiver: true } or { ChangesReceiver: true } || accessor.Parameters.Any(parameter => parameter is { Reports: not null } or { Releases: true });
+
     private void AssignProperty(IPropertyReferenceOperation operation, Value value, IOperation at)
     {
         var property = operation.Property;
@@ -129,11 +144,8 @@ internal sealed partial class Evaluator
             return;
         }
 
-        if (property.SetMethod is { } marked && contract.Owns is null && Contracts.For(marked).Parameter(0) is { Reports: not null } or { Releases: true })
-        {
-            CallByContract(marked, at, instance, [new Passed(0, value, at is IAssignmentOperation { Value: var passed } ? passed : at)], marked.ReturnType);
+        if (contract.Owns is null && SetByContract(property, instance, value, at))
             return;
-        }
 
         if (contract.Owns is { } owns && !IsOwnField(property))
         {
@@ -185,18 +197,18 @@ internal sealed partial class Evaluator
         var property = operation.Property;
         switch (property.Name)
         {
-            case "Count" or "Length" or "LongLength" when Contracts.For(property).Bytes is null && SizeOf(instance) is { } size:
-                Use(instance, operation);
-                return size;
+            case var _ when ReadSize(instance, property, operation) is { } told:
+                return told;
             case "Length" when instance is ConstantValue { Content: string text }:
                 return new ConstantValue((long)text.Length);
-            case "IsEmpty" when SizeOf(instance) is { } size:
-                Use(instance, operation);
-                return Equality(size, Value.Zero);
             case "IsEmpty" when Assumptions.IsPlain(instance) && IsSystem(property.ContainingType) && property.ContainingType.GetMembers("Length").OfType<IPropertySymbol>().FirstOrDefault() is { } length:
                 return Equality(ReadMember(instance, length, length.Type, operation), Value.Zero);
             case "IsReported" when S.Object<CopyObject>(instance) is { IsBorrowed: false, IsMany: false, IsImprecise: false } asked && IsReported(asked) is { } isReported:
                 return Value.Boolean(isReported);
+            case "IsDefault" when IsSystem(property.ContainingType) && S.Object<ContainerObject>(instance) is not null && SizeOf(instance) is { } size:
+                return And(Equality(size, Value.Zero), AsFound(instance, property));
+            case var _ when AskWrapper(instance, operation) is { } hasCopy:
+                return hasCopy;
             case "IsDefaultOrEmpty" when SizeOf(instance) is { } size:
                 return Equality(size, Value.Zero);
             case "Current" when instance is TermValue { Kind: TermKind.Enumerator, Data: int id }:

@@ -89,9 +89,11 @@ internal sealed partial class Evaluator
             else
             {
                 value = new UnknownValue(Ids.Of(frame, place, "parameter"));
-                if (IsNumeric(parameter.Type))
+
+                // Beside copies of the member's own, an `object` is one of several messages that it handles alike.
+                if (IsNumeric(parameter.Type) || (OnlyBorrows && Context.Shapes.MayBeReported(parameter)))
                     _parameterOrigins[value] = parameter;
-                else if (IsPrivate(method))
+                if (!IsNumeric(parameter.Type) && IsPrivate(method))
                     _callers.Add(value);
             }
 
@@ -127,7 +129,7 @@ internal sealed partial class Evaluator
     {
         if (frame.Method is not { } method)
             return true;
-        var meant = ExtensionBlocks.PassedTo(method).Where(p => Context.Shapes.HoldsOrCounts(p.Type));
+        var meant = ExtensionBlocks.PassedTo(method).Where(Context.Shapes.MayBeReported);
         _onTheWay = ParameterReach.OnTheWay(Context, method, frame.Body, meant);
         return _onTheWay.Count > 0;
     }
@@ -194,6 +196,9 @@ internal sealed partial class Evaluator
             return;
         if (tracks is { } contract)
         {
+            // What a query makes of the entries of a copy that is done with is another copy.
+            if (IsProjected(value) && S.Object<CopyObject>(Underlying(value)) is { IsPending: false })
+                return;
             Move(value, contract.Portion, at);
             return;
         }
@@ -434,7 +439,7 @@ internal sealed partial class Evaluator
             var outcome = thrown is not null ? !copy.Site.When : answer is null ? null : Assumptions.Decide(state, answer);
 
             // An answer that is computed at the end, and has nothing to do with what became of the copy, may be either.
-            if (outcome is null && answer is not null && IsTakenOver(copy) && !copy.IsImprecise && answer is not TermValue { Kind: TermKind.Fault } && !IsOfLocal(state.LeftAt))
+            if (outcome is null && answer is not null && IsTakenOver(copy) && !copy.IsImprecise && answer is not TermValue { Kind: TermKind.Fault })
                 outcome = !copy.Site.When;
             if (outcome is null || outcome == copy.Site.When)
                 continue;
@@ -446,8 +451,6 @@ internal sealed partial class Evaluator
 
             state.RemoveObject(copy.Id);
         }
-
-        static bool IsOfLocal(SyntaxNode? result) => result is IdentifierNameSyntax or PrefixUnaryExpressionSyntax { Operand: IdentifierNameSyntax };
     }
 
     /// <summary>Something was done of what the contract takes over: a portion reported or passed on, or, of a copy that came reported, <c>[OwnsMemory(None, When = true)]</c>, its release.</summary>
@@ -456,7 +459,11 @@ internal sealed partial class Evaluator
         : AmountValue.Split(copy.Site.Portion).Any(portion => (copy[portion] & (PortionStates.AnyReport | PortionStates.Moved | PortionStates.Owned)) != 0);
 
     public bool IsDischarging(Frame frame) =>
-        frame.FollowsDisposal || (frame.Method is { } method && (IsDisposal(method) && method.Name != "Close" || Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }));
+        frame.FollowsDisposal || (frame.Method is { } method && (IsDisposal(method) && method.Name != "Close" || Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true } || DischargesOwner(method)));
+
+    /// <summary><c>static void Free([ReleasesMemory] Page page)</c>, where a page owns copies.</summary>
+    private bool DischargesOwner(IMethodSymbol method) =>
+        method.Parameters.Any(parameter => Contracts.For(method).Parameter(parameter.Ordinal) is { Reports: not null } or { Releases: true } && parameter.Type is INamedTypeSymbol owner && OwnedFieldsOf(owner).Any());
 
     private static Location EndOf(Frame frame)
     {

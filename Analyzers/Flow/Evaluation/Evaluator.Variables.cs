@@ -21,6 +21,10 @@ internal sealed partial class Evaluator
         NoteThere(operation.Instance, instance);
         if (instance is not null && TupleElement(instance, operation.Field) is { } element)
             return element;
+        if (S.Object<CopyObject>(instance) is { Whole: 0 } && S.Get(Variable.Of(instance, operation.Field)) is null && ReadSize(instance, operation.Field, operation) is { } size)
+            return size;
+        if (AskWrapper(instance, operation) is { } hasCopy)
+            return hasCopy;
         if (IsUnwrapped(instance, operation.Instance, operation.Field.Type))
             return instance!;
         if (ViewOfEntries(instance, operation.Field, operation.Field.Type, operation) is { } entries)
@@ -102,6 +106,8 @@ internal sealed partial class Evaluator
                     .Aggregate(AmountValue.Empty, (sum, amount) => AmountValue.Plus(sum, amount));
             case TermValue { Kind: TermKind.Slice } slice:
                 return BytesOf(slice[0], portion, member, at) is AmountValue amountOfSlice ? amountOfSlice.AsPart(RangeOf(slice)) : Unknown(at);
+            case TermValue { Kind: TermKind.This } when OwnedByThis(at) is { } owned:
+                return BytesOf(owned, portion, member, at);
             case ConstantValue { IsNull: true } when !member.IsStatic && member.ContainingType.IsReferenceType:
                 // Nothing has no bytes to read: a null reference is no path.
                 S.IsDead = true;

@@ -158,17 +158,21 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return CallPointer(called);
             case IObjectCreationOperation creation:
                 return EvaluateCreation(creation);
+            case ITypeParameterObjectCreationOperation { Type: { } open } when Bound(open, Frame) is var made && IsSystem(made) && Context.Shapes.Of(made).Kind == ShapeKind.Collection:
+                return MakeContainer(operation.Syntax, []);
             case IDelegateCreationOperation creation:
                 if (creation.Target is IFlowAnonymousFunctionOperation lambda && creation.Type is INamedTypeSymbol delegateType)
                     DelegateTypes[lambda.Symbol] = delegateType;
                 else if (creation is { Target: IMethodReferenceOperation { Method: var named }, Type: INamedTypeSymbol taking } && TakesOverFor(named, taking))
                     DelegateTypes[named.OriginalDefinition] = taking;
+                else if (creation.Target.Type is INamedTypeSymbol { DelegateInvokeMethod: { } wrapped } && Contracts.For(wrapped) != MemberContract.None)
+                    return new TermValue(TermKind.Closure, wrapped, Evaluate(creation.Target));
                 return Evaluate(creation.Target);
             case IFlowAnonymousFunctionOperation function:
                 Context.Graphs.Register(Frame.Graph, function);
                 NoteSurroundings(function.Symbol);
                 return Closure(function.Symbol);
-            case IMethodReferenceOperation { Method.MethodKind: MethodKind.DelegateInvoke } invoke:
+            case IMethodReferenceOperation { Method.MethodKind: MethodKind.DelegateInvoke } invoke when Contracts.For(invoke.Method) == MemberContract.None:
                 return Evaluate(invoke.Instance);
             case IMethodReferenceOperation method:
                 return method.Instance is null || method.Method.MethodKind == MethodKind.LocalFunction
@@ -373,10 +377,10 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
     private Value IsType(Value value, ITypeSymbol type, ITypeSymbol? staticType, bool negated)
     {
         type = Bound(type, Frame);
-        // A copy is what it was made as, whatever the variable's type.
-        if (S.Object<CopyObject>(value) is { IsBorrowed: false } copy)
-            staticType = copy.Site.Type;
 
+        // A copy is what it was made as, whatever the variable's type, unless that only wraps it.
+        if (S.Object<CopyObject>(value) is { IsBorrowed: false } copy)
+            staticType = staticType is null || IsOpen(staticType) || Context.Compilation.ClassifyCommonConversion(copy.Site.Type, staticType) is { Exists: true, IsUserDefined: false } ? copy.Site.Type : staticType;
         else if (FoundToBe(value) is { } found)
             staticType = found;
 

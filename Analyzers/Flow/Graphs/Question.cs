@@ -35,7 +35,7 @@ internal sealed record Question(string Name)
 
     /// <summary>The question whose answer decides whether the call does anything: <c>ids.Remove(id)</c> asks whether it is there.</summary>
     public static Question? SettledBy(IMethodSymbol method) =>
-        method is { Name: "Add" or "Remove" or "TryAdd", ReturnType.SpecialType: SpecialType.System_Boolean, ContainingType: { } type } && IsOfFramework(type) && !IsOfOthers(type)
+        method is { Name: "Add" or "Remove" or "TryAdd", ReturnType.SpecialType: SpecialType.System_Boolean, ContainingType: { } type } && IsSystem(type) && !IsOfOthers(type)
             ? new Question(type.TypeArguments.Length == 2 ? "ContainsKey" : "Contains")
             : null;
 
@@ -63,7 +63,7 @@ internal sealed record Question(string Name)
 
     private static Question? Of(IMethodSymbol method)
     {
-        if (method.ContainingType is not { } type || !IsOfFramework(type) || IsOfOthers(type))
+        if (method.ContainingType is not { } type || !IsSystem(type) || IsOfOthers(type))
             return null;
         return method.Name switch
         {
@@ -87,14 +87,6 @@ internal sealed record Question(string Name)
 
     /// <summary>A collection of its own each time, which may be changed where it is kept: <c>ids.Where(…).ToList().Count</c></summary>
     private static bool MakesAnother(IMethodSymbol method) => method.ContainingType.Name == "Enumerable" && method.Name.StartsWith("To", StringComparison.Ordinal);
-
-    private static bool IsOfFramework(ISymbol type)
-    {
-        var space = type.ContainingNamespace;
-        while (space is { IsGlobalNamespace: false, ContainingNamespace.IsGlobalNamespace: false })
-            space = space.ContainingNamespace;
-        return space?.Name == "System";
-    }
 
     /// <summary>Other threads, or other processes, change it at any time.</summary>
     public static bool IsOfOthers(ISymbol type) =>

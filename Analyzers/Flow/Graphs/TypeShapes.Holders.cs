@@ -20,8 +20,8 @@ internal sealed partial class TypeShapes
     /// A collection of what is only known to be disposable holds copies.
     /// </summary>
     public Shape OfOwned(ITypeSymbol type) =>
-        !Of(type).HasCopies && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape
-        : !Of(type).HasCopies && Evaluator.IsSystem(type) && SequenceElement(type) is { Name: nameof(System.IDisposable) or "IAsyncDisposable" } disposed ? new Shape(ShapeKind.Collection, type, OfMarked(disposed), [])
+        (!Of(type).HasCopies || (Of(type).Kind != ShapeKind.Copy && IsOwner(type))) && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape
+        : !Of(type).HasCopies && IsSystem(type) && SequenceElement(type) is { Name: nameof(System.IDisposable) or "IAsyncDisposable" } disposed ? new Shape(ShapeKind.Collection, type, OfMarked(disposed), [])
         : OfMarked(type);
 
     /// <summary>The fields, properties and captured parameters in which an object of the type has copies that it does not own itself.</summary>
@@ -38,6 +38,9 @@ internal sealed partial class TypeShapes
         var parts = stored[false].Where(member => !IsLink(member, type)).Select(member => (member.Name, Shape: plain!.Find(member.HeldType(), depth + 1))).Where(part => part.Shape.HasCopies).ToImmutableArray();
         return parts.IsEmpty && !stored[true].Any() ? Empty(type) : new Shape(ShapeKind.Holder, type, null, parts);
     }
+
+    /// <summary>It answers for its copies itself, also where it shows them as a sequence.</summary>
+    private bool IsOwner(ITypeSymbol type) => !type.IsRecord && StoredIn(type).Any(member => contracts.For(member).Owns is not null);
 
     private static bool IsLink(ISymbol member, ITypeSymbol type) => SymbolEqualityComparer.Default.Equals(member.HeldType(), type);
 

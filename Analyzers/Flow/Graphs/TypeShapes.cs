@@ -82,21 +82,53 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
     /// <summary>A value of the type can hold a copy or count bytes: all that a report takes.</summary>
     public bool HoldsOrCounts(ITypeSymbol? type) => NumericTypes.IsNumeric(type) || Of(type).HasCopies;
 
+    /// <summary>Whether what the parameter is passed may come to a report, as it is or by a cast: <c>trace.Report((Batch)state)</c>.</summary>
+    public bool MayBeReported(IParameterSymbol parameter) => HoldsOrCounts(parameter.Type) || parameter.Type.SpecialType == SpecialType.System_Object;
+
     /// <summary>The shape of what a marked member hands out: where nothing inside qualifies, the innermost value itself.</summary>
-    public Shape OfMarked(ITypeSymbol type)
+    /// <param name="type">What it hands out.</param>
+    /// <param name="argument">A type that is a copy for this member, whatever it is elsewhere.</param>
+    public Shape OfMarked(ITypeSymbol type, ITypeSymbol? argument = null)
     {
         var shape = Of(type);
+
+        // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
+        argument ??= IsSystem(type) && TaskResult(type) is null ? OnlyOwnIn(type) : null;
+        if (!shape.HasCopies && argument is not null)
+            shape = new TypeShapes(contracts, isReleased: true) { Argument = argument }.Of(type);
         if (shape.HasCopies)
             return shape;
         if (TaskResult(type) is { } result)
             return new Shape(ShapeKind.Task, type, OfMarked(result), ImmutableArray<(string, Shape)>.Empty);
-        return new Shape(ShapeKind.Copy, type, null, ImmutableArray<(string, Shape)>.Empty);
+        return new Shape(ShapeKind.Copy, WrappedIn(type) ?? type, null, ImmutableArray<(string, Shape)>.Empty);
+    }
+
+    private ITypeSymbol? Argument { get; init; }
+
+    /// <summary>The one copy that a type shows which is none itself, and owns none: the value of a <c>Result&lt;Batch&gt;</c>. The wrapper is another name for it.</summary>
+    public ITypeSymbol? WrappedIn(ITypeSymbol type)
+    {
+        var members = IsSystem(type) ? [] : type.SelfAndBases().SelectMany(part => part.GetMembers()).Where(member => member is IFieldSymbol or IPropertySymbol { IsIndexer: false } && !member.IsStatic).ToArray();
+        return !members.Any(member => contracts.For(member) != MemberContract.None) &&
+               members.Where(member => member.DeclaredAccessibility != Accessibility.Private).Select(member => Of(member.HeldType())).Where(shape => shape.HasCopies).ToArray() is [{ Kind: ShapeKind.Copy } only]
+            ? only.Type
+            : null;
+    }
+
+    /// <summary>The records that an abstract type stands for, where they are declared within it or beside it and some of them have copies; else none.</summary>
+    public ImmutableArray<INamedTypeSymbol> CasesOf(INamedTypeSymbol type)
+    {
+        var cases = type.GetTypeMembers().Concat(((INamespaceOrTypeSymbol)type.ContainingSymbol).GetTypeMembers())
+            .Select(one => one.Arity > 0 && one.Arity == type.Arity ? one.Construct([.. type.TypeArguments]) : one).Where(one => !one.IsAbstract && one.SelfAndBases().Contains(type, SymbolEqualityComparer.Default)).ToImmutableArray();
+        return cases.All(one => one.IsRecord && Of(one).Kind is ShapeKind.None or ShapeKind.Tuple) && cases.Any(one => Of(one).HasCopies) ? cases : [];
     }
 
     private static Shape Empty(ITypeSymbol type) => new(ShapeKind.None, type, null, ImmutableArray<(string, Shape)>.Empty);
 
     private Shape Find(ITypeSymbol type, int depth)
     {
+        if (SymbolEqualityComparer.Default.Equals(type, Argument) && !PlainTypes.IsScalar(type))
+            return new Shape(ShapeKind.Copy, type, null, []);
         if (depth > MaximumDepth || type.TypeKind is TypeKind.Error or TypeKind.Dynamic || type.SpecialType is SpecialType.System_String or SpecialType.System_Object)
             return Empty(type);
         if (contracts.IsReportable(type) || (isReleased && contracts.HasReleaseHalf(type)))
@@ -106,7 +138,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     /// <summary>A collection, task or tuple of the framework, or a record without a release of its own: who reports it reports the copies in it.</summary>
     private bool OnlyCarries(ITypeSymbol type) =>
-        Evaluator.IsSystem(type) || (type.IsRecord && !contracts.HasReleaseHalf(type));
+        IsSystem(type) || (type.IsRecord && !contracts.HasReleaseHalf(type));
 
     private bool HasSingleCopies(Shape shape) =>
         shape.Innermost is var inner && (inner.Kind == ShapeKind.Copy ? contracts.IsSingleCopy(inner.Type) : inner.Parts.Any(part => HasSingleCopies(part.Shape)));
@@ -116,12 +148,14 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
     {
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
             return Find(nullable.TypeArguments[0], depth + 1) with { MayBeNull = true };
-        if (TaskResult(type) is { } result)
+        if ((TaskResult(type) ?? ConfiguredResult(type)) is { } result)
             return Around(ShapeKind.Task, type, Find(result, depth + 1));
         if (type.IsTupleType && type is INamedTypeSymbol tuple)
             return OfParts(type, tuple.TupleElements.Select(e => (e.CorrespondingTupleField?.Name ?? e.Name, e.Type)), depth);
         if (type is IArrayTypeSymbol array)
             return Around(ShapeKind.Collection, type, Find(array.ElementType, depth + 1));
+        if (type is ITypeParameterSymbol generic)
+            return generic.ConstraintTypes.Select(constraint => Find(constraint, depth + 1)).FirstOrDefault(shape => shape.HasCopies) ?? Empty(type);
         if (type is not INamedTypeSymbol named)
             return Empty(type);
         if (InlineArray(named) is { } slots)
@@ -135,8 +169,8 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         if (named is { Name: "Tuple", ContainingNamespace.Name: "System" })
             return OfParts(type, named.TypeArguments.Select((item, i) => ("Item" + (i + 1), item)), depth);
         if (IsHolder(named))
-            return Around(ShapeKind.Collection, type, Find(named.TypeArguments[named.TypeArguments.Length - 1], depth + 1));
-        if (SequenceElement(named) is { } element)
+            return Around(ShapeKind.Collection, type, Find(ElementOf(named)!, depth + 1));
+        if (SequenceElement(named) is { } element && !(plain is not null && IsOwner(named)))
         {
             var inner = Find(element is INamedTypeSymbol { MetadataName: "KeyValuePair`2" } pair ? pair.TypeArguments[1] : element, depth + 1);
             return Around(IsLazy(named) ? ShapeKind.Sequence : ShapeKind.Collection, type, inner);
@@ -144,11 +178,12 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
         if (named.IsRecord)
         {
-            // What a property owns is the object's, not a part that goes where the record goes; what one computes is no part at all.
+            // What a property owns is the object's, not a part that goes where the record goes; what one computes, or copies anew, is no part at all.
             return OfParts(
                 type,
                 PropertiesOf(named)
-                    .Where(p => !p.IsStatic && !p.IsIndexer && IsStored(p) && contracts.For(p).Owns is null).Select(p => (p.Name, p.Type)),
+                    .Where(p => !p.IsStatic && !p.IsIndexer && IsStored(p) && contracts.For(p) is { Owns: null, Tracks: null }).Select(p => (p.Name, p.Type))
+                    .Concat(named.GetMembers().OfType<IFieldSymbol>().Where(f => f is { IsStatic: false, DeclaredAccessibility: not Accessibility.Private } && contracts.For(f).Owns is null).Select(f => (f.Name, f.Type))),
                 depth);
         }
 
@@ -183,20 +218,25 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             ? task.TypeArguments[0]
             : null;
 
+    private static ITypeSymbol? ConfiguredResult(ITypeSymbol type) =>
+        type is INamedTypeSymbol { MetadataName: "ConfiguredTaskAwaitable`1" or "ConfiguredValueTaskAwaitable`1", TypeArguments: [var result] } ? result : null;
+
     /// <summary>The type is a BCL container that is not itself enumerable: a channel, <c>Lazy</c>, a completion source, memory.</summary>
     private static bool IsHolder(INamedTypeSymbol type) =>
         type.OriginalDefinition.MetadataName is "Channel`1" or "Channel`2" or "ChannelWriter`1" or "ChannelReader`1" or "Lazy`1" or "TaskCompletionSource`1"
-            or "Memory`1" or "ReadOnlyMemory`1" or "Span`1" or "ReadOnlySpan`1" or "StrongBox`1" or "ThreadLocal`1" or "AsyncLocal`1" or "WeakReference`1" &&
-        type.ContainingNamespace.ToDisplayString().StartsWith("System", System.StringComparison.Ordinal);
+            or "Memory`1" or "ReadOnlyMemory`1" or "Span`1" or "ReadOnlySpan`1" or "StrongBox`1" or "ThreadLocal`1" or "AsyncLocal`1" or "WeakReference`1" && IsSystem(type);
 
     /// <summary>Of the containers, those that hold one value at most.</summary>
     public static bool HoldsOne(ITypeSymbol type) =>
-        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "AsyncLocal`1" or "WeakReference`1" &&
-        type.ContainingNamespace.ToDisplayString().StartsWith("System", System.StringComparison.Ordinal);
+        type.OriginalDefinition.MetadataName is "Lazy`1" or "TaskCompletionSource`1" or "StrongBox`1" or "AsyncLocal`1" or "WeakReference`1" && IsSystem(type);
 
     private static bool IsLazy(INamedTypeSymbol type) =>
         type.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_IEnumerable_T ||
-        type.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "IQueryable`1" or "ParallelQuery`1" or "IEnumerator`1" or "IAsyncEnumerator`1";
+        type.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "IQueryable`1" or "ParallelQuery`1" or "ConfiguredCancelableAsyncEnumerable`1" || IsEnumerator(type) ||
+        (type.TypeKind == TypeKind.Interface && type.AllInterfaces.Any(parent => parent.MetadataName == "IAsyncEnumerable`1"));
+
+    /// <summary>An enumerator that is known by its interface alone.</summary>
+    public static bool IsEnumerator(ITypeSymbol type) => type.TypeKind == TypeKind.Interface && type.SelfAndBases().Any(part => part.MetadataName is "IEnumerator`1" or "IAsyncEnumerator`1");
 
     /// <summary>What the slots of an inline array hold, and how many there are.</summary>
     public static (ITypeSymbol Element, long Length)? InlineArray(ITypeSymbol? type) =>
@@ -205,6 +245,9 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(f => !f.IsStatic) is { } slot
             ? (slot.Type, length)
             : null;
+
+    /// <summary>The element type of an enumerable, a span or another of the framework's containers.</summary>
+    public static ITypeSymbol? ElementOf(ITypeSymbol type) => type is INamedTypeSymbol named && IsHolder(named) ? named.TypeArguments[named.TypeArguments.Length - 1] : SequenceElement(type);
 
     /// <summary>The element type of an enumerable.</summary>
     public static ITypeSymbol? SequenceElement(ITypeSymbol type)
@@ -218,7 +261,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         foreach (var candidate in named.AllInterfaces.Insert(0, named))
         {
             if (candidate.OriginalDefinition.SpecialType is SpecialType.System_Collections_Generic_IEnumerable_T ||
-                candidate.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "IEnumerator`1" or "IAsyncEnumerator`1")
+                candidate.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "ConfiguredCancelableAsyncEnumerable`1" or "IEnumerator`1" or "IAsyncEnumerator`1")
             {
                 return candidate.TypeArguments[0];
             }

@@ -18,7 +18,7 @@ internal sealed class Borrowers(SemanticModel model, MemoryContracts contracts, 
     /// <param name="body">The body.</param>
     public bool MayPassOn(IMethodSymbol method, SyntaxNode body)
     {
-        if (!ExtensionBlocks.PassedTo(method).Any(p => shapes.HoldsOrCounts(p.Type)))
+        if (!ExtensionBlocks.PassedTo(method).Any(shapes.MayBeReported))
             return false;
         if (body.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
             return true;

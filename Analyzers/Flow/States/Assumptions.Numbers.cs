@@ -37,7 +37,7 @@ internal static partial class Assumptions
                 return BoundsAsComputed(state, computed);
             case TermValue { Kind: TermKind.Member } length when TextMeasuredBy(length) is { } text:
                 return LengthOf(state, text);
-            case TermValue { Kind: TermKind.Member, Data: IPropertySymbol { ContainingType: { } type } property } when type.ContainingNamespace?.ToDisplayString().StartsWith("System", StringComparison.Ordinal) == true:
+            case TermValue { Kind: TermKind.Member, Data: IPropertySymbol { ContainingType: { } type } property } when IsSystem(type):
                 return FrameworkRanges.Of(property);
             case AmountValue amount when (amount.Faults & AmountFaults.Lowered) == 0 && amount.Terms.All(t => t.Factor > 0):
                 return (0, amount.Terms.IsEmpty ? 0 : long.MaxValue);

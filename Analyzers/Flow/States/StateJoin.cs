@@ -157,6 +157,20 @@ internal static class StateJoin
         }
     }
 
+    /// <summary>Equal sets have one order: that in which their objects and unknowns were first met. Hash codes, which any change to a value's parts moves, decide only among those of the same.</summary>
+    private static ImmutableArray<Value> InFixedOrder(this IEnumerable<Value> values)
+    {
+        return values.OrderBy(FirstMet).ThenBy(value => value.GetHashCode()).ToImmutableArray();
+
+        static int FirstMet(Value value) => value switch
+        {
+            ReferenceValue reference => reference.Id,
+            UnknownValue unknown => unknown.Origin,
+            TermValue term => term.Arguments.Select(FirstMet).FirstOrDefault(number => number != 0),
+            _ => 0,
+        };
+    }
+
     /// <summary>One object that covers both.</summary>
     public static AbstractObject JoinObjects(AbstractObject left, AbstractObject right)
     {
@@ -194,15 +208,15 @@ internal static class StateJoin
                 {
                     IsMany = many,
                     IsNotNull = notNull,
-                    Items = one.Present.Union(other.Present).OrderBy(v => v.GetHashCode()).ToImmutableArray(),
-                    Beyond = one.Beyond.Union(other.Beyond).OrderBy(v => v.GetHashCode()).ToImmutableArray(),
+                    Items = one.Present.Union(other.Present).InFixedOrder(),
+                    Beyond = one.Beyond.Union(other.Beyond).InFixedOrder(),
                     IsExact = false,
                     Keyed = EquatableArray<KeyedItem>.Empty,
                     IsEmpty = one.IsEmpty == other.IsEmpty ? one.IsEmpty : null,
                     Segments = one.Segments.Equals(other.Segments) ? one.Segments : default,
                     Halves = one.Halves.Equals(other.Halves) ? one.Halves : default,
                     Version = Math.Max(one.Version, other.Version),
-                    Absent = one.Absent.Where(key => other.Absent.Contains(key)).OrderBy(key => key.GetHashCode()).ToImmutableArray(),
+                    Absent = one.Absent.Where(key => other.Absent.Contains(key)).InFixedOrder(),
                     Length = Equals(one.Length, other.Length) ? one.Length : null,
                     Filled = Equals(one.Filled, other.Filled) ? one.Filled : null,
                     Owner = one.Owner ?? other.Owner,
@@ -217,8 +231,8 @@ internal static class StateJoin
                     Position = Math.Max(one.Position, other.Position),
                     Current = Equals(one.Current, other.Current) ? one.Current : null,
                     Group = Equals(one.Group, other.Group) ? one.Group : null,
-                    Done = one.Done.Union(other.Done).OrderBy(v => v.GetHashCode()).ToImmutableArray(),
-                    ToCome = one.ToCome.Union(other.ToCome).OrderBy(v => v.GetHashCode()).ToImmutableArray(),
+                    Done = one.Done.Union(other.Done).InFixedOrder(),
+                    ToCome = one.ToCome.Union(other.ToCome).InFixedOrder(),
                     HasGroups = one.HasGroups || other.HasGroups,
                     Coverage = Coverage.Join(one.Coverage, other.Coverage),
                     HasKept = one.HasKept || other.HasKept,

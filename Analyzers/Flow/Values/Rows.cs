@@ -26,7 +26,7 @@ internal static class Rows
     public static Value Plus(Value one, Value other) => (one, other) switch
     {
         (AmountValue sum, AmountValue number) => AmountValue.Plus(sum, number),
-        (TermValue { Kind: TermKind.Tuple or TermKind.Task } row, TermValue another) when row.Kind == another.Kind =>
+        (TermValue { Kind: TermKind.Tuple or TermKind.Task } row, TermValue another) when row.Kind == another.Kind && row.Arguments.Length <= another.Arguments.Length =>
             new TermValue(row.Kind, row.Data, row.Arguments.Select((column, i) => Plus(column, another[i])).ToImmutableArray()),
         (_, AmountValue) => other,
         _ => one,

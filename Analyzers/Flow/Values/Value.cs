@@ -188,6 +188,9 @@ internal enum TermKind
     /// <summary>Among a delegate's arguments: private code returned a sequence that runs it; data is the <see cref="Making"/>.</summary>
     Made,
 
+    /// <summary>Among a delegate's arguments: who calls it awaits the task that it returns.</summary>
+    Awaited,
+
     /// <summary>Among a delegate's arguments: what becomes of each element of the sequence that it returns, by the delegate that is the argument.</summary>
     Results,
 
@@ -229,9 +232,6 @@ internal enum TermKind
 
     /// <summary>The element that a <c>ref</c> local or parameter stands for: collection and key.</summary>
     ElementPlace,
-
-    /// <summary>Among a delegate's arguments: who calls it awaits the task that it returns.</summary>
-    Awaited,
 }
 
 /// <summary>An operator or constructor applied to values.</summary>

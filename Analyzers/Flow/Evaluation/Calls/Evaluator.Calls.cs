@@ -30,6 +30,8 @@ internal sealed partial class Evaluator
         var arguments = invocation.Arguments.Select((a, i) => new Passed(a.Parameter?.Ordinal ?? 0, held[i + 1], a)).ToArray();
         if (S.IsDead)
             return Value.Null;
+        if (method.Name == "<Clone>$" && method.ContainingType.InstanceConstructors.FirstOrDefault(IsCopying) is { } copying && Contracts.For(copying).Tracks is not null)
+            return CallByContract(copying, invocation, null, [new Passed(0, held[0], invocation)], method.ContainingType);
         if (method.Name == "<Clone>$" && receiver is not null and not ConstantValue && Assumptions.IsPlain(receiver))
             return CopiedWith(receiver, method.ContainingType, invocation);
         if (method.Name == "<Clone>$" && receiver is not null)
@@ -105,7 +107,7 @@ internal sealed partial class Evaluator
                 return question;
         }
 
-        if ((AskOwnPlace(invocation, method, receiver, arguments) ?? TextOfKey(method, receiver, invocation)) is { } told)
+        if ((AskOwnPlace(invocation, method, receiver, arguments) ?? AskCopy(invocation, method, receiver, arguments) ?? Unwrap(invocation, receiver) ?? TextOfKey(method, receiver, invocation)) is { } told)
             return told;
         if (isFollowed)
             MayThrow(invocation);
@@ -199,10 +201,13 @@ internal sealed partial class Evaluator
         return false;
     }
 
+    /// <summary>Whether the failure of any call here makes a path: the options say so, or somebody looks.</summary>
+    private bool AnyCallMayFail => Context.Options.AllExceptions || IsObserved(Frame);
+
     /// <summary>The call that is about to take effect throws instead: a path of its own where somebody looks.</summary>
     private void MayThrow(IOperation at)
     {
-        if (!S.IsDead && (Context.Options.AllExceptions || IsObserved(Frame)))
+        if (!S.IsDead && AnyCallMayFail)
             _throws.Add((S.Clone(), new Thrown(false, null, at.Syntax, ImmutableArray<Microsoft.CodeAnalysis.FlowAnalysis.ControlFlowRegion>.Empty)));
     }
 
@@ -295,21 +300,19 @@ internal sealed partial class Evaluator
         foreach (var argument in arguments)
         {
             var part = contract.Parameter(argument.Ordinal);
-            var isNumber = IsNumeric(method.Parameters[Math.Min(argument.Ordinal, method.Parameters.Length - 1)].Type);
+            var number = part is { Reports: null, Releases: false } ? null : NumberIn(argument.Value, method.Parameters[Math.Min(argument.Ordinal, method.Parameters.Length - 1)].Type, at);
             if (part.Reports is { } reports && Holds(reports))
             {
-                if (isNumber)
-                    ReportAmount(argument.Value, reports.Portion, argument.Operation);
-                else if (argument.Ordinal < method.Parameters.Length && IsNumeric(TypeShapes.SequenceElement(method.Parameters[argument.Ordinal].Type)) && HoldsSizes(argument.Value) && Sum(argument.Value, null, at) is AmountValue sum)
-                    ReportAmount(sum, reports.Portion, argument.Operation);
+                if (number is not null)
+                    ReportAmount(number, reports.Portion, argument.Operation);
                 else
                     Report(Enumerated(argument.Value, at), reports.Portion, at);
             }
 
             if (part.Releases)
             {
-                if (isNumber)
-                    ReleaseAmount(argument.Value, argument.Operation);
+                if (number is not null)
+                    ReleaseAmount(number, argument.Operation);
                 else
                     Release(argument.Value, at);
             }
@@ -352,6 +355,12 @@ internal sealed partial class Evaluator
         return ResultOf(method, contract, at, receiver, arguments, returnType, returned);
     }
 
+    /// <summary>What a parameter for a number is passed, or the sum of the sizes that one for many numbers is; null where it takes copies.</summary>
+    private Value? NumberIn(Value passed, ITypeSymbol parameter, IOperation at) =>
+        IsNumeric(parameter) ? passed
+        : IsNumeric(TypeShapes.ElementOf(parameter)) && (HoldsSizes(passed) || passed is TermValue { Kind: TermKind.Projection }) ? Sum(passed, null, at) as AmountValue
+        : null;
+
     /// <summary>The method sets the parameter to nothing; of one whose source is elsewhere, nothing else is a reason to take it by reference.</summary>
     private bool IsCleared(IParameterSymbol parameter) => SyntaxOf(parameter.ContainingSymbol.OriginalDefinition, Context.CancellationToken) is { } source
         ? Writes.In(source, parameter.Name).ToArray() is { Length: > 0 } writes && writes.All(write => write.Kind == WriteKind.ByReference || (write.Value is { } value && FlagWrites.IsDefault(value, null)))
@@ -385,7 +394,7 @@ internal sealed partial class Evaluator
         if (shared.Count > 0)
             return Share(method, shared, arguments, returnType, at);
         if (contract.Tracks is { } tracks && !(method.ReturnsVoid && method.MethodKind != MethodKind.Constructor))
-            return method.MethodKind == MethodKind.Constructor && at is IInvocationOperation ? MakeThis(method, tracks, at) : AsEnumerator(Acquire(returnType, tracks, at, method), returnType, at);
+            return at is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Constructor } ? MakeThis(method, tracks, at) : AsEnumerator(Acquire(returnType, tracks, at, method), returnType, at);
         if (returned is { } outcome)
             return returnType.SpecialType == SpecialType.System_Boolean ? Value.Boolean(outcome) : AskedLater(outcome, arguments);
         if (method.MethodKind == MethodKind.Constructor)
@@ -395,7 +404,7 @@ internal sealed partial class Evaluator
 
     /// <summary>A marked enumerator makes a copy at each step, as one of a marked sequence does.</summary>
     private Value AsEnumerator(Value acquired, ITypeSymbol type, IOperation at) =>
-        type.MetadataName is "IEnumerator`1" or "IAsyncEnumerator`1" && S.Object<ContainerObject>(acquired) is { Acquires: not null } ? BeginEnumeration(acquired, at) : acquired;
+        TypeShapes.IsEnumerator(type) && S.Object<ContainerObject>(acquired) is { Acquires: not null } ? BeginEnumeration(acquired, at) : acquired;
 
     /// <summary>One obligation, two names; a slice stands for the same copy but counts part of its bytes.</summary>
     private Value Share(IMethodSymbol method, List<Value> shared, Passed[] arguments, ITypeSymbol returnType, IOperation at)

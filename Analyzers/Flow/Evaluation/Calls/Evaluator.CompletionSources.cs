@@ -72,9 +72,13 @@ internal sealed partial class Evaluator
     private bool OnlyHolds(IMethodSymbol method, Value? target) => IsSystem(method.ContainingType) && (method.ContainingType.Name, method.Name) switch
     {
         ("Interlocked" or "Volatile", _) or ("Tuple" or "ValueTuple" or "KeyValuePair", "Create") or (_, "FromResult" or "FromException" or "FromCanceled" or "TrySetResult") => true,
-        (_, "Clear" or "Remove" or "RemoveAt") => !Context.Options.AllExceptions && method.ContainingType.ContainingNamespace is { Name: "Collections" } or { ContainingNamespace.Name: "Collections" },
+        (_, "Clear" or "Remove" or "RemoveAt") => (!Context.Options.AllExceptions || IsOwnedCollection(target)) && method.ContainingType.ContainingNamespace is { Name: "Collections" } or { ContainingNamespace.Name: "Collections" },
+        (_, "Dequeue" or "Pop" or "TryDequeue" or "TryPop" or "TryRemove") => Context.Options.AllExceptions && IsOwnedCollection(target),
         (_, "SetResult") => S.Object<ContainerObject>(target) is { RefusesNothing: true },
         (_, "ToArray" or "ToList" or "AsReadOnly") => S.Object<ContainerObject>(target) is { Acquires: null },
         _ => method is { MethodKind: MethodKind.Constructor, Parameters.Length: 1, ContainingType.IsValueType: true },
     };
+
+    /// <summary>To discharge what it holds and then take that out is how an owner is to do it, even where any call may throw.</summary>
+    private bool IsOwnedCollection(Value? target) => S.Object<ContainerObject>(target) is { Owner: not null };
 }

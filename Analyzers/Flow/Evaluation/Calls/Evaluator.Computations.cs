@@ -13,7 +13,7 @@ internal sealed partial class Evaluator
 {
     private bool OnlyComputes(IMethodSymbol method, Value? receiver, Passed[] arguments)
     {
-        if (!(Context.Options.AllExceptions || IsObserved(Frame)) || !IsSystem(method.ContainingType) || !Computations.Includes(method) ||
+        if (!AnyCallMayFail || !IsSystem(method.ContainingType) || !Computations.Includes(method) ||
             (method.ContainingType.Name == "Convert" && arguments.Any(argument => IsOverflowExpected(argument.Operation.Syntax))))
         {
             return false;

@@ -15,6 +15,8 @@ internal sealed partial class Evaluator
     private Value Continued(IOperation at, IMethodSymbol method, Value receiver, Passed[] arguments, ImmutableArray<IArgumentOperation> operations)
     {
         CallUnknown(at, method, receiver, arguments, operations.IsDefault ? ImmutableArray<IArgumentOperation>.Empty : operations);
+        if (Contracts.For(method).ChangesReceiver)
+            Change(receiver);
         return S.IsDead ? Value.Null : receiver;
     }
 }

@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    private bool MayFailUnseen(IInvocationOperation call, Value? receiver) => (Context.Options.AllExceptions || IsObserved(Frame)) && call.TargetMethod.Name switch
+    private bool MayFailUnseen(IInvocationOperation call, Value? receiver) => AnyCallMayFail && call.TargetMethod.Name switch
     {
         "MoveNext" or "MoveNextAsync" => call.Syntax.Parent is CommonForEachStatementSyntax loop && receiver is TermValue { Kind: TermKind.Enumerator } steps && IsMadeByOthers(steps[0], loop.Expression),
         "Dispose" or "DisposeAsync" => S.Unwinding is null && IsWritten(call.Instance),
@@ -23,7 +23,7 @@ internal sealed partial class Evaluator
     {
         var source = Evaluate(spread.Operand);
         Use(source, spread.Operand);
-        if (spread.Operand.Syntax is ExpressionSyntax named && (Context.Options.AllExceptions || IsObserved(Frame)) && IsMadeByOthers(source, named))
+        if (spread.Operand.Syntax is ExpressionSyntax named && AnyCallMayFail && IsMadeByOthers(source, named))
             MayThrow(spread.Operand);
         return Enumerate(source, spread);
     }

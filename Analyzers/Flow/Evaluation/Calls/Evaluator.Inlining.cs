@@ -52,7 +52,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The members through which an owner discharges what it owns; one of them calls the next.</summary>
-    private static bool IsDisposal(IMethodSymbol method) =>
+    public static bool IsDisposal(IMethodSymbol method) =>
         method.Name is "Dispose" or "DisposeAsync" or "DisposeAsyncCore" or "Close" ||
         method.ExplicitInterfaceImplementations.Any(i => i.Name is "Dispose" or "DisposeAsync");
 
@@ -222,6 +222,8 @@ internal sealed partial class Evaluator
             value = WithoutOwn(value, frame, state);
             if (ReadsOf(frame, state) is { } reads && value is TermValue { Kind: TermKind.Task })
                 value = WithReads(value, new[] { reads });
+            else if (ReadsOf(frame, state) is { } unawaited && method is { IsAsync: true, ReturnsVoid: true } && !frame.StartsApart)
+                state.Set(LeftRunning(frame.Root, frame.Call!.Syntax), new TermValue(TermKind.Task, null, Value.Null, unawaited));
             else if (ReadsOf(frame, state) is { } read)
                 state.Set(ReadBy(frame.Call!), read);
 
@@ -237,7 +239,7 @@ internal sealed partial class Evaluator
         if (left.Count > MaximumExits && !_takesSamples)
             left.ForEach(LoosenElements);
         var failed = LeaveThrown(frame, result, before, arguments);
-        if (WatchOf(frame) != TaskWatch.None)
+        if (WatchOf(frame) != TaskWatch.None || (Context.Options.AllExceptions && isWorker))
             left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)), frame)));
         foreach (var state in Merged(left, MaximumExits, frame, "left").Concat(Merged(failed, MaximumExits, frame, "failed")))
         {

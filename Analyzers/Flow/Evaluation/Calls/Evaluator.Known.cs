@@ -17,9 +17,9 @@ internal sealed partial class Evaluator
             return enumeration;
         if (method is { Name: "Equals", IsImplicitlyDeclared: true } && receiver is not null && arguments is [var compared])
             return EqualContents(method.ContainingType, receiver, compared.Value) ?? Equality(receiver, compared.Value);
-        if (method.ContainingType is not { } type || !IsSystem(type))
-            return null;
         var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
+        if (method.ContainingType is not { } type || !IsSystem(type))
+            return IsLikeKnown(method, receiver) ? KnownCollection(call, method, receiver, arguments, values) : null;
         WaitForFault(call, method, receiver, values);
         if (S.IsDead || FillsPlainValues(call, method, receiver, values))
             return Value.Null;
@@ -154,12 +154,16 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>An owned collection of somebody's own making, <c>RingBuffer&lt;Batch&gt;</c>, does by the usual names what the framework's do.</summary>
+    private bool IsLikeKnown(IMethodSymbol method, Value? receiver) => IsOwnedCollection(receiver) && method.Name is
+        "Add" or "AddFirst" or "AddLast" or "Enqueue" or "Push" or "TryAdd" or "Dequeue" or "Pop" or "TryDequeue" or "TryPop" or "TryTake" or "Peek" or "TryPeek" or "TryGetValue" or "ContainsKey" or "Remove" or "TryRemove" or "RemoveAt" or "Clear";
+
     private Value? KnownEnumeration(IInvocationOperation call, IMethodSymbol method, Value? receiver, Passed[] arguments)
     {
         var source = receiver ?? arguments.OrderBy(a => a.Ordinal).FirstOrDefault().Value;
         switch (method.Name)
         {
-            case "GetEnumerator" or "GetAsyncEnumerator" when IsInlined(method) && Inline(method, call, receiver, ImmutableArray<Value>.Empty, ImmutableArray<IArgumentOperation>.Empty) is { } own:
+            case "GetEnumerator" or "GetAsyncEnumerator" when IsInlined(method) && !IsOwnedCollection(receiver) && Inline(method, call, receiver, ImmutableArray<Value>.Empty, ImmutableArray<IArgumentOperation>.Empty) is { } own:
                 return own is TermValue { Kind: TermKind.Iterator } ? BeginEnumeration(own, call) : own;
             case "GetEnumerator" or "GetAsyncEnumerator" when call.IsImplicit && source is ConstantValue { IsNull: true }:
                 return Impossible();

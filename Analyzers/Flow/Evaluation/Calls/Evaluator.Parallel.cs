@@ -65,6 +65,8 @@ internal sealed partial class Evaluator
     private Value? ForEachApart(Value source, Value closure, IOperation at)
     {
         var reads = new HashSet<Value>();
+        if (ViewedIn(source) is { } entries && IsFollowedMeanwhile(entries))
+            reads.Add(Reads(at.Syntax, [new ReferenceValue(entries.Id)]));
         var earlier = FaultOn(S);
         if (!ForEach(source, closure, at, result => reads.UnionWith(ReadsIn(result))))
             return null;

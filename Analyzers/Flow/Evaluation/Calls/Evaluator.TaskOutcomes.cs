@@ -92,7 +92,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private void MayGiveUp(TermValue task, IInvocationOperation call)
     {
-        foreach (var parameter in S.IsDead || !(Context.Options.AllExceptions || IsObserved(Frame)) ? ImmutableArray<IParameterSymbol>.Empty : call.TargetMethod.Parameters)
+        foreach (var parameter in S.IsDead || !AnyCallMayFail ? ImmutableArray<IParameterSymbol>.Empty : call.TargetMethod.Parameters)
         {
             if (Context.Compilation.GetTypeByMetadataName(parameter.Type.Name == "CancellationToken" ? "System.OperationCanceledException" : "System.TimeoutException") is { } type && parameter.Type.Name is "CancellationToken" or "TimeSpan")
                 _throws.Add((S.Clone(), new Thrown(false, type, call.Syntax, ImmutableArray<ControlFlowRegion>.Empty)));

@@ -161,7 +161,7 @@ internal sealed partial class Evaluator
         var made = Collected(collection, elements);
         PassToOwnType(collection, made);
         Drop(mark);
-        return made;
+        return collection is { ConstructMethod: { } maker, Type: { } type } && Contracts.For(maker).Tracks is { } tracks ? Acquire(type, tracks, collection, maker) : made;
     }
 
     /// <summary>A type that is not the framework's gets the elements by its <c>Add</c>, or by its builder: as their contracts say.</summary>

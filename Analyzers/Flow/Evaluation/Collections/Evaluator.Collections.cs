@@ -77,17 +77,6 @@ internal sealed partial class Evaluator
         return item ?? Unknown(at);
     }
 
-    public static bool IsSystem(ITypeSymbol type)
-    {
-        for (var space = type.ContainingNamespace; space is { IsGlobalNamespace: false }; space = space.ContainingNamespace)
-        {
-            if (space.ContainingNamespace.IsGlobalNamespace)
-                return space.Name == "System";
-        }
-
-        return type is IArrayTypeSymbol;
-    }
-
     private Value ReadElement(Value collection, Value[] keys, IOperation at)
     {
         Use(collection, at);

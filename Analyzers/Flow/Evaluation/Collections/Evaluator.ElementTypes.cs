@@ -12,8 +12,11 @@ internal sealed partial class Evaluator
     /// <summary>The elements of a type; null where it is not known of each of them whether it is.</summary>
     private Value? OfType(IInvocationOperation call, Value source, ITypeSymbol wanted)
     {
+        wanted = Bound(wanted, Frame);
         if (AreAll(source, IsWanted) || OnceMade(source, call, all => IsNone(all) || AreAll(all, IsWanted)))
             return source;
+        if (S.Object<ContainerObject>(source) is { IsExact: true, Keyed.Length: 0, Items: var few } && few.All(IsOneCopy))
+            return MakeContainer(call.Syntax, few.Where(item => Choose(IsType(item, wanted, staticType: null, negated: false))).ToArray(), part: "of type");
         return Sorted(source, item => S.Object<CopyObject>(item) is { Site.Type: var type } ? IsWanted(type) ? true : MayBe(type) ? null : false : null) is { } found
             ? MakeContainer(call.Syntax, found, isExact: found.Length == 0, "of type")
             : null;

@@ -115,9 +115,10 @@ internal sealed partial class Evaluator
         if (known is not null || _choices.Either())
         {
             var item = known ?? (container.AllItems.Any() ? ItemAt(container, key, call) : Unknown(call));
-            if (method.Name == "RemoveAt" && RemovesPlaceOnly(container.Id, key, item))
+            var staysElsewhere = RemovesPlaceOnly(container.Id, key, item);
+            if (staysElsewhere && method.Name == "RemoveAt")
                 return Value.Null;
-            if (S.Object(container.Id) is ContainerObject now)
+            if (!staysElsewhere && S.Object(container.Id) is ContainerObject now)
                 RemoveItem(now, other => other.Equals(item), call);
             Unown(item, call);
             if (known is null && output is null or { Value: IDiscardOperation })

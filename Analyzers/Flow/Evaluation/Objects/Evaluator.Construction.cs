@@ -117,6 +117,11 @@ internal sealed partial class Evaluator
          (SymbolEqualityComparer.Default.Equals(symbol.ContainingType.OriginalDefinition, method.ContainingType.OriginalDefinition) || IsLeftEmptyByBases(method.ContainingType, symbol)) ||
          (method.MethodKind == MethodKind.StaticConstructor && instance is null));
 
+    /// <summary>An <c>init</c> accessor finds the member empty where neither its declaration nor a constructor has filled it.</summary>
+    private bool IsInitialized(Value? instance, ISymbol member) =>
+        Frame.Root.Method is { IsInitOnly: true, ContainingType: { } type } && Value.This.Equals(instance) && !HasInitializer(member) &&
+        !CalledMembers.NamesIn(CalledMembers.SourceTypes(type).SelectMany(source => source.InstanceConstructors), type, Context.CancellationToken).Contains(member.Name);
+
     /// <summary>The member is a base's, and no constructor of a base, nor what these call, names it.</summary>
     private bool IsLeftEmptyByBases(INamedTypeSymbol type, ISymbol member) => !member.DeclaringSyntaxReferences.IsEmpty && type.BaseType is { } parent &&
         !CalledMembers.NamesIn(CalledMembers.SourceTypes(parent).SelectMany(source => source.InstanceConstructors), type, Context.CancellationToken).Contains(member.Name);

@@ -11,10 +11,10 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    /// <summary>Where the constructor says itself that it makes a copy, whoever calls it knows; else the object is one from here on.</summary>
+    /// <summary>The object is a copy from here on, which the constructor hands out as its own contract says.</summary>
     private Value MakeThis(IMethodSymbol called, PortionContract tracks, IOperation at)
     {
-        if (Frame is { Caller: null, Method: { MethodKind: MethodKind.Constructor, ContainingType: { } type } constructor } && Contracts.For(constructor).Tracks is null &&
+        if (Frame is { Caller: null, Method: { MethodKind: MethodKind.Constructor, ContainingType: { } type } } &&
             Context.Shapes.OfMarked(type).Kind == ShapeKind.Copy && !type.GetMembers().Any(member => Contracts.For(member).Owns is not null))
         {
             S.Set(ThisOf(Frame), Acquire(type, tracks, at, called));

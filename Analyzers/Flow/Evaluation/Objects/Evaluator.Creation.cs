@@ -45,6 +45,8 @@ internal sealed partial class Evaluator
         var isLinked = type.IsRecord && IsLinkedInLoop(type, creation);
         if (type.IsRecord && !isLinked && PartsOf(type, constructor, arguments) is { } names)
         {
+            if (arguments.Any(argument => OwnedPartOf(constructor, argument) is not null))
+                HandOver(constructor, MakeInstance(creation, type), arguments, creation);
             var sources = SourcesOf(constructor);
             var computed = ComputedParts(constructor, arguments, creation);
             names = [.. names.Union(computed.Keys)];
@@ -181,9 +183,11 @@ internal sealed partial class Evaluator
     {
         foreach (var argument in arguments)
         {
-            var parameter = constructor.Parameters[argument.Ordinal];
-            if (constructor.ContainingType.GetMembers(parameter.Name).OfType<IPropertySymbol>().FirstOrDefault() is { } property && Contracts.For(property).Owns is not null)
-                AssignMember(instance, property, parameter.Type, argument.Value, at);
+            if (OwnedPartOf(constructor, argument) is { } property)
+                AssignMember(instance, property, property.Type, argument.Value, at);
         }
     }
+
+    private IPropertySymbol? OwnedPartOf(IMethodSymbol constructor, Passed argument) =>
+        constructor.ContainingType.GetMembers(constructor.Parameters[argument.Ordinal].Name).OfType<IPropertySymbol>().FirstOrDefault(property => Contracts.For(property).Owns is not null);
 }

@@ -25,7 +25,7 @@ internal sealed partial class Evaluator
         {
             foreach (var copy in CopiesIn(item))
             {
-                NoteDischargedAgain(copy, Value.This);
+                NoteDischargedAgain(copy, Variable.Of(Value.This, Storing(field)));
                 S.Put(copy.LeftToOwner());
             }
 

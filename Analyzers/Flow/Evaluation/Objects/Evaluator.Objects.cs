@@ -14,18 +14,20 @@ internal sealed partial class Evaluator
 {
     /// <summary>What makes the copies of a value that is about to be made.</summary>
     private sealed record Source(
-        SiteKind Kind, SyntaxNode Place, Location Location, string Origin, PortionContract Contract, ISymbol? Symbol = null, OwnedPlace? Owner = null, bool IsTakenBack = false, bool IsAnothers = false);
+        SiteKind Kind, SyntaxNode Place, Location Location, string Origin, PortionContract Contract, ISymbol? Symbol = null, OwnedPlace? Owner = null, bool IsTakenBack = false, bool IsAnothers = false,
+        IOperation? Call = null);
 
     /// <summary>The copies that a marked member hands out.</summary>
     private Value Acquire(ITypeSymbol type, PortionContract contract, IOperation at, ISymbol member, string part = "", SyntaxNode? place = null)
     {
         LetOthersSet(at);
         type = Bound(type, Frame);
-        if (PlainTypes.IsScalar(TypeShapes.TaskResult(type) ?? type))
+        if ((TypeShapes.TaskResult(type) ?? type) is var result && PlainTypes.IsScalar(result) && !Context.Shapes.Of(result).HasCopies)
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
-        var shape = Context.Shapes.OfMarked(type);
-        var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, IsTakenBack: IsTakenBack(member));
-        var value = shape.Kind == ShapeKind.Sequence ? MakeSequence(shape, source, at, part) : Make(shape, source, part, isMany: false);
+        var shape = Context.Shapes.OfMarked(type, TakenByType(member, parameter => parameter.Reports is not null || parameter.Releases).FirstOrDefault());
+        var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, Call: at,
+            IsTakenBack: TakenByType(member, parameter => parameter.Releases).Contains(shape.Innermost.Type, SymbolEqualityComparer.Default));
+        var value = MakeCase(shape, source, part) ?? Make(shape, source, part, isMany: false);
         if (part.Length == 0 && IsNeverNull(member))
             MarkNotNull(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
         AllowNull(value, type);
@@ -41,10 +43,13 @@ internal sealed partial class Evaluator
             AllowNull(task[0], result);
     }
 
-    /// <summary>A pool of anything, <c>Pool&lt;T&gt;</c>, says for each type of its elements that they are to be given back.</summary>
-    private bool IsTakenBack(ISymbol member) =>
-        member.OriginalDefinition is IMethodSymbol { ReturnType: ITypeParameterSymbol element, ContainingType: { } pool } && SymbolEqualityComparer.Default.Equals(element.ContainingSymbol, pool) &&
-        pool.GetMembers().OfType<IMethodSymbol>().Any(other => other.Parameters.Any(p => SymbolEqualityComparer.Default.Equals(p.Type, element) && Contracts.For(other).Parameter(p.Ordinal).Releases));
+    /// <summary>
+    /// What a generic type takes by a parameter of such a contract, it says of each of its type arguments: the pages of a <c>Pool&lt;Page&gt;</c> are to be given back, by whichever member they come.
+    /// </summary>
+    private IEnumerable<ITypeSymbol> TakenByType(ISymbol member, Func<ParameterContract, bool> isMeant) =>
+        (member.ContainingType?.SelfAndBases() ?? []).Where(type => type is INamedTypeSymbol { IsGenericType: true } && !IsSystem(type)).SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
+            .SelectMany(taker => taker.Parameters.Where(p => p.OriginalDefinition.Type is ITypeParameterSymbol { TypeParameterKind: TypeParameterKind.Type } && isMeant(Contracts.For(taker).Parameter(p.Ordinal))))
+            .Select(parameter => Bound(parameter.Type, Frame));
 
     /// <summary>The member says, in code that is annotated for null, that what comes out is there.</summary>
     private static bool IsNeverNull(ISymbol member)
@@ -89,6 +94,8 @@ internal sealed partial class Evaluator
                 return made;
             case ShapeKind.Task:
                 return new TermValue(TermKind.Task, null, Make(shape.Inner!, source, part, isMany, inTask: true));
+            case ShapeKind.Sequence when source.Call is { } call && !isMany:
+                return MakeSequence(shape, source, call, part);
             case ShapeKind.Collection or ShapeKind.Sequence:
                 var id = Fresh(Ids.Of(Frame, source.Place, "container", part + "[]"));
                 var items = ImmutableArray.Create(Make(shape.Inner!, source, part + "[]", isMany || !TypeShapes.HoldsOne(shape.Type), inTask));
@@ -272,9 +279,9 @@ internal sealed partial class Evaluator
         var place = new OwnedPlace(symbol, owns.Portion);
         var isCollection = shape.Kind is ShapeKind.Collection or ShapeKind.Sequence;
         var isMade = instance is ReferenceValue reference && S.Object(reference.Id) is InstanceObject;
-        if (isMade || IsUnderConstruction(instance, symbol) && !BeginsWithCopy(symbol))
+        if (isMade || IsUnderConstruction(instance, symbol) && !BeginsWithCopy(symbol) || IsInitialized(instance, symbol))
         {
-            if (!isCollection || (!isMade && !HasInitializer(symbol)))
+            if (!isCollection || (!isMade && !HasInitializer(symbol) && TypeShapes.InlineArray(type) is null))
                 return type.IsTupleType ? DefaultOf(type, at) : Value.Null;
             var id = Fresh(Ids.Of(Frame.Root, symbol, "owned container"));
             S.Put(new ContainerObject(id, false, true, EquatableArray<Value>.Empty, true, EquatableArray<KeyedItem>.Empty, true, Owner: place));

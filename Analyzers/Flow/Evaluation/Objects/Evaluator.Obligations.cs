@@ -52,14 +52,16 @@ internal sealed partial class Evaluator
     private List<CopyObject> OccurrencesIn(Value? value)
     {
         var found = CopiesIn(value);
-        if (S.Object<ContainerObject>(value) is { IsExact: true } exact)
-            found.AddRange(exact.AllItems.Where(IsOneCopy).GroupBy(i => i).SelectMany(same => same.Skip(1)).Select(again => S.Object<CopyObject>(again)!));
+        if ((S.Object<ContainerObject>(value) is { IsExact: true } exact ? exact.AllItems : value is TermValue { Kind: TermKind.Tuple } tuple ? tuple.Arguments : null) is { } items)
+            found.AddRange(items.Where(IsOneCopy).GroupBy(i => i).SelectMany(same => same.Skip(1)).Select(again => S.Object<CopyObject>(again)!));
         return found;
     }
 
     /// <summary>Reports a portion of every copy in the value.</summary>
     private void Report(Value? value, MemoryPortion portion, IOperation at, bool asNumber = false)
     {
+        if (Value.This.Equals(value) && IsInDisposal())
+            value = OwnedByThis(at);
         var isPart = IsPartView(value);
         if (isPart && Underlying(value!) is ReferenceValue whole && S.Object(whole.Id) is CopyObject { IsBorrowed: false })
         {
@@ -67,6 +69,9 @@ internal sealed partial class Evaluator
                 ReportPart(whole.Id, part, at, RangeOf(value!));
             return;
         }
+
+        if (value is UnknownValue && _parameterOrigins.TryGetValue(value, out var parameter))
+            NoteBorrowedReport(parameter, at);
 
         // Whoever takes a collection reports every element of it; of a part of it, some.
         if (isPart && S.Object<ContainerObject>(Underlying(value!)) is { IsExact: true } && !_choices.Either())
@@ -183,6 +188,7 @@ internal sealed partial class Evaluator
                 (amount.Faults & AmountFaults.Narrowed) != 0 ? "it is narrowed without a check" :
                 amount.IsWrong ? "it is an estimate" :
                 group.Any(t => t.Factor < 0) ? "it is subtracted" :
+                portion != MemoryPortion.None && group.All(t => (t.Portion & portion) == 0) ? "it is the other portion" :
                 group.Any(t => t.Version != copy.Version) ? "the copy changed after its size was read" :
                 IsRunningTotal(number) ? "it still counts the copies of earlier calls" : null;
             var isDivided = (amount.Faults & AmountFaults.Narrowed) == 0 && amount.Terms.Any(t => t.Factor > 0) && group.All(t => t.Version == copy.Version) &&
@@ -205,7 +211,8 @@ internal sealed partial class Evaluator
                 NoteOthersAmount(at, copy.Id);
             foreach (var term in group)
             {
-                if ((term.Portion & portion) == 0)
+                // A parameter for one portion reports no other; bytes that were reported before it counts again all the same.
+                if ((term.Portion & portion) == 0 && (term.IsPart || (copy[term.Portion] & PortionStates.ReportedAsNumber) == 0))
                     continue;
                 if (term.IsPart)
                 {
@@ -409,16 +416,15 @@ internal sealed partial class Evaluator
     /// <summary>The portions that other owned fields or collections own, to which the copy was passed on; null where none holds it.</summary>
     private MemoryPortion? OwnedStill(int id)
     {
-        var seen = new HashSet<Value>();
-        return S.Variables.Where(v => v.Key is { IsMember: true, Member: ISymbol member } && Contracts.For(member).Owns is not null && Holds(v.Value))
+        return S.Variables.Where(v => v.Key is { IsMember: true, Member: ISymbol member } && Contracts.For(member).Owns is not null && Holds(v.Value, []))
             .Aggregate((MemoryPortion?)null, (all, v) => (all ?? MemoryPortion.None) | Contracts.For((ISymbol)v.Key.Member!).Owns!.Value.Portion);
 
-        bool Holds(Value item) => item switch
+        bool Holds(Value item, HashSet<Value> seen) => item switch
         {
             ReferenceValue held when held.Id == id => true,
-            ReferenceValue when S.Object<InstanceObject>(item) is { IsHolder: true } holder => seen.Add(item) && HeldBy(holder).Any(Holds),
-            ReferenceValue when S.Object<ContainerObject>(item) is { } container => seen.Add(item) && container.AllItems.Any(Holds),
-            _ => item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(Holds),
+            ReferenceValue when S.Object<InstanceObject>(item) is { IsHolder: true } holder => seen.Add(item) && HeldBy(holder).Any(part => Holds(part, seen)),
+            ReferenceValue when S.Object<ContainerObject>(item) is { } container => seen.Add(item) && container.AllItems.Any(part => Holds(part, seen)),
+            _ => item is TermValue { Kind: TermKind.Tuple } tuple && tuple.Arguments.Any(part => Holds(part, seen)),
         };
     }
 
@@ -429,6 +435,8 @@ internal sealed partial class Evaluator
         {
             S.Put(copy with { Version = System.Math.Min(copy.Version + 1, 3) });
             S.Forget(key => Recency.Mentions(key, copy.Id));
+            if (copy.Whole != 0 && S.Object(copy.Whole) is CopyObject { Whole: 0 } whole)
+                S.Put(whole with { Version = System.Math.Min(whole.Version + 1, 3) });
             S.Rewrite(known => known is TermValue { Kind: TermKind.Projection, Data: Written } sizes && IsOver(sizes) ? new TermValue(sizes.Kind, Outdated, sizes.Arguments) : null);
 
             bool IsOver(Value sizes) => Underlying(sizes) is var all && (all.Equals(value) || S.Object<ContainerObject>(all) is { } copies && copies.AllItems.Contains(value));

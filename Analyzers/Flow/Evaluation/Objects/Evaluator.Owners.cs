@@ -22,6 +22,12 @@ internal sealed partial class Evaluator
 
     private IEnumerable<IFieldSymbol> OwnedFieldsOf(INamedTypeSymbol type) => FieldsOf(type).Where(field => Contracts.For(Storing(field)).Owns is not null);
 
+    /// <summary>An owner's bytes are those of the copies that it owns: <c>trace.Add(Bytes)</c>, <c>trace.Report(this)</c>. Null where it is no owner.</summary>
+    private TermValue? OwnedByThis(IOperation at) =>
+        Frame.Root.Owner.ContainingType is { } type && OwnedFieldsOf(type).Where(field => !field.IsStatic).ToArray() is { Length: > 0 } fields
+            ? new TermValue(TermKind.Several, null, [.. fields.Select(field => ReadMember(Value.This, Storing(field), field.Type, at)).Where(held => held is not ConstantValue)])
+            : null;
+
     /// <summary>Its objects are copies, and own none: of one that reports what it owns, the owned fields tell what there is to report.</summary>
     private bool IsOnlyCopy(ITypeSymbol type) => Context.Shapes.Of(type).Kind == ShapeKind.Copy && !(type is INamedTypeSymbol named && OwnedFieldsOf(named).Any());
 
@@ -112,7 +118,7 @@ internal sealed partial class Evaluator
             return;
         foreach (var copy in copies)
         {
-            NoteDischargedAgain(copy, owner);
+            NoteDischargedAgain(copy, Variable.Of(owner, member));
             S.Put(isReleased && !copy.IsMany && copy.Release == ReleaseStates.Owned ? copy.LeftToOwner() with { Release = ReleaseStates.Released } : copy.LeftToOwner());
         }
 
@@ -176,12 +182,16 @@ internal sealed partial class Evaluator
                 var record = Verdict.Of(copy.Site);
                 if (!IsCounted(thrown, record))
                     continue;
-                if (!held.Add(copy.Id) && copy is { IsImprecise: false, StoredAgain: { } again } && Verdict.InPlace.TryGetValue(again, out var store))
+                if ((!held.Add(copy.Id) || IsTwiceIn(variable.Key, copy)) && copy is { IsImprecise: false, StoredAgain: { } again } && Verdict.InPlace.TryGetValue(again, out var store))
                     Verdict.Note(store.Portion == MemoryPortion.None ? record.ReleasedTwice : record.ReportedTwice, store.Place, store.Path, store.Portion, "stays");
-                NoteDischargedAgain(copy, variable.Key.Instance);
+                NoteDischargedAgain(copy, variable.Key);
             }
         }
     }
+
+    /// <summary><c>_queue.Enqueue(_queue.Peek());</c> Of a list whose elements move from index to index it is not known closely enough.</summary>
+    private bool IsTwiceIn(Variable field, CopyObject copy) =>
+        !copy.IsMany && !((ISymbol)field.Member!).HeldType().SelfAndBases().Any(type => type.Name == "IList") && S.Object<ContainerObject>(S.Get(field))?.Present.Count(item => item is ReferenceValue held && held.Id == copy.Id) > 1;
 
     /// <summary>That any call may throw, <c>try { Flush(); } finally { _gate.Release(); }</c>, counts for a copy that the finally itself discharges.</summary>
     private bool IsCounted(Thrown? thrown, SiteRecord record) =>
@@ -201,19 +211,21 @@ internal sealed partial class Evaluator
         {
             foreach (var copy in CopiesIn(held).Where(copy => !copy.IsBorrowed && OwnedStill(copy.Id) is null))
             {
-                NoteDischargedAgain(copy, left.Instance);
+                NoteDischargedAgain(copy, left);
                 S.Put(copy.LeftToOwner());
             }
         });
     }
 
     /// <summary>The owner does once more what was done to the copy in its place.</summary>
-    private void NoteDischargedAgain(CopyObject copy, Value? owner)
+    /// <param name="copy">What it holds.</param>
+    /// <param name="field">The owned field or property that holds it now; that may be another than the one in which it was reported.</param>
+    private void NoteDischargedAgain(CopyObject copy, Variable field)
     {
-        if (!copy.IsDoneInPlace || copy.IsImprecise || IsFlagged(owner))
+        if (!copy.IsDoneInPlace || copy.IsImprecise || IsFlagged(field.Instance))
             return;
         var record = Verdict.Of(copy.Site);
-        if (copy.ReportedInPlace is { } reported && Verdict.InPlace.TryGetValue(reported, out var report))
+        if (copy.ReportedInPlace is { } reported && Verdict.InPlace.TryGetValue(reported, out var report) && Contracts.For(field.Member as ISymbol).Owns?.Portion != MemoryPortion.None)
             Verdict.Note(record.ReportedTwice, report.Place, report.Path, report.Portion, "stays");
         if (copy.ReleasedInPlace is { } released && copy.Site.HasReleaseHalf && Verdict.InPlace.TryGetValue(released, out var release))
             Verdict.Note(record.ReleasedTwice, release.Place, release.Path, MemoryPortion.All, "stays");

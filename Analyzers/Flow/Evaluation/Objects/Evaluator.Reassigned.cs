@@ -61,7 +61,7 @@ internal sealed partial class Evaluator
                 ForgetFlag(place, member);
         }
 
-        foreach (var place in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && Assumptions.IsPlain(v.Value) && IsSettable(v.Key.Member) && IsComparedAfter(at, (ISymbol)v.Key.Member!)).Select(v => v.Key).ToArray())
+        foreach (var place in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && Assumptions.IsPlain(v.Value) && IsSettable(v.Key.Member) && Contracts.For(v.Key.Member as ISymbol).Owns is null && IsComparedAfter(at, (ISymbol)v.Key.Member!)).Select(v => v.Key).ToArray())
             S.Set(place, new UnknownValue(Ids.Of(null, place, "meanwhile")));
     }
 

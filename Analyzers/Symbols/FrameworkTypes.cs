@@ -1,0 +1,31 @@
+global using static MemTrace.Analyzers.Symbols.FrameworkTypes;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Symbols;
+
+/// <summary>Tells the types of the base class library from all others.</summary>
+internal static class FrameworkTypes
+{
+    /// <summary>An array, or a type in <c>System</c> or a namespace within it.</summary>
+    public static bool IsSystem(ITypeSymbol type)
+    {
+        for (var space = type.ContainingNamespace; space is { IsGlobalNamespace: false }; space = space.ContainingNamespace)
+        {
+            if (space.ContainingNamespace.IsGlobalNamespace)
+                return space.Name == "System";
+        }
+
+        return type is IArrayTypeSymbol;
+    }
+
+    /// <summary>The one thing within the framework's collections, tasks and tuples that is not the framework's; null where there is none, or more.</summary>
+    public static ITypeSymbol? OnlyOwnIn(ITypeSymbol type) => type switch
+    {
+        IArrayTypeSymbol array => OnlyOwnIn(array.ElementType),
+        ITypeParameterSymbol => type,
+        INamedTypeSymbol { TypeKind: TypeKind.Class or TypeKind.Struct or TypeKind.Interface } when !IsSystem(type) => type,
+        INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(static part => OnlyOwnIn(part.Type)).OfType<ITypeSymbol>().Distinct<ITypeSymbol>(SymbolEqualityComparer.Default).ToArray() is [var only] ? only : null,
+        INamedTypeSymbol { TypeKind: not TypeKind.Delegate, TypeArguments: [.., var held] } => OnlyOwnIn(held),
+        _ => null,
+    };
+}
