@@ -122,6 +122,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var marks = MemoryMarks.Read(field.GetAttributes()).Or(annotations.For(field, -1));
         if (field.AssociatedSymbol is IPropertySymbol property)
             return marks.Or(MemoryMarks.None with { Owns = MarksOf(property).Owns });
+        if (CapturedParameters.In(field) is { } parameter)
+            return MarksOf(parameter.ContainingSymbol, parameter).Owns is { When: null } owns && CapturedParameters.IsKeptForDisposal(parameter) ? MemoryMarks.None with { Owns = owns } : marks;
         return AsBacking(field, marks);
     }
 

@@ -36,6 +36,8 @@ internal sealed class MemoryContracts
         _reader = new ContractReader(annotations);
         var markedMembers = source.Sites.Select(static site => site.Member)
             .Concat(source.Sites.Select(static site => site.Member).OfType<IPropertySymbol>().Where(property => _reader.ReadOwn(property).Owns is not null).SelectMany(BackingFields.Of))
+            .Concat(source.Sites.Select(static site => site.Member).OfType<IMethodSymbol>().SelectMany(static method => method.Parameters).Select(CapturedParameters.FieldOf)
+                .Where(field => field is not null && _reader.ReadOwn(field).Owns is not null))
             .Where(static member => member is not null)
             .Concat(inReferences)
             .Concat(annotatedMembers)

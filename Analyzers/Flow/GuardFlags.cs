@@ -29,7 +29,7 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
         !_methods.Any(method => method.MethodKind == MethodKind.Constructor && Mentions(method, flag.Name)) &&
         (flag.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken) as VariableDeclaratorSyntax)?.Initializer is null &&
         _methods.Any(method => method is { MethodKind: MethodKind.Ordinary, DeclaredAccessibility: not Accessibility.Private } &&
-                               (CalledMembers.Reached([method], type, cancellationToken).SelectMany(source => source.DescendantNodes()).Any(IsFilled) && !Mentions(method, flag.Name) || TakesBack(method, flag.Name) && !Mentions(method, owned.Name)));
+                               (CalledMembers.Reached([method], type, cancellationToken).SelectMany(source => source.DescendantNodes()).Any(IsFilled) && !Mentions(method, flag.Name) || TakesBack(method, flag.Name) && !Mentions(method, CapturedParameters.NameOf(owned))));
 
     /// <summary>An object that can be completed once remembers that it was: <c>if (!_closed.TrySetResult()) return;</c>, where nothing else completes it.</summary>
     public bool IsSecondTime(State left)
@@ -52,10 +52,10 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
 
     private bool IsFilled(SyntaxNode node) => node switch
     {
-        AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax slot } => MemberNames.WrittenIn(slot.Expression) == owned.Name,
-        AssignmentExpressionSyntax write => MemberNames.WrittenIn(write.Left) == owned.Name && !FlagWrites.IsDefault(write.Right, null),
+        AssignmentExpressionSyntax { Left: ElementAccessExpressionSyntax slot } => MemberNames.WrittenIn(slot.Expression) == CapturedParameters.NameOf(owned),
+        AssignmentExpressionSyntax write => MemberNames.WrittenIn(write.Left) == CapturedParameters.NameOf(owned) && !FlagWrites.IsDefault(write.Right, null),
         InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Add" or "AddRange" or "AddLast" or "AddFirst" or "Enqueue" or "Push" or "TryAdd" or "Insert" } added } =>
-            MemberNames.WrittenIn(added.Expression) == owned.Name,
+            MemberNames.WrittenIn(added.Expression) == CapturedParameters.NameOf(owned),
         _ => false,
     };
 
@@ -65,7 +65,7 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
     private bool HasReportBeside(SyntaxNode write) =>
         write.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block && block.Statements.OfType<ExpressionStatementSyntax>().Any(statement => statement.Expression is InvocationExpressionSyntax call && IsPassed(call));
 
-    private bool IsPassed(InvocationExpressionSyntax call) => call.ArgumentList.Arguments.Any(argument => MemberNames.WrittenIn(argument.Expression) == owned.Name);
+    private bool IsPassed(InvocationExpressionSyntax call) => call.ArgumentList.Arguments.Any(argument => MemberNames.WrittenIn(argument.Expression) == CapturedParameters.NameOf(owned));
 
     private IEnumerable<SyntaxNode> NodesOf(IMethodSymbol method) => SourceOf(method).SelectMany(source => source.DescendantNodes());
 

@@ -96,7 +96,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                 _surroundings.Add(evaluator.Surroundings);
                 if (evaluator is { HasBlurred: true, OnlyBorrows: false })
                     FollowSamples(evaluator, frame, entries, verdict);
-                if (verdict.LosesContents && frame.Method is { } callee && (_runInPlace.Contains(callee) || callers.AreAllFollowed(callee)))
+                if (verdict.LosesContents && frame.Method is { } callee && (_runInPlace.Contains(callee) || callee is { MethodKind: MethodKind.PropertySet, DeclaredAccessibility: Accessibility.Private } || callers.AreAllFollowed(callee)))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
                 var found = new FindingWriter(context, frame).Write(verdict).ToImmutableArray();
                 _lost.Note(frame, verdict, found);

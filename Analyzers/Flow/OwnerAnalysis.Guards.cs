@@ -48,7 +48,7 @@ internal sealed partial class OwnerAnalysis
         }
 
         return type.GetMembers().OfType<IMethodSymbol>()
-            .Where(other => other.MethodKind == MethodKind.Ordinary && !SymbolEqualityComparer.Default.Equals(other, disposing) && CalledMembers.NamesIn([other], type, context.CancellationToken) is var names && names.Contains(asked.Name) && names.Contains(member.Name))
+            .Where(other => other.MethodKind == MethodKind.Ordinary && !SymbolEqualityComparer.Default.Equals(other, disposing) && CalledMembers.NamesIn([other], type, context.CancellationToken) is var names && names.Contains(asked.Name) && names.Contains(CapturedParameters.NameOf(member)))
             .SelectMany(other => ExitsOf(type, other)).Where(exit => IsDischarged(exit, member)).Select(exit => exit.Get(Variable.Of(Value.This, asked))).OfType<ConstantValue>()
             .Where(set => !set.Equals(Value.False) && !set.Equals(Value.Zero) && IsFoundAs(open, asked, flag.Type.SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero) == false).Distinct();
     }
@@ -94,7 +94,7 @@ internal sealed partial class OwnerAnalysis
             (sources.Any(source => Mentions(source, member)) ? IsLeftUndone(type, other, flag, member, set) : !IsHelperOfWhoHas(type, other, member)));
     }
 
-    private static bool Mentions(SyntaxNode source, ISymbol member) => source.DescendantTokens().Any(token => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == member.Name);
+    private static bool Mentions(SyntaxNode source, ISymbol member) => source.DescendantTokens().Any(token => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == CapturedParameters.NameOf(member));
 
     private static bool IsSet(Write write) => write.Kind switch
     {
@@ -140,5 +140,5 @@ internal sealed partial class OwnerAnalysis
     /// <summary>Private code that a constructor calls, or a member which has to do with the field.</summary>
     private bool IsHelperOfWhoHas(INamedTypeSymbol type, IMethodSymbol helper, ISymbol member) =>
         helper.DeclaredAccessibility == Accessibility.Private && type.GetMembers().OfType<IMethodSymbol>().Any(caller =>
-            caller.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken).DescendantTokens().Select(t => t.ValueText).ToArray() is { } names && names.Contains(helper.Name) && (caller.MethodKind == MethodKind.Constructor || names.Contains(member.Name)));
+            caller.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken).DescendantTokens().Select(t => t.ValueText).ToArray() is { } names && names.Contains(helper.Name) && (caller.MethodKind == MethodKind.Constructor || names.Contains(CapturedParameters.NameOf(member))));
 }

@@ -39,7 +39,10 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
     }
 
     private ISymbol[] OwnedMembers(INamedTypeSymbol type) =>
-        type.GetMembers().Where(m => !m.IsStatic && !m.IsImplicitlyDeclared && !m.IsAbstract && IsOwned(m)).ToArray();
+        type.GetMembers().Where(m => !m.IsStatic && !m.IsAbstract && IsOwned(m) && (!m.IsImplicitlyDeclared || IsUsedParameter(m))).ToArray();
+
+    /// <summary>Of one that is only looked at, that is said where it is declared.</summary>
+    private bool IsUsedParameter(ISymbol member) => member is IFieldSymbol field && CapturedParameters.In(field) is { } parameter && !new PrimaryConstructorAnalysis(context).IsOnlyLookedAt(parameter);
 
     private static IEnumerable<INamedTypeSymbol> BaseTypes(INamedTypeSymbol type)
     {
@@ -116,7 +119,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
             shape = shape.Parts.FirstOrDefault().Shape?.Innermost ?? shape;
         var duty = portion == MemoryPortion.None ? "released" : context.Contracts.HasReleaseHalf(shape.Type) ? "reported and released" : "reported";
         return new Finding(
-            FindingKind.ContractNotKept, at, member.Name, type.Name, portion, $": it is not {duty} {where}",
+            FindingKind.ContractNotKept, at, CapturedParameters.NameOf(member), type.Name, portion, $": it is not {duty} {where}",
             ImmutableArray.Create(new PathStep(PathStepKind.Acquisition, member.Locations[0], "owned here")),
             ImmutableDictionary<string, string?>.Empty);
     }

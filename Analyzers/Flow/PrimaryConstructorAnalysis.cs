@@ -55,10 +55,17 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
             Locals.NamesIn(part, parameter.Name).Where(name => SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, context.CancellationToken).Symbol, parameter))
                 .All(name => model.GetOperation(name, context.CancellationToken) is { } reference && IsLook(reference)));
 
-    /// <summary>The constructor of the base is passed it, <c>: Job(batch)</c>, and only looks at it as well.</summary>
-    private bool IsOnlyLookedAt(IParameterSymbol passedToBase) =>
-        passedToBase.OriginalDefinition is var parameter && parameter.ContainingSymbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken) is { } declaration &&
+    /// <summary>Of the parameter of any constructor, such as that of the base, <c>: Job(batch)</c>.</summary>
+    public bool IsOnlyLookedAt(IParameterSymbol passed) =>
+        passed.OriginalDefinition is var parameter && parameter.ContainingSymbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(context.CancellationToken) is { } declaration &&
         declaration is not RecordDeclarationSyntax && IsOnlyLookedAt(declaration, parameter);
+
+    private static bool IsItself(IOperation reference, IOperation value) => value == reference || (value is IConversionOperation conversion && IsItself(reference, conversion.Operand));
+
+    /// <summary>The member owns some of what the parameter does: an unmarked one nothing, one for reported copies none of their bytes.</summary>
+    private bool TakesOver(ISymbol member, IOperation reference) => context.Contracts.For(member).Owns is { } owns &&
+        (owns.Portion != MemoryPortion.None || reference is not IParameterReferenceOperation { Parameter: var parameter } ||
+         context.Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is not { Owns.Portion: not MemoryPortion.None, Reports: null });
 
     /// <summary>Nothing comes back of what it is passed, and it is no collection that might be owned.</summary>
     private static bool OnlyBorrows(IMethodSymbol callee) => callee is { ReturnsVoid: true, MethodKind: MethodKind.Ordinary } && (!IsSystem(callee.ContainingType) || callee.ContainingType.Name is "Console" or "Debug" or "GC");
@@ -66,6 +73,9 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
     /// <summary>The parameter is compared, or something of it is read that does not go to a report: <c>_count = batch.Count</c>.</summary>
     private bool IsLook(IOperation reference)
     {
+        // What comes out of a collection is its copies.
+        if (context.Shapes.Of(reference.Type).Kind is not (ShapeKind.Copy or ShapeKind.None) && reference.Parent is IMemberReferenceOperation { Member.Name: not ("Count" or "Length") } or IInvocationOperation)
+            return false;
         var isRead = false;
         for (IOperation part = reference; part.Parent is { } parent; part = parent)
         {
@@ -83,6 +93,10 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
                         return false;
                     isRead |= parent.Parent is IInvocationOperation { TargetMethod: var callee } && (callee.MethodKind == MethodKind.Constructor ? IsOnlyLookedAt(passed) : OnlyBorrows(callee));
                     break;
+                case IFieldInitializerOperation { InitializedFields: [var field] }:
+                    return isRead || (IsItself(reference, part) && !TakesOver(field, reference));
+                case IPropertyInitializerOperation { InitializedProperties: [var property] }:
+                    return isRead || (IsItself(reference, part) && !TakesOver(property, reference));
                 case IConversionOperation or IParenthesizedOperation or IConditionalAccessOperation:
                     break;
                 case IBinaryOperation or IIsPatternOperation { Pattern: IConstantPatternOperation or INegatedPatternOperation { Pattern: IConstantPatternOperation } }:

@@ -22,7 +22,7 @@ internal static class MemberNames
         IPropertySymbol { IsIndexer: true } => Indexer,
         IPropertySymbol property => LastPart(property.Name),
         IFieldSymbol { AssociatedSymbol: IPropertySymbol property } => KeyOf(property),
-        IFieldSymbol field => field.Name,
+        IFieldSymbol field => CapturedParameters.NameOf(field),
         INamedTypeSymbol { TypeKind: TypeKind.Delegate } type => type.Name,
         _ => null,
     };

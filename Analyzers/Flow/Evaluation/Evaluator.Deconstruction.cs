@@ -19,6 +19,8 @@ internal sealed partial class Evaluator
         var value = Evaluate(deconstruction.Value);
         if (value is not (ConstantValue or TermValue { Kind: TermKind.Tuple }) && (Assumptions.IsPlain(value) || S.Object<InstanceObject>(value) is not null) && deconstruction.Value.Type is INamedTypeSymbol { IsTupleType: true } plain && plain.TupleElements.All(element => PlainTypes.IsScalar(element.Type)))
             value = new TermValue(TermKind.Tuple, null, [.. plain.TupleElements.Select(element => ReadMember(value, Storing(element), element.Type, deconstruction))]);
+        if (S.Object<CopyObject>(value) is { Whole: not 0 } && deconstruction.Value.Type is INamedTypeSymbol { IsTupleType: true } row)
+            value = new TermValue(TermKind.Tuple, null, [.. row.TupleElements.Select(element => ViewOfEntries(value, element, element.Type, deconstruction) ?? ReadMember(value, element, element.Type, deconstruction))]);
         var target = deconstruction.Target is IDeclarationExpressionOperation declaration ? declaration.Expression : deconstruction.Target;
         Assign(target, Deconstructed(value, target, InfoOf(deconstruction.Syntax), deconstruction), deconstruction);
         ExchangeContents(deconstruction);
@@ -43,6 +45,10 @@ internal sealed partial class Evaluator
         var parts = value is TermValue { Kind: TermKind.Tuple } known && known.Arguments.Length >= tuple.Elements.Length
             ? known
             : info.Method is { } method ? PartsOf(value, method, tuple.Elements.Select(e => e.Syntax).ToImmutableArray(), at) : PartsOfKey(value, tuple.Elements.Length);
+
+        // Of a pair that nothing is known of, a part may be taken apart by a marked method.
+        if (parts is null && !info.Nested.IsDefaultOrEmpty && info.Nested.Any(part => Contracts.For(part.Method) != MemberContract.None))
+            parts = new TermValue(TermKind.Tuple, null, [.. tuple.Elements.Select(part => Unknown(part))]);
         if (parts is null || info.Nested.IsDefaultOrEmpty)
             return parts ?? value;
         var arguments = parts.Arguments;
@@ -63,7 +69,7 @@ internal sealed partial class Evaluator
             var properties = parameters.Select(p => method.ContainingType.GetMembers(p.Name).OfType<IPropertySymbol>().FirstOrDefault()).ToArray();
             return properties.Any(p => p is null)
                 ? null
-                : new TermValue(TermKind.Tuple, null, properties.Select((p, i) => Contracts.For(p).Tracks is { } tracks ? Acquire(p!.Type, tracks, at, p, p.Name, places[i]) : ReadMember(value, p!, p!.Type, at)).ToImmutableArray());
+                : new TermValue(TermKind.Tuple, null, properties.Select((p, i) => Contracts.For(p).Tracks is { } tracks ? Acquire(p!.Type, tracks, at, p, p.Name, places[i]) : ViewOfEntries(value, p!, p!.Type, at) ?? ReadMember(value, p, p.Type, at)).ToImmutableArray());
         }
 
         var contract = Contracts.For(method);
@@ -72,6 +78,8 @@ internal sealed partial class Evaluator
         Use(value, at);
         if (contract == MemberContract.None)
             return null;
+        if (contract.ReportsReceiver is { } reports)
+            Report(value, reports.Portion, at);
         return new TermValue(TermKind.Tuple, null, parameters.Select((parameter, i) => contract.Parameter(parameter.Ordinal).Tracks is { } tracks
             ? Acquire(parameter.Type, tracks, at, method, parameter.Name, places[i])
             : Borrow(parameter.Type, null, places[i], at)).ToImmutableArray());

@@ -26,6 +26,7 @@ internal sealed partial class Evaluator
         if (CallOperator(binary.OperatorMethod, binary, (left, binary.LeftOperand), (right, binary.RightOperand)) is { } called)
             return called;
         Use(left is ReferenceValue && !IsComparison(binary) ? left : null, binary);
+        Use(right is ReferenceValue && !IsComparison(binary) ? right : null, binary);
         if (IsComparison(binary) && EqualContents(binary.OperatorMethod?.ContainingType, left, right) is { } areEqual)
             return binary.OperatorKind == BinaryOperatorKind.Equals ? areEqual : Not(areEqual);
 

@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
         var instance = operation.Instance is null ? null : values[0];
         var arguments = operation.Arguments.Select((a, i) => (Argument: a, Value: values[i + 1])).ToArray();
         var contract = Contracts.For(property);
-        if (property.GetMethod is { } marked && (ActsBy(Contracts.For(marked)) || contract.Parameters.Any(parameter => parameter.Owns is not null)))
+        if (property.GetMethod is { } marked && (ActsBy(Contracts.For(marked)) || contract.Parameters.Any(parameter => parameter.Owns is not null || parameter.Shares)))
             return CallByContract(marked, operation, instance, [.. arguments.Select(a => new Passed(a.Argument.Parameter?.Ordinal ?? 0, a.Value, a.Argument))], property.Type);
         if (contract.Tracks is { } tracks)
         {
@@ -138,7 +138,7 @@ internal sealed partial class Evaluator
         if (property.Name == "Value" && WriteNode(instance, value, at))
             return;
         var contract = Contracts.For(property);
-        if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter) || MayDischargeAgain(setter, instance)) && HasBody(setter))
+        if (property.SetMethod is { } setter && (contract.Owns is null ? IsInlined(setter) : IsOwnSetter(setter) || MayDischargeAgain(setter, instance) || (setter.DeclaredAccessibility == Accessibility.Private && Value.This.Equals(instance))) && HasBody(setter))
         {
             Inline(setter, operation, instance, ImmutableArray.Create(value), ImmutableArray<IArgumentOperation>.Empty);
             return;
@@ -205,6 +205,8 @@ internal sealed partial class Evaluator
                 return Equality(ReadMember(instance, length, length.Type, operation), Value.Zero);
             case "IsReported" when S.Object<CopyObject>(instance) is { IsBorrowed: false, IsMany: false, IsImprecise: false } asked && IsReported(asked) is { } isReported:
                 return Value.Boolean(isReported);
+            case "Target" when instance is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.Ordinary }, Arguments: [ReferenceValue bound] }:
+                return bound;
             case "IsDefault" when IsSystem(property.ContainingType) && S.Object<ContainerObject>(instance) is not null && SizeOf(instance) is { } size:
                 return And(Equality(size, Value.Zero), AsFound(instance, property));
             case var _ when AskWrapper(instance, operation) is { } hasCopy:

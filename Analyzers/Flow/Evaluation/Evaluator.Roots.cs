@@ -45,7 +45,7 @@ internal sealed partial class Evaluator
         Frame = frame;
         S = new State();
         if (frame.Method is not { } method)
-            return S;
+            return EnterInitializer(frame);
         var contract = RootContract(frame);
         OnlyBorrows = !frame.FollowsDisposal && contract == MemberContract.None && Contracts.For(method.AssociatedSymbol) == MemberContract.None &&
             !Contracts.MayAcquire(frame.Graph.OriginalOperation.Syntax);
@@ -106,6 +106,23 @@ internal sealed partial class Evaluator
 
         if (method.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction)
             EnterCaptured(frame, method);
+        return S;
+    }
+
+    /// <summary>An initializer that alone names what the primary constructor takes over has to discharge that, as the body of a constructor would.</summary>
+    private State EnterInitializer(Frame frame)
+    {
+        if (frame.Owner.ContainingType is not { IsRecord: false } type)
+            return S;
+        foreach (var parameter in type.InstanceConstructors.Where(constructor => SyntaxOf(constructor, Context.CancellationToken) is TypeDeclarationSyntax).SelectMany(primary => primary.Parameters))
+        {
+            if (Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is { Owns: { When: null } owned, Reports: null } && !IsNumeric(parameter.Type) &&
+                Declarations.Of(type).SelectMany(part => Locals.NamesIn(part, parameter.Name)).ToArray() is { Length: > 0 } names && names.All(frame.Graph.OriginalOperation.Syntax.Contains))
+            {
+                S.Set(Variable.Of(parameter), Owned(frame, parameter, owned));
+            }
+        }
+
         return S;
     }
 

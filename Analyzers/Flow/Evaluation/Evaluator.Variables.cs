@@ -138,7 +138,7 @@ internal sealed partial class Evaluator
     private Value EvaluateAssignment(ISimpleAssignmentOperation assignment)
     {
         var alias = !assignment.IsRef ? null : assignment.Target switch { ILocalReferenceOperation local => Variable.Of(local.Local), IFieldReferenceOperation field => PlaceOf(field), _ => null };
-        if (alias is { } name && AliasOf(assignment.Value, isEvaluated: false) is { } place)
+        if (alias is { } name && (assignment.Value is IInvocationOperation call ? EvaluatePlace(call) : AliasOf(assignment.Value, isEvaluated: false)) is { } place)
         {
             S.Set(name, place);
             return Dereferenced(place, assignment);
@@ -245,6 +245,7 @@ internal sealed partial class Evaluator
     private Variable? PlaceOf(IOperation operation) => operation switch
     {
         ILocalReferenceOperation local => S.Get(Variable.Of(local.Local)) is TermValue { Kind: TermKind.Place, Data: Variable target } ? target : Variable.Of(local.Local),
+        IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept => Variable.Of(ThisValue(), kept),
         IParameterReferenceOperation parameter => S.Get(Variable.Of(parameter.Parameter)) is TermValue { Kind: TermKind.Place, Data: Variable target } ? target : Variable.Of(parameter.Parameter),
         IFieldReferenceOperation field => Variable.Of(field.Instance is null ? null : Evaluate(field.Instance), Storing(field.Field)),
         IFlowCaptureReferenceOperation capture when Context.Graphs.CapturedBy(Frame.Graph, capture.Id) is { } captured => PlaceOf(captured),
@@ -278,6 +279,9 @@ internal sealed partial class Evaluator
             case ILocalReferenceOperation local:
                 Name(value, local.Local);
                 SetVariable(Variable.Of(local.Local), value, at);
+                break;
+            case IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept:
+                AssignMember(ThisValue(), kept, kept.Type, value, at);
                 break;
             case IParameterReferenceOperation parameter:
                 Name(value, parameter.Parameter);
@@ -315,6 +319,10 @@ internal sealed partial class Evaluator
             case IArrayElementReferenceOperation element:
                 WriteSlot(element.ArrayReference, element.Indices, value, at);
                 break;
+            case IImplicitIndexerReferenceOperation element when Contracts.For(element.IndexerSymbol).Owns is { } owns:
+                Evaluate(element.Instance);
+                Move(value, owns.Portion, at.Syntax.GetLocation());
+                break;
             case IImplicitIndexerReferenceOperation element:
                 WriteSlot(element.Instance, new[] { element.Argument }, value, at);
                 break;
@@ -342,6 +350,10 @@ internal sealed partial class Evaluator
                 var held = InOrder(new[] { () => value, () => EvaluatePlace(call) });
                 Drop(mark);
                 SetPlace(held[1], held[0], at);
+                break;
+            case { Kind: OperationKind.None }:
+                // What a pointer leads to.
+                EvaluateChildren(target);
                 break;
         }
     }

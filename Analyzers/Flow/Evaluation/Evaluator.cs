@@ -99,6 +99,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         {
             case ILocalReferenceOperation local:
                 return AsOwnNode(Read(Variable.Of(local.Local), local.Local.Type, local), local);
+            case IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept:
+                return ReadMember(ThisValue(), kept, kept.Type, parameter);
             case IParameterReferenceOperation parameter:
                 return Captured(parameter.Parameter) is { } captured ? S.Get(captured) ?? ReadOfOther(parameter) : Read(Variable.Of(parameter.Parameter), parameter.Parameter.Type, parameter);
             case IInstanceReferenceOperation instance:
@@ -108,7 +110,9 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
             case IPropertyReferenceOperation property:
                 return ReadProperty(property);
             case IEventReferenceOperation @event:
-                return ReadMember(@event.Instance is null ? null : Evaluate(@event.Instance), @event.Event, @event.Event.Type, @event);
+                var source = @event.Instance is null ? null : Evaluate(@event.Instance);
+                Use(@event.Parent is IEventAssignmentOperation { Adds: true } ? source : null, @event);
+                return ReadMember(source, @event.Event, @event.Event.Type, @event);
             case IArrayElementReferenceOperation element:
                 if (element.Indices is [IRangeOperation range])
                     return Evaluate(element.ArrayReference) is var cut && cut is TermValue { IsView: true } ? Unknown(element) : SliceOf(cut, range, element);
@@ -175,9 +179,9 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
             case IMethodReferenceOperation { Method.MethodKind: MethodKind.DelegateInvoke } invoke when Contracts.For(invoke.Method) == MemberContract.None:
                 return Evaluate(invoke.Instance);
             case IMethodReferenceOperation method:
-                return method.Instance is null || method.Method.MethodKind == MethodKind.LocalFunction
+                return VariableUses.ReceiverOf(method, Frame.Graph) is not { } bound || method.Method.MethodKind == MethodKind.LocalFunction
                     ? Closure(method.Method)
-                    : new TermValue(TermKind.Closure, method.Method, Evaluate(method.Instance));
+                    : new TermValue(TermKind.Closure, method.Method, Evaluate(bound));
             case IConversionOperation conversion:
                 return EvaluateConversion(conversion);
             case IBinaryOperation binary:

@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -147,7 +148,7 @@ internal sealed class FindingWriter(AnalysisContext context, Frame frame)
             .Add(FindingProperties.HasReleaseHalf, site.HasReleaseHalf ? "true" : "false")
             .Add(FindingProperties.NothingReported, kind == FindingKind.NeverReported ? "true" : "false");
         if (site.Name is { } name)
-            properties = properties.Add(FindingProperties.Local, name.Name);
+            properties = properties.Add(FindingProperties.Local, CapturedParameters.NameOf(name));
         return new Finding(kind, location, subject ?? SubjectOf(site), site.Origin, portion, reason, steps.ToImmutable(), properties)
         {
             IsContent = site.Kind == SiteKind.OwnedField && end is not null && kind != FindingKind.HeldAcrossSuspension,
@@ -238,7 +239,7 @@ internal sealed class FindingWriter(AnalysisContext context, Frame frame)
     private static string SubjectOf(AcquisitionSite site)
     {
         if (site.Name is { } name)
-            return name.Name;
+            return CapturedParameters.NameOf(name);
         var node = site.Location.SourceTree?.GetRoot().FindNode(site.Location.SourceSpan, getInnermostNodeForTie: true);
         var declared = node?.DescendantNodesAndSelf().OfType<SingleVariableDesignationSyntax>().FirstOrDefault();
         return declared is not null ? declared.Identifier.ValueText : node is null ? "copy" : BranchWords.Short(node);

@@ -183,6 +183,9 @@ internal sealed class Liveness
                 case IInvocationOperation { TargetMethod.DeclaredAccessibility: Accessibility.Private } call:
                     reads.Add(call.TargetMethod.OriginalDefinition);
                     break;
+                case IMethodReferenceOperation { Instance: null } group when VariableUses.ReceiverOf(group, graph) is { } receiver:
+                    stack.Push(receiver);
+                    break;
                 case ISimpleAssignmentOperation { IsRef: true } reference:
                     references.Add(reference);
                     break;

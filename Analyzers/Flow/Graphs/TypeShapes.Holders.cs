@@ -45,11 +45,7 @@ internal sealed partial class TypeShapes
     private static bool IsLink(ISymbol member, ITypeSymbol type) => SymbolEqualityComparer.Default.Equals(member.HeldType(), type);
 
     /// <summary>Where an object of a type with source keeps something.</summary>
-    private static IEnumerable<ISymbol> StoredIn(ITypeSymbol type) => type.SelfAndBases().Where(part => !part.DeclaringSyntaxReferences.IsEmpty)
-        .SelectMany(part => part.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).Select(field => field.AssociatedSymbol ?? CapturedIn(field) ?? field))
+    private IEnumerable<ISymbol> StoredIn(ITypeSymbol type) => type.SelfAndBases().Where(part => !part.DeclaringSyntaxReferences.IsEmpty)
+        .SelectMany(part => part.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).Select(field => field.AssociatedSymbol ?? (contracts.For(field).Owns is null ? CapturedParameters.In(field) : null) ?? (ISymbol)field))
         .Where(member => member is not IEventSymbol);
-
-    /// <summary>The parameter of a primary constructor that the compiler has made the field for.</summary>
-    private static ISymbol? CapturedIn(IFieldSymbol field) =>
-        field.IsImplicitlyDeclared ? field.ContainingType.InstanceConstructors.SelectMany(constructor => constructor.Parameters).FirstOrDefault(parameter => field.Name == $"<{parameter.Name}>P") : null;
 }

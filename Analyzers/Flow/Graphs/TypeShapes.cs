@@ -94,7 +94,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
         // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
         argument ??= IsSystem(type) && TaskResult(type) is null ? OnlyOwnIn(type) : null;
-        if (!shape.HasCopies && argument is not null)
+        if (argument is not null && (!shape.HasCopies || (SymbolEqualityComparer.Default.Equals(argument, type) && !HasSingleCopies(shape))))
             shape = new TypeShapes(contracts, isReleased: true) { Argument = argument }.Of(type);
         if (shape.HasCopies)
             return shape;

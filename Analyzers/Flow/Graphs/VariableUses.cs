@@ -54,6 +54,10 @@ internal sealed class VariableUses
             yield return inner;
     }
 
+    /// <summary>What a method group is bound to. A graph leaves that out where the method is an extension, <c>trace.Charge</c>; the body that it was made of has it.</summary>
+    public static IOperation? ReceiverOf(IMethodReferenceOperation group, ControlFlowGraph graph) =>
+        group.Instance ?? (group.Method.IsExtensionMethod ? (graph.OriginalOperation.SemanticModel?.GetOperation(group.Syntax) as IMethodReferenceOperation)?.Instance : null);
+
     private static bool IsOfInstance(IOperation operation) =>
         operation is IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } or IParameterReferenceOperation { Parameter.ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } };
 

@@ -13,8 +13,8 @@ internal static class Applicability
         var mark = applied.Mark;
         if (mark is { Portion: MemoryPortion.None, Kind: MemoryAttributeKind.Reports or MemoryAttributeKind.Bytes })
             return "the portion `None` has no bytes";
-        if (applied.OnReturn)
-            return mark.Kind == MemoryAttributeKind.Tracks ? OfResult(mark, (IMethodSymbol)applied.Target) : "it says nothing about a result";
+        if (applied.OnReturn && mark.Kind != MemoryAttributeKind.Tracks)
+            return "it says nothing about a result";
 
         return applied.Target switch
         {

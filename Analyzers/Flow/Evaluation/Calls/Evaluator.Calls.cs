@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -42,12 +43,21 @@ internal sealed partial class Evaluator
             return Value.Null;
         }
 
+        // The end of a `lock` does not look into its object.
+        if (invocation.IsImplicit && method is { Name: "Exit", ContainingType.Name: "Monitor" })
+            return Value.Null;
+        if (method is { MethodKind: MethodKind.Constructor, ContainingType.IsRecord: true } && receiver is not null && SyntaxOf(method, Context.CancellationToken) is TypeDeclarationSyntax)
+            HandOver(method, receiver, arguments, invocation);
         if (DisposeByFramework(method, receiver, invocation) is { } disposed)
             return disposed;
-        if (invocation.Instance is not IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax } && !IsOfKnownStruct(invocation.Instance))
+        if (invocation.Instance is not IInstanceReferenceOperation { Syntax: BaseExpressionSyntax } && !IsOfKnownStruct(invocation.Instance))
             SettleType(receiver, method, arguments);
         method = Implementation(method, invocation.Instance, receiver, invocation.ConstrainedToType);
         var contract = Contracts.For(method);
+
+        // That a collection changes is known, and how.
+        if (contract.ChangesReceiver && IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver) is not null)
+            contract = MemberContract.None;
         if (Throws(method, invocation, receiver, arguments))
             return Value.Null;
         // Private code throws where one of its own calls does.
@@ -146,7 +156,7 @@ internal sealed partial class Evaluator
     {
         foreach (var argument in arguments)
         {
-            if (contract.Parameter(argument.Ordinal).Owns is { When: null } owns && CopiesIn(argument.Value).Any(c => c.IsPending))
+            if (contract.Parameter(argument.Ordinal).Owns is { When: null } owns && CopiesIn(argument.Value).Any(c => (c.Missing & owns.Portion) != 0))
                 Move(argument.Value, owns.Portion, at.Syntax.GetLocation());
         }
 
@@ -295,7 +305,7 @@ internal sealed partial class Evaluator
             S.Path = new PathNode(S.Path, PathNodeKind.Branch, at.Syntax, answer);
         bool Holds(PortionContract part) => part.When is not { } when || returned is null || when == returned;
 
-        if (!contract.ReleasesReceiver && !contract.SharesReceiver && receiver is not null)
+        if (!contract.ReleasesReceiver && (!contract.SharesReceiver || contract.ChangesReceiver) && receiver is not null)
             Use(receiver, at);
         foreach (var argument in arguments)
         {
@@ -341,8 +351,8 @@ internal sealed partial class Evaluator
         if (!operations.IsDefault)
         {
             // `Drop(ref lease)`: who takes a copy by reference, and writes there, leaves none behind.
-            foreach (var argument in operations.Where(a => a.Parameter is { RefKind: RefKind.Ref } parameter && contract.Parameter(parameter.Ordinal) is { Releases: true } or { Owns.When: null } && IsCleared(parameter)))
-                Assign(argument.Value, Value.Null, argument);
+            foreach (var argument in operations.Where(a => a.Parameter is { RefKind: RefKind.Ref } parameter && contract.Parameter(parameter.Ordinal) is { Releases: true } or { Owns.When: null } or { Reports.When: null } && IsCleared(parameter)))
+                Assign(argument.Value, IsNumeric(argument.Parameter!.Type) ? Value.Zero : Value.Null, argument);
             foreach (var argument in operations.Where(a => a.Parameter?.RefKind == RefKind.Out))
             {
                 Value value = contract.Parameter(argument.Parameter!.Ordinal).Tracks is { } tracks

@@ -212,6 +212,8 @@ internal sealed partial class Evaluator
         if (closure is not TermValue { Kind: TermKind.Closure, Data: IMethodSymbol method } term)
             return null;
         var receiver = term.Arguments.Length > 0 && term[0] is not TermValue { Kind: TermKind.Captured or TermKind.Made or TermKind.Results or TermKind.Awaited } ? term[0] : null;
+        if (method.IsExtensionMethod && receiver is not null)
+            (method, arguments, receiver) = (method.GetConstructedReducedFrom() ?? method, [receiver, .. arguments], null);
         method = OwnOf(receiver, method) ?? method;
         var call = at ?? _currentOperation;
         if (call is null)

@@ -60,6 +60,9 @@ internal sealed partial class Evaluator
     {
         if (symbol is IMethodSymbol { MethodKind: MethodKind.LocalFunction or MethodKind.LambdaMethod })
             return true;
+        // Nobody calls it, so that nobody sees what it leaves.
+        if (symbol is IMethodSymbol { MethodKind: MethodKind.StaticConstructor })
+            return false;
         if (symbol is IMethodSymbol { ExplicitInterfaceImplementations: [var implemented, ..] })
             return IsPrivate(implemented);
         if (symbol is IPropertySymbol { ExplicitInterfaceImplementations: [var property, ..] })

@@ -74,6 +74,8 @@ internal sealed partial class Evaluator
                 return type.Name.StartsWith("Immutable", StringComparison.Ordinal) && method.Name == "Create"
                     ? MakeContainer(call.Syntax, method.OriginalDefinition.Parameters is [{ Type: not ITypeParameterSymbol }] && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems : values)
                     : KnownQuery(call, method, values) is { } answer ? AsPair(answer, method.ReturnType) : KnownCollection(call, method, receiver, arguments, values);
+            case "IntPtr" or "UIntPtr" when method.Name == "ToPointer":
+                return receiver;
             case "ImmutableCollectionsMarshal" when method.Name is "AsImmutableArray" or "AsArray":
                 return values[0];
             case "Object" when method is { Name: "ReferenceEquals", IsStatic: true }:

@@ -24,7 +24,7 @@ internal sealed partial class Evaluator
                 return Composite(s_pair, values.ToImmutableArray(), creation);
             case "ValueTask`1" when values.Length == 1:
                 return AsTask(values[0]);
-            case "IntPtr" or "UIntPtr" or "BigInteger" or "Decimal" when values.Length == 1 && IsNumeric(creation.Constructor!.Parameters[0].Type):
+            case "IntPtr" or "UIntPtr" or "BigInteger" or "Decimal" when creation.Constructor is { Parameters: [{ Type: var given }] } && (IsNumeric(given) || given is IPointerTypeSymbol):
                 return values[0];
             case "LinkedListNode`1":
                 return LooseNode(values[0]);

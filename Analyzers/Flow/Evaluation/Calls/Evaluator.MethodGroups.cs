@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -8,6 +9,11 @@ namespace MemTrace.Analyzers.Flow;
 internal sealed partial class Evaluator
 {
     private static readonly Question s_contains = new("Contains");
+
+    /// <summary>The delegate makes copies of its own and gives them: <c>record => cache.Take(record.Index)</c>.</summary>
+    private bool Acquires(Value closure) => closure is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } &&
+        (Contracts.For(function).Tracks is not null ||
+         (Context.Graphs.Of(function, Context.CancellationToken) is { } body && body.Callees.Any(callee => Contracts.For(callee).Tracks is not null) && !PlainTypes.IsPlain(function.ReturnType)));
 
     /// <summary>What the method answers; null where it is another one.</summary>
     private Value? CallByName(IMethodSymbol method, Value? receiver, Value[] arguments, IOperation at)

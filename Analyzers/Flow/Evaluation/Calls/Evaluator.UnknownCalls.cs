@@ -17,11 +17,12 @@ internal sealed partial class Evaluator
         var question = Question.Of(at);
         foreach (var argument in arguments)
         {
-            Use(argument.Value, argument.Operation);
+            foreach (var passed in argument.Operation is IArgumentOperation { Parameter.IsParams: true, Value.IsImplicit: true } && S.Object<ContainerObject>(argument.Value) is { IsExact: true } listed ? listed.AllItems : [argument.Value])
+                Use(passed, argument.Operation);
             NoteRunLater(argument.Value, argument.Operation, method);
             if (IsSystem(method.ContainingType) && TypeShapes.SequenceElement(method.ContainingType) is not null)
                 LeaveToCallers(receiver, argument.Value);
-            if (question is null && argument.Operation is IArgumentOperation passed && MayChange(passed.Parameter))
+            if (question is null && argument.Operation is IArgumentOperation { Parameter: var taking } && MayChange(taking))
                 ForgetAnswersOf(argument.Value);
 
             // Unknown code may enumerate a sequence that it receives, and its elements are not ours then; the framework surely does.

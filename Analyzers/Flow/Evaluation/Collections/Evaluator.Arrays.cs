@@ -208,6 +208,8 @@ internal sealed partial class Evaluator
             return few;
         }
 
+        items = [.. WithRepeats(items, collection)];
+
         // Those before the first spread stand where they stand.
         var leading = items.Take(collection.Elements.TakeWhile(e => e is not ISpreadOperation).Count()).Select((item, i) => new KeyedItem(new ConstantValue((long)i), item)).ToImmutableArray();
         var made = MakeContainer(collection.Syntax, items.Skip(leading.Length), isExact: false);

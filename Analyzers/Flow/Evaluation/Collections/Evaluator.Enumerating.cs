@@ -42,7 +42,8 @@ internal sealed partial class Evaluator
                 var countsAlong = CountsAlong(projection[1]);
                 if (countsAlong && IsPerhapsEmpty(Underlying(inner), at))
                     return MakeContainer(at.Syntax, Array.Empty<Value>(), part: "projected");
-                if (Underlying(inner) is not (UnknownValue or TermValue { Kind: TermKind.Member }) || RunForMany(projection[1], Unknown(at, "element"), at, countsAlong) is not { } made)
+                var isOpaque = Underlying(inner) is UnknownValue or TermValue { Kind: TermKind.Member } || (S.Object<CopyObject>(Underlying(inner)) is not null && Acquires(projection[1]));
+                if (!isOpaque || RunForMany(projection[1], Unknown(at, "element"), at, countsAlong) is not { } made)
                     return source;
                 if (projection.Data is Flattened)
                     return Enumerate(made, at);

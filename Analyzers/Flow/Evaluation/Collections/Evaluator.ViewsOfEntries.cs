@@ -1,4 +1,3 @@
-using System;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
@@ -12,22 +11,27 @@ internal sealed partial class Evaluator
 {
     /// <summary>The copy is no sequence itself, but has one of entries.</summary>
     private bool ShowsEntries(ITypeSymbol copy) => copy.SelfAndBases().SelectMany(type => type.GetMembers()).Any(member =>
-        !member.IsStatic && member.DeclaredAccessibility != Accessibility.Private && IsOfEntries(member is IMethodSymbol { Parameters.IsEmpty: true } asked ? asked.ReturnType : (member as IFieldSymbol)?.Type));
-
-    private bool IsOfEntries(ITypeSymbol? type) => Context.Shapes.Of(type).Kind is ShapeKind.Collection or ShapeKind.Sequence;
+        !member.IsStatic && member.DeclaredAccessibility != Accessibility.Private && Context.Shapes.IsOfEntries(member is IMethodSymbol { Parameters.IsEmpty: true } asked ? asked.ReturnType : (member as IFieldSymbol)?.Type));
 
     /// <summary>The source of the member shows that it leaves entries out: <c>Uncached => Entries.Where(…)</c>. It is followed, whoever may call it. A prefix, <c>_slots[.._used]</c>, is all that there is.</summary>
     private bool Selects(IMethodSymbol getter) => SyntaxOf(getter, Context.CancellationToken)?.DescendantNodes().Any(node =>
+        (node is YieldStatementSyntax && node.Ancestors().Any(around => around is IfStatementSyntax)) ||
         node is WhereClauseSyntax or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Where" or "FindAll" or "Skip" or "SkipWhile" or "TakeWhile" }) == true;
 
     /// <summary>What a member tells, by its name, of how many entries a copy or collection has; null of any other.</summary>
     private Value? ReadSize(Value? instance, ISymbol member, IOperation at)
     {
-        if (instance is null || member.Name is not ("Count" or "Length" or "LongLength" or "IsEmpty") || Contracts.For(member).Bytes is not null || SizeOf(instance) is not { } size)
+        if (instance is null || !(member.Name is "Count" or "Length" or "LongLength" or "IsEmpty" || BoundsIndex(instance, member, at)) || Contracts.For(member).Bytes is not null || SizeOf(instance) is not { } size)
             return null;
         Use(instance, at);
         return member.Name == "IsEmpty" ? Equality(size, Value.Zero) : size;
     }
+
+    /// <summary><c>for (…; i &lt; page.EntryCount; …)</c> over a copy that has no other count.</summary>
+    private bool BoundsIndex(Value instance, ISymbol member, IOperation at) =>
+        at is { Type.SpecialType: SpecialType.System_Int32, Syntax.Parent: BinaryExpressionSyntax { Parent: ForStatementSyntax } } && S.Object<CopyObject>(instance) is not null &&
+        (member.Name.EndsWith("Count", StringComparison.Ordinal) || member.Name is "Len" or "Size") &&
+        !member.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers()).Any(other => other.Name != member.Name && other is IPropertySymbol or IFieldSymbol { IsImplicitlyDeclared: false } && (other.Name is "Length" || other.Name.EndsWith("Count", StringComparison.Ordinal)));
 
     /// <summary>A method of a copy, or an extension of it, that stands for a property or an indexer: <c>page.IsEmpty()</c>, <c>page.EntryAt(i)</c>. Null of any other.</summary>
     private Value? AskCopy(IOperation at, IMethodSymbol method, Value? receiver, Passed[] arguments)
@@ -44,21 +48,23 @@ internal sealed partial class Evaluator
             : null;
     }
 
-    /// <summary>All entries; where the copy keeps them in several collections of one type, <c>Dangling</c> and <c>Cached</c>, each has a range of them. Null of any other member.</summary>
+    /// <summary>All entries; where the copy has several parts, <c>Dangling</c> and <c>Cached</c>, each has a range of them. Null of a member that shows nothing of its bytes.</summary>
     private Value? ViewOfEntries(Value? instance, ISymbol member, ITypeSymbol type, IOperation at)
     {
-        if (S.Object<CopyObject>(instance) is not { } copy || Contracts.For(member) != MemberContract.None || !IsOfEntries(type))
+        if (S.Object<CopyObject>(instance) is not { } copy || Contracts.For(member) != MemberContract.None || PlainTypes.IsPlain(type))
+            return null;
+        var parts = Context.Shapes.PartsOf(member.ContainingType);
+        var place = parts.IndexOf((member as IFieldSymbol)?.CorrespondingTupleField ?? member, 0, parts.Length, SymbolEqualityComparer.Default);
+        var isList = Context.Shapes.IsOfEntries(type);
+        if (!isList && (place < 0 || copy.IsBorrowed))
             return null;
         Use(instance, at);
-        if ((member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod) is { } getter && Selects(getter) && Inline(getter, at, instance, [], []) is { } selected)
+        if (isList && (member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod) is { } getter && Selects(getter) && Inline(getter, at, instance, [], []) is { } selected)
             return selected;
-        var lists = FieldsOf(member.ContainingType).Where(field => field.DeclaredAccessibility != Accessibility.Private || field.AssociatedSymbol is not null)
-            .Where(field => SymbolEqualityComparer.Default.Equals(field.Type, type)).Select(Storing).ToArray();
-        var place = Array.FindIndex(lists, list => SymbolEqualityComparer.Default.Equals(list, member));
-        return lists.Length < 2 || place < 0 || copy.Whole != 0
-            ? new TermValue(TermKind.Slice, SliceKind.Whole, instance!)
-            : SliceOf(instance!, place == 0 ? Value.Zero : StartOf(lists[place]), place == lists.Length - 1 ? null : StartOf(lists[place + 1]), at);
+        if (parts.Length < 2 || place < 0 || (isList && copy.Whole != 0))
+            return isList ? new TermValue(TermKind.Slice, SliceKind.Whole, instance!) : instance;
+        return SliceOf(instance!, place == 0 ? Value.Zero : StartOf(parts[place]), place == parts.Length - 1 ? null : StartOf(parts[place + 1]), at);
 
-        Value StartOf(ISymbol list) => new UnknownValue(Ids.Of(null, list, "starts"));
+        Value StartOf(ISymbol part) => new UnknownValue(Ids.Of(null, part, "starts"));
     }
 }

@@ -47,6 +47,8 @@ internal sealed partial class Evaluator
         {
             if (arguments.Any(argument => OwnedPartOf(constructor, argument) is not null))
                 HandOver(constructor, MakeInstance(creation, type), arguments, creation);
+            foreach (var argument in arguments)
+                Use(argument.Value, argument.Operation);
             var sources = SourcesOf(constructor);
             var computed = ComputedParts(constructor, arguments, creation);
             names = [.. names.Union(computed.Keys)];

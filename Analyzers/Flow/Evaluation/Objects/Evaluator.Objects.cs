@@ -24,7 +24,8 @@ internal sealed partial class Evaluator
         type = Bound(type, Frame);
         if ((TypeShapes.TaskResult(type) ?? type) is var result && PlainTypes.IsScalar(result) && !Context.Shapes.Of(result).HasCopies)
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
-        var shape = Context.Shapes.OfMarked(type, TakenByType(member, parameter => parameter.Reports is not null || parameter.Releases).FirstOrDefault());
+        var taken = TakenByType(member, parameter => parameter.Reports is not null || parameter.Releases).ToArray();
+        var shape = Context.Shapes.OfMarked(type, taken.Contains(type, SymbolEqualityComparer.Default) ? type : taken.FirstOrDefault());
         var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, Call: at,
             IsTakenBack: TakenByType(member, parameter => parameter.Releases).Contains(shape.Innermost.Type, SymbolEqualityComparer.Default));
         var value = MakeCase(shape, source, part) ?? Make(shape, source, part, isMany: false);
@@ -47,8 +48,8 @@ internal sealed partial class Evaluator
     /// What a generic type takes by a parameter of such a contract, it says of each of its type arguments: the pages of a <c>Pool&lt;Page&gt;</c> are to be given back, by whichever member they come.
     /// </summary>
     private IEnumerable<ITypeSymbol> TakenByType(ISymbol member, Func<ParameterContract, bool> isMeant) =>
-        (member.ContainingType?.SelfAndBases() ?? []).Where(type => type is INamedTypeSymbol { IsGenericType: true } && !IsSystem(type)).SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
-            .SelectMany(taker => taker.Parameters.Where(p => p.OriginalDefinition.Type is ITypeParameterSymbol { TypeParameterKind: TypeParameterKind.Type } && isMeant(Contracts.For(taker).Parameter(p.Ordinal))))
+        (member.ContainingType?.SelfAndBases() ?? []).Where(type => type is INamedTypeSymbol { IsGenericType: true }).SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
+            .SelectMany(taker => taker.Parameters.Where(p => IsOpen(p.OriginalDefinition.Type) && !taker.IsGenericMethod && isMeant(Contracts.For(taker).Parameter(p.Ordinal))))
             .Select(parameter => Bound(parameter.Type, Frame));
 
     /// <summary>The member says, in code that is annotated for null, that what comes out is there.</summary>

@@ -184,6 +184,8 @@ internal sealed partial class Evaluator
                 continue;
             }
 
+            if (IsAccountedAnew(copy, [.. group]))
+                continue;
             var reason =
                 (amount.Faults & AmountFaults.Narrowed) != 0 ? "it is narrowed without a check" :
                 amount.IsWrong ? "it is an estimate" :
@@ -235,6 +237,19 @@ internal sealed partial class Evaluator
             if (group.Any(t => t is { Factor: > 1, Range: not null }) && S.Object(whole.Id) is CopyObject { IsPending: false, IsImprecise: false })
                 Verdict.Note(Verdict.Of(whole.Site).ReportedTwice, Where(call, whole.Site), S.Path, portion, string.Empty);
         }
+    }
+
+    /// <summary>A copy that has changed since it was reported as a number is brought up to date: by the difference, or by its new size once the old one was given back.</summary>
+    private bool IsAccountedAnew(CopyObject copy, AmountTerm[] terms)
+    {
+        if (copy.Version == 0 || terms.Any(t => t.IsPart || copy[t.Portion] != PortionStates.ReportedAsNumber || t.Factor != (t.Version == copy.Version ? 1 : -1)) || terms.All(t => t.Factor < 0))
+            return false;
+        if (terms.Sum(t => t.Factor) == 0)
+            return true;
+        if (!terms.All(t => t.Factor > 0 && copy.IsGivenBack(t.Portion)))
+            return false;
+        S.Put(copy with { Release = copy.Release & ~ReleaseStates.AsNumber });
+        return true;
     }
 
     /// <summary>Reports the bytes of some of a copy's entries.</summary>

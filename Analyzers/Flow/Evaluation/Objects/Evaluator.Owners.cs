@@ -22,6 +22,11 @@ internal sealed partial class Evaluator
 
     private IEnumerable<IFieldSymbol> OwnedFieldsOf(INamedTypeSymbol type) => FieldsOf(type).Where(field => Contracts.For(Storing(field)).Owns is not null);
 
+    /// <summary>What a primary constructor takes over, and its object keeps for its disposal, is an owned field to the members; null of any other parameter.</summary>
+    private IFieldSymbol? OwnedFieldFor(IParameterReferenceOperation reference) =>
+        Frame.Root.Method is not null && !SymbolEqualityComparer.Default.Equals(reference.Parameter.ContainingSymbol, Frame.Method) &&
+        CapturedParameters.FieldOf(reference.Parameter) is { } field && Contracts.For(field).Owns is not null ? field : null;
+
     /// <summary>An owner's bytes are those of the copies that it owns: <c>trace.Add(Bytes)</c>, <c>trace.Report(this)</c>. Null where it is no owner.</summary>
     private TermValue? OwnedByThis(IOperation at) =>
         Frame.Root.Owner.ContainingType is { } type && OwnedFieldsOf(type).Where(field => !field.IsStatic).ToArray() is { Length: > 0 } fields

@@ -16,7 +16,7 @@ internal sealed partial class Evaluator
 
         // Whoever takes a collection releases every element of it.
         var isEvery = _everyElement || (!IsPartView(value) && value is not null && S.Object<ContainerObject>(Underlying(value)) is not null);
-        foreach (var copy in CopiesIn(value))
+        foreach (var copy in OccurrencesIn(value).Select(found => (CopyObject)S.Object(found.Id)!))
         {
             if (copy.IsBorrowed)
             {
@@ -56,7 +56,7 @@ internal sealed partial class Evaluator
             var portions = group.Select(t => t.Portion).Distinct().ToArray();
             if (copy.Whole != 0)
                 portions = [.. portions.Where(p => (copy[p] & PortionStates.ReportedAsNumber) != 0)];
-            else if (portions.Any(copy.IsGivenBack) && !copy.IsImprecise)
+            else if (portions.Any(copy.IsGivenBack) && !copy.IsImprecise && group.All(t => !t.IsPart && t.Version == 0))
                 Verdict.Note(record.ReleasedTwice, Where(call, copy.Site), S.Path, MemoryPortion.All, string.Empty);
             else if (portions.Any(p => copy[p] != PortionStates.None && (copy[p] & (PortionStates.ReportedAsNumber | PortionStates.Owned | PortionStates.Moved)) == 0) && !copy.IsImprecise)
             {
