@@ -59,12 +59,11 @@ internal sealed class AcceptedTypes(
         // A nullable value is not the value: only a parameter of its own type means it.
         if (type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T)
             return SymbolEqualityComparer.Default.Equals(type, parameter);
-        var conversion = ((CSharpCompilation)compilation).ClassifyConversion(type, parameter);
-        return conversion.IsIdentity || (conversion.IsImplicit && (IsView(parameter) ? IsSystem(type) : !conversion.IsUserDefined && (conversion.IsReference || conversion.IsBoxing || conversion.IsPointer)));
-    }
 
-    /// <summary>An array that is passed as a span is still that array.</summary>
-    private static bool IsView(ITypeSymbol type) => type.MetadataName is "Span`1" or "ReadOnlySpan`1" or "Memory`1" or "ReadOnlyMemory`1" && IsSystem(type);
+        // An array that is passed as a span is still that array.
+        var conversion = ((CSharpCompilation)compilation).ClassifyConversion(type, parameter);
+        return conversion.IsIdentity || (conversion.IsImplicit && (IsSpanOrMemory(parameter) ? IsSystem(type) : !conversion.IsUserDefined && (conversion.IsReference || conversion.IsBoxing || conversion.IsPointer)));
+    }
 
     public static bool MentionsTypeParameter(ITypeSymbol type) => type switch
     {

@@ -18,6 +18,8 @@ internal static class FrameworkTypes
         return type is IArrayTypeSymbol;
     }
 
+    public static bool IsSpanOrMemory(ITypeSymbol type) => type.MetadataName is "Span`1" or "ReadOnlySpan`1" or "Memory`1" or "ReadOnlyMemory`1" && IsSystem(type);
+
     /// <summary>The one thing within the framework's collections, tasks and tuples that is not the framework's; null where there is none, or more.</summary>
     public static ITypeSymbol? OnlyOwnIn(ITypeSymbol type) => type switch
     {

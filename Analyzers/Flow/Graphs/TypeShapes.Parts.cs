@@ -11,9 +11,10 @@ namespace MemTrace.Analyzers.Flow;
 internal sealed partial class TypeShapes
 {
     private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<ISymbol>> _parts = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<INamedTypeSymbol>> _cases = new(SymbolEqualityComparer.Default);
 
     /// <summary>A sequence of what has bytes, or of what holds such things.</summary>
-    public bool IsOfEntries(ITypeSymbol? type) => type is not null &&
+    public bool IsOfEntries(ITypeSymbol? type) => type is not null && (SequenceElement(type) is not null || IsSpanOrMemory(type)) &&
         (Of(type).Kind is ShapeKind.Collection or ShapeKind.Sequence || (IsSystem(type) && ElementOf(type) is { } element && (Of(element).HasCopies || HoldsMeasured(element))));
 
     /// <summary>
@@ -24,14 +25,26 @@ internal sealed partial class TypeShapes
     {
         var shown = ShownBy(type).ToArray();
         var lists = shown.Where(member => IsOfEntries(member.HeldType())).ToArray();
-        var entries = lists.Select(list => Of(list.HeldType()).Innermost.Type).ToArray();
-        var apart = lists.Where((list, i) => entries.Count(entry => Same(entry, entries[i])) == lists.Count(other => Same(other.HeldType(), list.HeldType())));
+
+        // Beside lists of entries, others of its own kind, or of things that only refer to what has bytes, need to be counted to be parts.
+        var direct = lists.Where(list => Of(ElementOf(list.HeldType())).HasCopies && !Same(Of(list.HeldType()).Innermost.Type, type)).ToArray();
+        var counted = direct.Length == 0 ? lists : [.. lists.Where(list => direct.Contains(list) || IsInSize(list))];
+        var entries = counted.Select(list => Of(list.HeldType()).Innermost.Type).ToArray();
+        var apart = counted.Where((list, i) => entries.Count(entry => Same(entry, entries[i])) == counted.Count(other => Same(other.HeldType(), list.HeldType())));
         var singles = shown.Except(lists).Where(member => member.HeldType() is var held && !Same(held, type) && !entries.Any(entry => Same(entry, held)) &&
             (Of(held).Kind == ShapeKind.Copy ? !contracts.IsReportable(type) || IsInSize(member) : lists.Length == 0 && HoldsMeasured(held)));
         return [.. apart, .. singles];
 
         static bool Same(ITypeSymbol one, ITypeSymbol other) => SymbolEqualityComparer.Default.Equals(one, other);
     });
+
+    /// <summary>Of the types that an abstract one stands for, and that are declared within it or beside it, those that have copies; none where the type is a copy itself.</summary>
+    public ImmutableArray<INamedTypeSymbol> CarryingCases(ITypeSymbol type) =>
+        type is not INamedTypeSymbol { IsAbstract: true, ContainingSymbol: INamespaceOrTypeSymbol around } open || IsSystem(type) || Of(type).HasCopies ? [] : _cases.GetOrAdd(type, _ =>
+        [
+            .. open.GetTypeMembers().Concat(around.GetTypeMembers()).Select(one => one.Arity > 0 && one.Arity == open.Arity ? one.Construct([.. open.TypeArguments]) : one)
+                .Where(one => !one.IsAbstract && one.SelfAndBases().Contains(type, SymbolEqualityComparer.Default) && HoldsMeasured(one)),
+        ]);
 
     /// <summary>The members by which an object shows what it keeps; not those that compute another view of it.</summary>
     private IEnumerable<ISymbol> ShownBy(ITypeSymbol type) => type is INamedTypeSymbol { IsTupleType: true } tuple

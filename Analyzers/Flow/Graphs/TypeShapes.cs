@@ -115,14 +115,6 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             : null;
     }
 
-    /// <summary>The records that an abstract type stands for, where they are declared within it or beside it and some of them have copies; else none.</summary>
-    public ImmutableArray<INamedTypeSymbol> CasesOf(INamedTypeSymbol type)
-    {
-        var cases = type.GetTypeMembers().Concat(((INamespaceOrTypeSymbol)type.ContainingSymbol).GetTypeMembers())
-            .Select(one => one.Arity > 0 && one.Arity == type.Arity ? one.Construct([.. type.TypeArguments]) : one).Where(one => !one.IsAbstract && one.SelfAndBases().Contains(type, SymbolEqualityComparer.Default)).ToImmutableArray();
-        return cases.All(one => one.IsRecord && Of(one).Kind is ShapeKind.None or ShapeKind.Tuple) && cases.Any(one => Of(one).HasCopies) ? cases : [];
-    }
-
     private static Shape Empty(ITypeSymbol type) => new(ShapeKind.None, type, null, ImmutableArray<(string, Shape)>.Empty);
 
     private Shape Find(ITypeSymbol type, int depth)
@@ -205,7 +197,10 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     private Shape OfParts(ITypeSymbol type, IEnumerable<(string Name, ITypeSymbol Type)> parts, int depth)
     {
-        var shapes = parts.Select(p => (p.Name, Shape: Find(p.Type, depth + 1))).ToImmutableArray();
+        // Nothing comes out of a writer, a weak reference keeps nothing, and texts or numbers beside a copy only say something of it, whatever report would take them.
+        var shapes = parts.Select(p => (p.Name, Shape: p.Type.MetadataName is "ChannelWriter`1" or "WeakReference`1" ? Empty(p.Type) : Find(p.Type, depth + 1))).ToImmutableArray();
+        if (shapes.Any(p => p.Shape.HasCopies && !PlainTypes.IsPlain(p.Shape.Type)))
+            shapes = [.. shapes.Select(p => PlainTypes.IsPlain(p.Shape.Type) ? (p.Name, Empty(p.Shape.Type)) : p)];
         return shapes.Any(p => p.Shape.HasCopies) ? new Shape(ShapeKind.Tuple, type, null, shapes) : Empty(type);
     }
 

@@ -87,6 +87,11 @@ internal static partial class Assumptions
                 }
 
                 yield break;
+            case TermValue { Kind: TermKind.IsMissing } missing:
+                state.Learn(missing, outcome);
+                WaiveAll(state, outcome ? missing.Arguments : [], []);
+                yield return state;
+                yield break;
             default:
                 var alike = OfEquals(state, condition);
                 AssumeOne(state, condition, outcome);
@@ -146,7 +151,7 @@ internal static partial class Assumptions
     /// <summary>The value is true or false, never null, whatever its type.</summary>
     public static bool IsCondition(Value value) => value switch
     {
-        TermValue { Kind: TermKind.Not or TermKind.And or TermKind.Or or TermKind.ExclusiveOr or TermKind.Equal or TermKind.Less or TermKind.IsNull or TermKind.IsBlank or TermKind.IsType } => true,
+        TermValue { Kind: TermKind.Not or TermKind.And or TermKind.Or or TermKind.ExclusiveOr or TermKind.Equal or TermKind.Less or TermKind.IsNull or TermKind.IsMissing or TermKind.IsBlank or TermKind.IsType } => true,
         TermValue { Kind: TermKind.Member, Data: IPropertySymbol { Type.SpecialType: SpecialType.System_Boolean } or IFieldSymbol { Type.SpecialType: SpecialType.System_Boolean } } => true,
         _ => false,
     };

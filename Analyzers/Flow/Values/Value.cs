@@ -139,6 +139,9 @@ internal enum TermKind
     Not, And, Or, ExclusiveOr,
     Equal, Less, IsNull,
 
+    /// <summary>What may have a copy, and stands for it, has none: <c>!result.IsOk</c>.</summary>
+    IsMissing,
+
     /// <summary><c>string.IsNullOrWhiteSpace(x)</c></summary>
     IsBlank,
 
@@ -279,7 +282,7 @@ internal sealed class TermValue : Value
 
     /// <summary>Looks at its arguments, or looked at them once; does not hold them.</summary>
     public bool IsMeasure => !IsView && Kind is
-        TermKind.Member or TermKind.Size or TermKind.Derived or TermKind.Equal or TermKind.Less or TermKind.IsNull or TermKind.IsBlank or TermKind.IsType or TermKind.Add or
+        TermKind.Member or TermKind.Size or TermKind.Derived or TermKind.Equal or TermKind.Less or TermKind.IsNull or TermKind.IsMissing or TermKind.IsBlank or TermKind.IsType or TermKind.Add or
         TermKind.Subtract or TermKind.Multiply or TermKind.Operator or TermKind.Unsigned or TermKind.Not or TermKind.And or TermKind.Or or TermKind.ExclusiveOr;
 
     /// <summary>Whose member or key it is; null of a static member, and of every other term.</summary>

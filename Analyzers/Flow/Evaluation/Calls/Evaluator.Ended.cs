@@ -14,12 +14,23 @@ internal sealed partial class Evaluator
     /// <summary><c>if (task.IsCompleted)</c>, <c>while (thread.IsAlive)</c>; null of a task that reads no copies.</summary>
     private Value? ReadHasEnded(IPropertyReferenceOperation asked, TermValue task)
     {
-        if (ReadsIn(task) is not { Count: > 0 } reads || CopiesIn(task).Count > 0)
+        if (CopiesIn(task).Count > 0)
+            return asked.Property.Name == "IsCompleted" && S.Object<CopyObject>(task[0]) is not null && !HasEnded(task) ? AskHasEnded(asked, task) : null;
+        if (ReadsIn(task) is not { Count: > 0 } reads)
             return null;
         var answer = Choose(ReadMember(task, asked.Property, asked.Property.Type, asked));
         if (answer != (asked.Property.Name == "IsAlive") && !S.IsDead)
             ForgetReads(reads);
         return Value.Boolean(answer);
+    }
+
+    /// <summary>Once a task is found to be complete, that it has not succeeded means that its copy never comes.</summary>
+    private ConstantValue AskHasEnded(IPropertyReferenceOperation asked, TermValue task)
+    {
+        var hasEnded = Choose(ReadMember(task, asked.Property, asked.Property.Type, asked));
+        if (hasEnded)
+            NoteEnded(task);
+        return Value.Boolean(hasEnded);
     }
 
     /// <summary>Runs what comes after the end of tasks: by a release there they have read what they read.</summary>

@@ -47,7 +47,7 @@ internal sealed partial class Evaluator
     {
         if (HasArrived(task))
             return ReadCompleted(TaskStatus.RanToCompletion, task[0], property);
-        if (CopiesIn(task) is not { Count: > 0 } results || results.Any(copy => copy.IsMany || copy.IsOwned || copy.IsBorrowed))
+        if (CopiesIn(task) is not { Count: > 0 } results || results.Any(copy => copy.IsMany || copy.IsBorrowed))
             return null;
         var hasEnded = IsOver(task, at);
         if (property == "Status")

@@ -86,7 +86,12 @@ internal sealed partial class Evaluator
             return new TermValue(TermKind.Projection, EntryShape.Group, IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, Underlying(all)) : Underlying(all), Over(all, AnyElement));
         if (S.Object<ContainerObject>(Underlying(all)) is not { } container || all is TermValue { Kind: TermKind.Projection })
             return null;
-        var groups = GroupsOf(Loosened(container), call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));
+        container = Loosened(container);
+
+        // In the groups they are no longer known one by one, and so they are not where they come from.
+        if (container.IsExact && CopiesIn(all).Count > 0)
+            S.Put(container = container with { IsExact = false, IsEmpty = false });
+        var groups = GroupsOf(container, call.Syntax, group => selector is null ? group : new TermValue(TermKind.Projection, null, group, selector));
         return IsPartial(all) ? new TermValue(TermKind.Slice, SliceKind.Part, groups) : groups;
     }
 

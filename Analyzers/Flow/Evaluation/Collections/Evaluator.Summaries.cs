@@ -74,7 +74,7 @@ internal sealed partial class Evaluator
         }
 
         return left is TermValue a && right is TermValue b && a.Kind == b.Kind && a.Arguments.Length == b.Arguments.Length &&
-               a.Arguments.Zip(b.Arguments, (x, y) => IsOwnType(x) || IsOwnType(y) ? x.Equals(y) : x is not ReferenceValue || AreAlike(x, y)).All(alike => alike);
+               a.Arguments.Zip(b.Arguments, (x, y) => IsOwnType(x) || IsOwnType(y) ? x.Equals(y) : (x is not ReferenceValue && !(x.Equals(Value.Null) && S.Object<CopyObject>(y) is not null)) || AreAlike(x, y)).All(alike => alike);
     }
 
     /// <summary>Groups that a condition has found to be empty.</summary>

@@ -1,17 +1,13 @@
-using System.Collections.Immutable;
-using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>
-/// Results that may have a copy or not. One wraps it, <c>Result&lt;Batch&gt;</c>, or is one of several records, <c>abstract record Lookup; record Hit(Batch Batch) : Lookup; record Miss : Lookup;</c>: each is a path, with the copies that it has.
+/// Results that may have a copy or not. One wraps it, <c>Result&lt;Batch&gt;</c>, or is one of several records, <c>abstract record Lookup; record Hit(Batch Batch) : Lookup; record Miss : Lookup;</c>. It stands for the copy, and tells whether there is one.
 /// </summary>
 internal sealed partial class Evaluator
 {
-    private const int MaximumCases = 8;
-
     /// <summary>
     /// A flag of what only wraps a copy, <c>result.IsOk</c>, tells by its name whether one is there. After a look at any other state, <c>result.Error</c>, only that the copy is never reported can be said.
     /// </summary>
@@ -51,21 +47,16 @@ internal sealed partial class Evaluator
         S.Object<CopyObject>(instance) is { IsBorrowed: false, Whole: 0 } copy && wrapper?.Type is { } type && !Context.Shapes.Of(type).HasCopies &&
         SymbolEqualityComparer.Default.Equals(Context.Shapes.WrappedIn(type), copy.Site.Type) ? copy : null;
 
-    /// <summary>What is missing has no bytes; what has none need not be missing.</summary>
-    private Value IsMissing(Value wrapped) => And(Equality(SizeOf(wrapped)!, Value.Zero), new TermValue(TermKind.Member, "is missing", wrapped));
+    private static TermValue IsMissing(Value wrapped) => new(TermKind.IsMissing, null, wrapped);
 
-    /// <returns>One of the cases, or a task of it; null where the type is no such result.</returns>
-    private Value? MakeCase(Shape shape, Source source, string part, bool inTask = false)
+    /// <summary>A test for one of the cases tells that there is no copy: where it finds a case without one, or rules out the last case with one.</summary>
+    /// <param name="test">The test by itself.</param>
+    private Value AsCase(Value test, Value value, ITypeSymbol asked)
     {
-        if (shape.Kind == ShapeKind.Task)
-            return MakeCase(shape.Inner!, source, part, inTask: true) is { } result ? new TermValue(TermKind.Task, null, result) : null;
-        if (shape is not { Kind: ShapeKind.Copy, Type: INamedTypeSymbol { IsAbstract: true } type } || Context.Shapes.Of(type).HasCopies ||
-            Context.Shapes.CasesOf(type) is not { Length: > 0 and <= MaximumCases } cases || _choices.From(() => cases) is not { } chosen)
-        {
-            return null;
-        }
-
-        var row = MakeRow(Context.Shapes.Of(chosen), source, $"{part}:{chosen.Name}", isMany: false, inTask);
-        return new TermValue(TermKind.Tuple, ((string[])row.Data!).Append(OwnType).ToArray(), row.Arguments.Add(new ConstantValue(chosen)));
+        if (test is ConstantValue || S.Object<CopyObject>(value) is not { IsBorrowed: false, Whole: 0 } copy || Context.Shapes.CarryingCases(copy.Site.Type) is not { IsEmpty: false } carrying)
+            return test;
+        if (!carrying.Any(one => IsDerived(one, asked)))
+            return And(test, IsMissing(value));
+        return carrying.All(one => IsDerived(one, asked) || Assumptions.Decide(S, new TermValue(TermKind.IsType, one, value)) == false) ? Not(And(Not(test), IsMissing(value))) : test;
     }
 }

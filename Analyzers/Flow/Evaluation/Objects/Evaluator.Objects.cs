@@ -28,7 +28,7 @@ internal sealed partial class Evaluator
         var shape = Context.Shapes.OfMarked(type, taken.Contains(type, SymbolEqualityComparer.Default) ? type : taken.FirstOrDefault());
         var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, Call: at,
             IsTakenBack: TakenByType(member, parameter => parameter.Releases).Contains(shape.Innermost.Type, SymbolEqualityComparer.Default));
-        var value = MakeCase(shape, source, part) ?? Make(shape, source, part, isMany: false);
+        var value = Make(shape, source, part, isMany: false);
         if (part.Length == 0 && IsNeverNull(member))
             MarkNotNull(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
         AllowNull(value, type);
@@ -131,7 +131,7 @@ internal sealed partial class Evaluator
     {
         var number = Ids.Of(Frame, source.Place, source.Kind, part + (source.Symbol?.Name ?? string.Empty));
         var id = Fresh(number);
-        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type);
+        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) || Context.Shapes.CarryingCases(type).SelectMany(one => Context.Shapes.PartsOf(one)).Any(held => Contracts.HasReleaseHalf(held.HeldType()));
         if (source.Kind == SiteKind.Expression)
             S.Path = new PathNode(S.Path, PathNodeKind.Acquisition, source.Place);
         var site = Ids.Site(number, () => new AcquisitionSite(
