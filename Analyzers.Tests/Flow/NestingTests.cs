@@ -67,6 +67,21 @@ public sealed class NestingTests
         Assert.Single(Programs.Analyze(Method(text + "trace.Report(batch);")));
     }
 
+    [Theory]
+    [InlineData("trace.Report(one);", 0)]
+    [InlineData("if (flag) trace.Report(one);", 1)]
+    public void Method_OfManyLoopsThatCount_ShowsAFaultBeforeOneOfThem(string report, int findings)
+    {
+        var text = new StringBuilder();
+        for (var copy = 0; copy < 150; copy++)
+        {
+            text.AppendLine($"{{ var one = cache.Take(); number += one.Count; if (Sink.Flag()) number++; {(copy == 100 ? report : "trace.Report(one);")}");
+            text.AppendLine("foreach (var record in one) number += (int)record.Term; Sink.Use(number); }");
+        }
+
+        Assert.Equal(findings, Programs.Analyze(Method(text + "trace.Report(batch);")).Count());
+    }
+
     [Fact]
     public void Methods_InACycle_AreFollowed()
     {

@@ -189,11 +189,10 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
 
         void JudgeAll(State begin, ISymbol[] members)
         {
-            // A member that only throws is not written yet.
             var result = evaluator.Run(frame, new[] { begin });
             var normal = result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false });
 
-            // A report takes effect where it returns, and with the answer that it names.
+            // A member that only throws is not written yet. A report takes effect where it returns, and with the answer that it names.
             var reports = Evaluator.IsDisposal(method) ? null : context.Contracts.For(method).ReportsReceiver;
             var exits = result.Normal.Count == 0 ? []
                 : reports is { When: var when } ? normal.Where(exit => when is null || exit.Get(Variable.Result(frame)) is not { } answer || Assumptions.Decide(exit, answer) != !when).ToList()

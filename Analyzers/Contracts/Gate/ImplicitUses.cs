@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -14,7 +15,7 @@ internal static class ImplicitUses
     /// </summary>
     public static string? StandInFor(ISymbol member) => member switch
     {
-        IMethodSymbol { MethodKind: MethodKind.Constructor, ContainingType.IsRecord: true, Parameters: [var original] } when SymbolEqualityComparer.Default.Equals(original.Type, member.ContainingType) => "with",
+        IMethodSymbol constructor when constructor.IsCopying() => "with",
         IMethodSymbol { MethodKind: MethodKind.Constructor, Parameters.IsEmpty: true } when member.ContainingType.AllInterfaces.Any(type => type.SpecialType == SpecialType.System_Collections_IEnumerable) => "this[]",
         IMethodSymbol { IsStatic: true } builder when builder.ReturnType.GetAttributes().Any(a => a is { AttributeClass.Name: "CollectionBuilderAttribute", ConstructorArguments: [_, var name] } && builder.Name.Equals(name.Value)) => "this[]",
         IPropertySymbol { ContainingType.IsRecord: true, DeclaringSyntaxReferences: [var declared] } when declared.GetSyntax() is ParameterSyntax => "Deconstruct",

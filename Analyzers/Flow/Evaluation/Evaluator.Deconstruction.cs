@@ -43,7 +43,7 @@ internal sealed partial class Evaluator
         if (target is not ITupleOperation tuple || S.IsDead)
             return value;
         var parts = value is TermValue { Kind: TermKind.Tuple } known && known.Arguments.Length >= tuple.Elements.Length
-            ? known
+            ? InOrderOf(info.Method, known)
             : info.Method is { } method ? PartsOf(value, method, tuple.Elements.Select(e => e.Syntax).ToImmutableArray(), at) : PartsOfKey(value, tuple.Elements.Length);
 
         // Of a pair that nothing is known of, a part may be taken apart by a marked method.
@@ -56,6 +56,13 @@ internal sealed partial class Evaluator
             arguments = arguments.SetItem(i, Deconstructed(arguments[i], tuple.Elements[i], info.Nested[i], at));
         return new TermValue(TermKind.Tuple, null, arguments);
     }
+
+    /// <summary>A <c>Deconstruct</c> that somebody wrote for a record puts out the parts that its parameters are named after.</summary>
+    private static TermValue InOrderOf(IMethodSymbol? method, TermValue record) =>
+        method is { IsImplicitlyDeclared: false } && record.Data is string[] names &&
+        method.Parameters.Select(output => Array.FindIndex(names, name => name.Equals(output.Name, StringComparison.OrdinalIgnoreCase))).ToArray() is var places && !places.Contains(-1)
+            ? new TermValue(TermKind.Tuple, null, [.. places.Select(place => record[place])])
+            : record;
 
     /// <summary>
     /// What a <c>Deconstruct</c> method puts out: a record's own reads the properties; others go by their contracts, and private ones are followed.

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -66,12 +67,8 @@ internal sealed partial class Evaluator
         if (!type.IsAbstract || type.TypeKind != TypeKind.Class)
             return Enumerable.Empty<INamedTypeSymbol>();
         var beside = type is { DeclaredAccessibility: Accessibility.Private, ContainingType: { } outer } ? outer.GetTypeMembers() : default;
-        if (beside.IsDefault && type.InstanceConstructors.Any(constructor => constructor.DeclaredAccessibility != Accessibility.Private && !IsCopying(constructor)))
+        if (beside.IsDefault && type.InstanceConstructors.Any(constructor => constructor.DeclaredAccessibility != Accessibility.Private && !constructor.IsCopying()))
             return Enumerable.Empty<INamedTypeSymbol>();
         return type.GetTypeMembers().Concat(beside.IsDefault ? Enumerable.Empty<INamedTypeSymbol>() : beside).Where(kind => !kind.IsAbstract && IsDerived(kind, type));
     }
-
-    /// <summary>A record's own constructor for <c>with</c>.</summary>
-    private static bool IsCopying(IMethodSymbol constructor) =>
-        constructor is { ContainingType.IsRecord: true, Parameters: [var original] } && SymbolEqualityComparer.Default.Equals(original.Type, constructor.ContainingType);
 }

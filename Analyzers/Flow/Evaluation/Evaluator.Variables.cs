@@ -363,7 +363,7 @@ internal sealed partial class Evaluator
     {
         var mark = _held;
         var held = parts.Arguments.Select(Hold).ToArray();
-        for (var i = 0; i < held.Length; i++)
+        for (var i = 0; i < tuple.Elements.Length; i++)
             Assign(tuple.Elements[i], S.Get(held[i]) ?? Value.Null, at);
         Drop(mark);
     }
@@ -463,7 +463,7 @@ internal sealed partial class Evaluator
         var variable = Variable.Of(instance, member);
         if (Contracts.For(member).Owns is not { } owns)
         {
-            if (AssignHeld(instance, member, value, at))
+            if (AssignHeld(instance, member, value, at) || (Value.This.Equals(instance) && Context.Graphs.IsStatistic(member)))
                 return;
             if (IsClosure(value) && !IsPrivate(member))
                 GiveAway(value);

@@ -118,6 +118,7 @@ internal sealed partial class Evaluator
                 new Turns(number => Cycles.Of(walk.Frame.Graph.OriginalOperation.Syntax, number)))
             {
                 TakesSamples = _takesSamples,
+                DistinctDuties = OnlyBorrows ? 0 : Context.Options.MaxStates / 10,
             };
         }
 
@@ -137,7 +138,8 @@ internal sealed partial class Evaluator
             _ when frame.Caller is not null => Math.Min(MaximumStatesOfCallee, most),
             <= 120 => most,
             <= 500 => Math.Max(1, most / 6),
-            _ => Math.Max(1, most / 20),
+            <= 1000 => Math.Max(1, most / 20),
+            _ => Math.Max(1, most / 160),
         };
     }
 

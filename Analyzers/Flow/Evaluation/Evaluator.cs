@@ -402,7 +402,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         var conversion = staticType is null ? default : Context.Compilation.ClassifyCommonConversion(staticType, type);
         Value result = conversion is { IsImplicit: true, IsUserDefined: false } ? Not(IsNull(value))
             : staticType is not null && (!conversion.Exists || conversion.IsUserDefined || (IsHolding(value) && IsVery(staticType))) && !IsOpen(staticType) && !IsOpen(type) ? Value.False
-            : AsCase(Simplify(new TermValue(TermKind.IsType, type, value)), value, type);
+            : Simplify(new TermValue(TermKind.IsType, type, value));
         return negated ? Not(result) : result;
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 
@@ -67,6 +68,9 @@ internal sealed class AcquisitionSite(
 
     /// <summary>The first local that held it; for messages alone.</summary>
     public ISymbol? Name { get; set; }
+
+    /// <summary>Where the value is one of several types, of which only some have a copy: these.</summary>
+    public ImmutableArray<INamedTypeSymbol> Cases { get; init; } = [];
 
     public bool IsBorrowed => Kind == SiteKind.Borrowed;
 }

@@ -25,6 +25,7 @@ internal sealed class Graphs(Compilation compilation)
     private readonly ConcurrentDictionary<ControlFlowGraph, HashSet<CaptureId>> _written = new();
     private readonly ConcurrentDictionary<ControlFlowGraph, HashSet<CaptureId>> _targets = new();
     private readonly ConcurrentDictionary<ISymbol, bool> _setInMembers = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<ISymbol, bool> _statistics = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<SyntaxTree, HashSet<string>> _askedForNull = new();
     private readonly ConcurrentDictionary<SyntaxTree, bool> _asksForTypes = new();
     private readonly ConcurrentDictionary<ISymbol, HashSet<string>> _namesReached = new(SymbolEqualityComparer.Default);
@@ -158,6 +159,9 @@ internal sealed class Graphs(Compilation compilation)
 
     /// <summary>The names in the method, and in the members of its type that it leads to.</summary>
     public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ => CalledMembers.NamesIn([method], method.ContainingType, CancellationToken.None));
+
+    /// <summary>See <see cref="Statistics"/>.</summary>
+    public bool IsStatistic(ISymbol member) => _statistics.GetOrAdd(member.OriginalDefinition, Statistics.Include);
 
     /// <summary>The type sets its field or property not only while an instance is made.</summary>
     public bool IsSetInMembers(ISymbol member) =>

@@ -28,10 +28,10 @@ internal sealed partial class TypeShapes
 
         // Beside lists of entries, others of its own kind, or of things that only refer to what has bytes, need to be counted to be parts.
         var direct = lists.Where(list => Of(ElementOf(list.HeldType())).HasCopies && !Same(Of(list.HeldType()).Innermost.Type, type)).ToArray();
-        var counted = direct.Length == 0 ? lists : [.. lists.Where(list => direct.Contains(list) || IsInSize(list))];
+        var counted = direct.Length == 0 ? lists : [.. lists.Where(list => direct.Contains(list, SymbolEqualityComparer.Default) || IsInSize(list))];
         var entries = counted.Select(list => Of(list.HeldType()).Innermost.Type).ToArray();
         var apart = counted.Where((list, i) => entries.Count(entry => Same(entry, entries[i])) == counted.Count(other => Same(other.HeldType(), list.HeldType())));
-        var singles = shown.Except(lists).Where(member => member.HeldType() is var held && !Same(held, type) && !entries.Any(entry => Same(entry, held)) &&
+        var singles = shown.Except(lists, SymbolEqualityComparer.Default).Where(member => member.HeldType() is var held && !Same(held, type) && !entries.Any(entry => Same(entry, held)) &&
             (Of(held).Kind == ShapeKind.Copy ? !contracts.IsReportable(type) || IsInSize(member) : lists.Length == 0 && HoldsMeasured(held)));
         return [.. apart, .. singles];
 
@@ -43,7 +43,7 @@ internal sealed partial class TypeShapes
         type is not INamedTypeSymbol { IsAbstract: true, ContainingSymbol: INamespaceOrTypeSymbol around } open || IsSystem(type) || Of(type).HasCopies ? [] : _cases.GetOrAdd(type, _ =>
         [
             .. open.GetTypeMembers().Concat(around.GetTypeMembers()).Select(one => one.Arity > 0 && one.Arity == open.Arity ? one.Construct([.. open.TypeArguments]) : one)
-                .Where(one => !one.IsAbstract && one.SelfAndBases().Contains(type, SymbolEqualityComparer.Default) && HoldsMeasured(one)),
+                .Where(one => !one.IsAbstract && one.SelfAndBases().Contains(type, SymbolEqualityComparer.Default) && one.SelfAndBases().Any(HoldsMeasured)),
         ]);
 
     /// <summary>The members by which an object shows what it keeps; not those that compute another view of it.</summary>

@@ -99,6 +99,8 @@ internal static partial class Assumptions
                     AssumeOne(state, same, outcome);
                 if (outcome && condition is TermValue { Kind: TermKind.Equal } found)
                     Unite(state, found);
+                if (condition is TermValue { Kind: TermKind.IsType } test && IsCaseWithoutCopy(state, test, outcome))
+                    WaiveAll(state, test.Arguments, []);
                 yield return state;
                 yield break;
         }

@@ -45,6 +45,9 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     /// <summary>States were joined that differ in what is owed: a fault of one of them may not show.</summary>
     public bool HasBlurred => _agreement > Agreement.Duties;
 
+    /// <summary>So many states that differ in what is owed are kept apart at least, however low the bound is: a fault shows in that.</summary>
+    public int DistinctDuties { get; init; }
+
     /// <summary>Nothing is joined: a few states of each kind go on as they are, and the others not at all.</summary>
     public bool TakesSamples { get; init; }
 
@@ -123,7 +126,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
 
         _joined[key] = state;
         _new.Add(state);
-        if (_agreement != Agreement.Nothing && _joined.Count > (_agreement == Agreement.Holdings ? Math.Min(bound, DistinctHoldings) : bound))
+        if (_agreement != Agreement.Nothing && _joined.Count > _agreement switch { Agreement.Holdings => Math.Min(bound, DistinctHoldings), Agreement.Duties => Math.Max(bound, DistinctDuties), _ => bound })
         {
             _agreement++;
             var all = _joined.Values.ToArray();
@@ -157,7 +160,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
                 hash += Scattered(SignatureOf(item, agreement));
             foreach (var pair in state.Variables)
             {
-                if (agreement == Agreement.AllButConditions || !Assumptions.IsPlain(pair.Value))
+                if (agreement == Agreement.AllButConditions || !(Assumptions.IsPlain(pair.Value) || StateJoin.IsStatistic(pair.Value)))
                     hash += Scattered((pair.Key.GetHashCode() * 13) ^ pair.Value.GetHashCode());
             }
 

@@ -301,7 +301,10 @@ internal static class StateJoin
     }
 
     /// <summary>The objects that a value names, and those that a number in it counts.</summary>
-    private static void CollectReferences(Value value, HashSet<int> named, HashSet<int> counted) =>
+    private static void CollectReferences(Value value, HashSet<int> named, HashSet<int> counted)
+    {
+        if (IsStatistic(value))
+            return;
         value.Visit(part =>
         {
             if (part is ReferenceValue reference)
@@ -309,4 +312,8 @@ internal static class StateJoin
             else if (part is AmountValue amount)
                 counted.UnionWith(amount.Terms.Select(term => term.Copy));
         });
+    }
+
+    /// <summary>A sum of what was read from copies, and is none of their bytes, <c>_entries += batch.Count</c>: it is no name for them, and says nothing of what is owed.</summary>
+    public static bool IsStatistic(Value value) => value is TermValue { Kind: TermKind.Add } && !value.Contains(part => part is AmountValue or TermValue { Kind: TermKind.Index or TermKind.NextIndex });
 }

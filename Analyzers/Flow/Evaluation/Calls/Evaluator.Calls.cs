@@ -31,7 +31,7 @@ internal sealed partial class Evaluator
         var arguments = invocation.Arguments.Select((a, i) => new Passed(a.Parameter?.Ordinal ?? 0, held[i + 1], a)).ToArray();
         if (S.IsDead)
             return Value.Null;
-        if (method.Name == "<Clone>$" && method.ContainingType.InstanceConstructors.FirstOrDefault(IsCopying) is { } copying && Contracts.For(copying).Tracks is not null)
+        if (method.Name == "<Clone>$" && method.ContainingType.InstanceConstructors.FirstOrDefault(TypeHierarchy.IsCopying) is { } copying && Contracts.For(copying).Tracks is not null)
             return CallByContract(copying, invocation, null, [new Passed(0, held[0], invocation)], method.ContainingType);
         if (method.Name == "<Clone>$" && receiver is not null and not ConstantValue && Assumptions.IsPlain(receiver))
             return CopiedWith(receiver, method.ContainingType, invocation);

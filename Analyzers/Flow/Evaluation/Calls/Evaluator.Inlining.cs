@@ -384,7 +384,7 @@ internal sealed partial class Evaluator
     {
         var moved = Ids.Moved(new AcquisitionSite(
             site.Kind, argument ?? (stays ? site.Location : frame.PlaceInReceiver.GetLocation()), stays ? site.Origin : MemberWords.Of(frame.Made?.By ?? frame.Method!),
-            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, IsElement = site.IsElement, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
+            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, Cases = site.Cases, IsElement = site.IsElement, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
         if (stays)
             moved.KeptBy ??= site.KeptBy;
         var inner = Verdict.Of(site);

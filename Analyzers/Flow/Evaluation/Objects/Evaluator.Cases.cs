@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.Operations;
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>
-/// Results that may have a copy or not. One wraps it, <c>Result&lt;Batch&gt;</c>, or is one of several records, <c>abstract record Lookup; record Hit(Batch Batch) : Lookup; record Miss : Lookup;</c>. It stands for the copy, and tells whether there is one.
+/// Results that may have a copy or not. One wraps it, <c>Result&lt;Batch&gt;</c>, or is one of several records (<see cref="AcquisitionSite.Cases"/>), <c>abstract record Lookup; record Hit(Batch Batch) : Lookup; record Miss : Lookup;</c>. It stands for the copy, and tells whether there is one.
 /// </summary>
 internal sealed partial class Evaluator
 {
@@ -16,18 +16,19 @@ internal sealed partial class Evaluator
     {
         if (read.Type is not { } asked || IsNumeric(asked) || WrappedBy(instance, read.Instance) is not { } copy || Context.Shapes.Of(asked).HasCopies)
             return null;
-        var isMissing = IsMissing(instance!);
-        switch (asked.SpecialType == SpecialType.System_Boolean ? read.Member.Name : null)
-        {
-            case "IsOk" or "Ok" or "IsSuccess" or "IsSuccessful" or "Success" or "Succeeded" or "HasValue" or "IsSome" or "Found" or "IsFound" or "IsHit":
-                return Not(isMissing);
-            case "IsError" or "IsFailure" or "IsFailed" or "Failed" or "IsNone" or "IsMiss":
-                return isMissing;
-            default:
-                S.Put(copy with { IsImprecise = true });
-                return null;
-        }
+        if (FlagOfResult(read.Member.Name, asked, instance!) is { } flag)
+            return flag;
+        S.Put(copy with { IsImprecise = true });
+        return null;
     }
+
+    /// <summary>What a flag of such a name says of the copy beside it; null of any other member.</summary>
+    private static Value? FlagOfResult(string name, ITypeSymbol type, Value copy) => (type.SpecialType == SpecialType.System_Boolean ? name : null) switch
+    {
+        "IsOk" or "Ok" or "IsSuccess" or "IsSuccessful" or "Success" or "Succeeded" or "HasValue" or "IsSome" or "Found" or "IsFound" or "IsHit" => Not(IsMissing(copy)),
+        "IsError" or "IsFailure" or "IsFailed" or "Failed" or "IsNone" or "IsMiss" => IsMissing(copy),
+        _ => null,
+    };
 
     /// <summary>A method of the wrapper that gives the copy, <c>result.Unwrap()</c>, <c>result.TryGet(out var batch)</c>; null of any other.</summary>
     private Value? Unwrap(IInvocationOperation call, Value? receiver)
@@ -48,15 +49,4 @@ internal sealed partial class Evaluator
         SymbolEqualityComparer.Default.Equals(Context.Shapes.WrappedIn(type), copy.Site.Type) ? copy : null;
 
     private static TermValue IsMissing(Value wrapped) => new(TermKind.IsMissing, null, wrapped);
-
-    /// <summary>A test for one of the cases tells that there is no copy: where it finds a case without one, or rules out the last case with one.</summary>
-    /// <param name="test">The test by itself.</param>
-    private Value AsCase(Value test, Value value, ITypeSymbol asked)
-    {
-        if (test is ConstantValue || S.Object<CopyObject>(value) is not { IsBorrowed: false, Whole: 0 } copy || Context.Shapes.CarryingCases(copy.Site.Type) is not { IsEmpty: false } carrying)
-            return test;
-        if (!carrying.Any(one => IsDerived(one, asked)))
-            return And(test, IsMissing(value));
-        return carrying.All(one => IsDerived(one, asked) || Assumptions.Decide(S, new TermValue(TermKind.IsType, one, value)) == false) ? Not(And(Not(test), IsMissing(value))) : test;
-    }
 }

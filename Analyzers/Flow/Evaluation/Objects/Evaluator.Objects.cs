@@ -119,9 +119,13 @@ internal sealed partial class Evaluator
     {
         var made = shape.Parts.Select(p => p.Shape.HasCopies ? Make(p.Shape, source, part + "." + p.Name, isMany, inTask) : null).ToArray();
         var copy = isMany && source.Kind == SiteKind.OwnedField ? made.FirstOrDefault(column => S.Object<CopyObject>(column) is not null) : null;
+        var optional = !isMany && source.Kind == SiteKind.Expression && shape.Parts.Where(p => p.Shape.HasCopies).ToArray() is [{ Shape: { Kind: ShapeKind.Copy, Type.NullableAnnotation: NullableAnnotation.Annotated } }]
+            ? made.First(column => column is not null)
+            : null;
         return new TermValue(TermKind.Tuple, shape.Parts.Select(p => p.Name).ToArray(), [.. shape.Parts.Select((p, i) => made[i] ?? Plain(p.Name, i))]);
 
         Value Plain(string name, int place) =>
+            optional is not null && FlagOfResult(name, shape.Parts[place].Shape.Type, optional) is { } flag ? flag :
             copy is not null && (shape.Type is INamedTypeSymbol { IsTupleType: true } tuple ? tuple.TupleElements[place] : shape.Type.GetMembers(name).FirstOrDefault()) is { } column
                 ? new TermValue(TermKind.Member, column, copy)
                 : new UnknownValue(Ids.Of(Frame, source.Place, "part", part + "." + name));
@@ -131,14 +135,16 @@ internal sealed partial class Evaluator
     {
         var number = Ids.Of(Frame, source.Place, source.Kind, part + (source.Symbol?.Name ?? string.Empty));
         var id = Fresh(number);
-        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) || Context.Shapes.CarryingCases(type).SelectMany(one => Context.Shapes.PartsOf(one)).Any(held => Contracts.HasReleaseHalf(held.HeldType()));
+        var cases = Context.Shapes.CarryingCases(type);
+        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) ||
+            (!cases.IsEmpty && cases.All(one => CalledMembers.SourceTypes(one).SelectMany(part => Context.Shapes.PartsOf(part)).Any(held => Contracts.HasReleaseHalf(held.HeldType()))));
         if (source.Kind == SiteKind.Expression)
             S.Path = new PathNode(S.Path, PathNodeKind.Acquisition, source.Place);
         var site = Ids.Site(number, () => new AcquisitionSite(
             source.Kind, source.Location, source.Origin, type, hasReleaseHalf, source.Contract.Portion, Frame)
         {
             IsElement = isMany || part.Contains("[]"), Symbol = source.Symbol, When = source.Kind == SiteKind.OwnedParameter ? source.Contract.When : null, Name = source.Symbol,
-            IsAnothers = source.IsAnothers,
+            IsAnothers = source.IsAnothers, Cases = cases,
         });
         var (open, release) = source.Kind switch
         {
