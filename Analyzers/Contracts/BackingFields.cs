@@ -24,14 +24,7 @@ internal static class BackingFields
     {
         var slot = property.IsIndexer ? value as ElementAccessExpressionSyntax : null;
         return MemberNames.WrittenIn(slot?.Expression ?? value) is { } name
-            ? property.ContainingType.GetMembers(name).FirstOrDefault(member => member is { DeclaredAccessibility: Accessibility.Private, Field: { } field } && SymbolEqualityComparer.Default.Equals(slot is null ? field.Type : ElementOf(field.Type), property.Type))
+            ? property.ContainingType.GetMembers(name).FirstOrDefault(member => member is { DeclaredAccessibility: Accessibility.Private, Field: { } field } && SymbolEqualityComparer.Default.Equals(slot is null ? field.Type : HeldIn(field.Type), property.Type))
             : null;
     }
-
-    private static ITypeSymbol? ElementOf(ITypeSymbol collection) => collection switch
-    {
-        IArrayTypeSymbol array => array.ElementType,
-        INamedTypeSymbol { TypeArguments: [.., var element] } => element,
-        _ => null,
-    };
 }

@@ -207,6 +207,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
             var marks = MarksOf(owner, parameter);
             if (owner is INamedTypeSymbol { DelegateInvokeMethod: { } invoke })
                 marks = marks.Or(annotations.For(invoke, parameter.Ordinal));
+            if (owner is IPropertySymbol { GetMethod: { } getter })
+                marks = marks.Or(annotations.For(getter, parameter.Ordinal));
             if (marks.Tracks is { When: null } tracks)
                 marks = marks with { Tracks = tracks with { When = ImpliedWhen(parameter) } };
             contracts.Add(marks.ToParameter());

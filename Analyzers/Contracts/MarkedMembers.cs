@@ -36,7 +36,7 @@ internal static class MarkedMembers
 
     /// <summary>The type of one argument for the parameter: of <c>params Page[]</c> and <c>Page?</c> a page.</summary>
     private static ITypeSymbol OneOf(IParameterSymbol parameter) =>
-        (parameter.IsParams || parameter.Type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T ? ElementOf(parameter.Type) : null) ?? parameter.Type;
+        (parameter.IsParams || parameter.Type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T ? HeldIn(parameter.Type) : null) ?? parameter.Type;
 
     private static IEnumerable<ITypeSymbol?> Outputs(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) => marked
         .SelectMany(static one => ParametersOf(one.Member).Where(parameter => one.Contract.Parameter(parameter.Ordinal).Tracks is not null).Select(static parameter => parameter.Type)
@@ -45,14 +45,7 @@ internal static class MarkedMembers
     /// <summary>Types with a release half; a parameter that takes many, <c>params Page[]</c>, gives one to each.</summary>
     public static AcceptedTypes Releasable(Compilation compilation, ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, AcceptedTypes reportable) => Collect(
         compilation, marked, static contract => contract.ReleasesReceiver, static parameter => parameter.Releases, static _ => false,
-        type => ElementOf(type) is { } element && reportable.Contains(element) ? [element] : []);
-
-    private static ITypeSymbol? ElementOf(ITypeSymbol type) => type switch
-    {
-        IArrayTypeSymbol array => array.ElementType,
-        INamedTypeSymbol { TypeArguments: [var element] } when IsSystem(type) => element,
-        _ => null,
-    };
+        type => IsSystem(type) && HeldIn(type) is { } element && reportable.Contains(element) ? [element] : []);
 
     /// <summary>The names that decide which bodies can matter.</summary>
     public static NameRoles Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames)

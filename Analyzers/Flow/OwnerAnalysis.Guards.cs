@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -90,7 +91,7 @@ internal sealed partial class OwnerAnalysis
         // Private code that is called does what it does for its callers.
         return methods.Any(other => !SymbolEqualityComparer.Default.Equals(other, method) && other.MethodKind != MethodKind.Constructor && !ofDisposal.Contains(other.Name) &&
             !(other.DeclaredAccessibility == Accessibility.Private && called.Contains(other.Name)) &&
-            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.SelectMany(source => Writes.In(source, flag.Name)).Any(write => IsSet(write) && MayLeadTo(open, flag, write)) &&
+            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.SelectMany(source => Writes.In(source, CapturedParameters.NameOf(flag))).Any(write => IsSet(write) && MayLeadTo(open, flag, write)) &&
             (sources.Any(source => Mentions(source, member)) ? IsLeftUndone(type, other, flag, member, set) : !IsHelperOfWhoHas(type, other, member)));
     }
 
@@ -118,7 +119,7 @@ internal sealed partial class OwnerAnalysis
     }
 
     private static IFieldSymbol FieldOf(ISymbol flag) =>
-        flag as IFieldSymbol ?? flag.ContainingType.GetMembers().OfType<IFieldSymbol>().First(field => SymbolEqualityComparer.Default.Equals(field.AssociatedSymbol, flag));
+        flag as IFieldSymbol ?? ((IPropertySymbol)flag).BackingField!;
 
     /// <summary>How the member can return; nothing where it cannot be followed.</summary>
     private List<State> ExitsOf(INamedTypeSymbol type, IMethodSymbol method)

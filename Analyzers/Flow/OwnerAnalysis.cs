@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -52,7 +53,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
 
     private bool IsOwned(ISymbol member) =>
         member is IFieldSymbol or IPropertySymbol { IsIndexer: false } && context.Contracts.For(member).Owns is not null &&
-        (member is not IPropertySymbol property || property.ContainingType.GetMembers().OfType<IFieldSymbol>().Any(f => SymbolEqualityComparer.Default.Equals(f.AssociatedSymbol, property)));
+        member is not IPropertySymbol { BackingField: null };
 
     private IEnumerable<Finding> Check(INamedTypeSymbol type, ISymbol[] owned)
     {

@@ -71,7 +71,7 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
         {
             { IsStatic: true } => false,
             IFieldSymbol field => field.IsReadOnly || isOwn && field.DeclaredAccessibility == Accessibility.Private && !IsWritten(member),
-            IPropertySymbol property when !property.ContainingType.GetMembers().OfType<IFieldSymbol>().Any(field => SymbolEqualityComparer.Default.Equals(field.AssociatedSymbol, property)) => false,
+            IPropertySymbol { BackingField: null } => false,
             IPropertySymbol { SetMethod: null or { IsInitOnly: true } } => true,
             IPropertySymbol { SetMethod: { } setter } => isOwn ? setter.DeclaredAccessibility == Accessibility.Private && !IsWritten(member) : !IsWrittenThrough(member.Name),
             _ => false,

@@ -15,9 +15,15 @@ internal static class Fields
             IFieldSymbol itself => itself,
             IPropertySymbol { IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var declaration] } property
                 when declaration.GetSyntax() is PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } && accessors.All(static accessor => accessor is { Body: null, ExpressionBody: null }) =>
-                property.ContainingType.GetMembers($"<{property.Name}>k__BackingField").OfType<IFieldSymbol>().FirstOrDefault(),
+                property.BackingField,
             _ => null,
         };
+    }
+
+    extension(IPropertySymbol property)
+    {
+        /// <summary>The field that the compiler has made for it, also where its accessors have bodies that name <c>field</c>; null where there is none.</summary>
+        public IFieldSymbol? BackingField => property.ContainingType.GetMembers($"<{property.Name}>k__BackingField").OfType<IFieldSymbol>().FirstOrDefault();
     }
 
     extension(INamedTypeSymbol type)

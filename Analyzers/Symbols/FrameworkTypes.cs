@@ -20,6 +20,14 @@ internal static class FrameworkTypes
 
     public static bool IsSpanOrMemory(ITypeSymbol type) => type.MetadataName is "Span`1" or "ReadOnlySpan`1" or "Memory`1" or "ReadOnlyMemory`1" && IsSystem(type);
 
+    /// <summary>What an array holds, or a generic type by its last argument: the elements of a list, the values of a dictionary. Null of any other type.</summary>
+    public static ITypeSymbol? HeldIn(ITypeSymbol type) => type switch
+    {
+        IArrayTypeSymbol array => array.ElementType,
+        INamedTypeSymbol { TypeArguments: [.., var held] } => held,
+        _ => null,
+    };
+
     /// <summary>The one thing within the framework's collections, tasks and tuples that is not the framework's; null where there is none, or more.</summary>
     public static ITypeSymbol? OnlyOwnIn(ITypeSymbol type) => type switch
     {

@@ -26,7 +26,8 @@ internal static class ImplicitUses
     public static IEnumerable<string> Of(string memberName) => memberName switch
     {
         "this[]" => ["["],
-        "Slice" => ["["],
+        "Slice" or "Substring" => ["["],
+        "String" => ["string"],
         "GetEnumerator" or "GetAsyncEnumerator" or "MoveNext" or "MoveNextAsync" or "Current" => ["foreach", "["],
         "GetAwaiter" or "GetResult" => ["await"],
         "Dispose" or "DisposeAsync" => ["using"],

@@ -46,8 +46,8 @@ internal sealed partial class Evaluator
             ? InOrderOf(info.Method, known)
             : info.Method is { } method ? PartsOf(value, method, tuple.Elements.Select(e => e.Syntax).ToImmutableArray(), at) : PartsOfKey(value, tuple.Elements.Length);
 
-        // Of a pair that nothing is known of, a part may be taken apart by a marked method.
-        if (parts is null && !info.Nested.IsDefaultOrEmpty && info.Nested.Any(part => Contracts.For(part.Method) != MemberContract.None))
+        // Of a pair that nothing is known of, a part may be taken apart, or converted, by a marked method.
+        if (parts is null && !info.Nested.IsDefaultOrEmpty && info.Nested.Any(part => Contracts.For(part.Method ?? part.Conversion?.MethodSymbol) != MemberContract.None))
             parts = new TermValue(TermKind.Tuple, null, [.. tuple.Elements.Select(part => Unknown(part))]);
         if (parts is null || info.Nested.IsDefaultOrEmpty)
             return parts ?? value;

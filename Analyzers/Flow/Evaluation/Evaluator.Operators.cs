@@ -81,7 +81,13 @@ internal sealed partial class Evaluator
         var passed = operands.Skip(method.IsStatic ? 0 : 1).ToArray();
         if (Contracts.For(method) != MemberContract.None)
             return CallByContract(method, at, instance, passed.Select((p, i) => new Passed(i, p.Value, p.Operand)).ToArray(), at.Type!);
-        return IsInlined(method) ? Inline(method, at, instance, passed.Select(p => p.Value).ToImmutableArray(), default) ?? Unknown(at) : null;
+        if (IsInlined(method))
+            return Inline(method, at, instance, passed.Select(p => p.Value).ToImmutableArray(), default) ?? Unknown(at);
+
+        // An operator is taken for a computation, unless it is seen to throw.
+        if (!IsSystem(method.ContainingType) && AnyCallMayFail && Context.Graphs.MayThrow(method, Context.CancellationToken))
+            MayThrow(at);
+        return null;
     }
 
     /// <summary>A nullable flag as a condition, which does not hold where there is no flag; any other value as it is.</summary>

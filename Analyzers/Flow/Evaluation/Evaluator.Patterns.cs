@@ -114,7 +114,7 @@ internal sealed partial class Evaluator
                     return value;
                 return TupleElement(value, property.Property) ?? ReadThrough(property.Property, value, property, ImmutableArray<Value>.Empty) ?? ReadMember(value, property.Property, property.Property.Type, property);
             case IFieldReferenceOperation field:
-                return IsUnwrapped(value, field.Instance, field.Field.Type) ? value : AskWrapper(value, field) ?? ViewOfEntries(value, field.Field, field.Field.Type, field) ?? TupleElement(value, field.Field) ?? ReadMember(value, field.Field, field.Field.Type, field);
+                return ReadField(value, field);
             default:
                 return Unknown(subpattern);
         }

@@ -82,7 +82,7 @@ internal sealed partial class Evaluator
         current is { IsImplicit: true, Syntax.Parent: CommonForEachStatementSyntax loop } && current.Syntax != loop.Expression ? loop.Expression : null;
 
     /// <summary>The <c>field</c> of a property holds what the property holds.</summary>
-    private static ISymbol Storing(IFieldSymbol field) => field.AssociatedSymbol as IPropertySymbol ?? (ISymbol)field;
+    private static ISymbol Storing(IFieldSymbol field) => field.AssociatedSymbol is IPropertySymbol property ? property.PartialDefinitionPart ?? property : field;
 
     /// <summary>Code of its own, as opposed to <c>get;</c>; the other accessor of the property may have none.</summary>
     private static bool HasBody(IMethodSymbol accessor) =>
@@ -90,7 +90,7 @@ internal sealed partial class Evaluator
         references.All(r => r.GetSyntax() is not (AccessorDeclarationSyntax { Body: null, ExpressionBody: null } or ParameterSyntax));
 
     private static bool IsAutoProperty(IPropertySymbol property) =>
-        property.ContainingType.GetMembers().OfType<IFieldSymbol>().Any(f => SymbolEqualityComparer.Default.Equals(f.AssociatedSymbol, property.OriginalDefinition));
+        property.BackingField is not null;
 
     private bool StoreByContract(IPropertyReferenceOperation indexer, Value value, IOperation at)
     {
@@ -129,7 +129,7 @@ internal sealed partial class Evaluator
 
     /// <summary>An accessor does something to its object, or to what it is passed, as a method would.</summary>
     private static bool ActsBy(MemberContract accessor) =>
-        accessor is { ReportsReceiver: not null } or { ReleasesReceiver: true } or { ChangesReceiver: true } || accessor.Parameters.Any(parameter => parameter is { Reports: not null } or { Releases: true });
+        accessor.ChangesReceiver || (accessor.Bytes is null && Discharges(accessor));
 
     private void AssignProperty(IPropertyReferenceOperation operation, Value value, IOperation at)
     {
@@ -243,7 +243,7 @@ internal sealed partial class Evaluator
             case "Result" when instance is TermValue { Kind: TermKind.Task } task:
                 return ResultOf(task, operation);
             case "Task" when S.Object<ContainerObject>(instance) is not null:
-                return new TermValue(TermKind.Task, null, instance);
+                return S.Get(FailureOf(instance, property.ContainingType)) ?? new TermValue(TermKind.Task, null, instance);
             case "HasValue" when property.ContainingType.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T:
                 return Not(IsNull(instance));
             case "Value" when property.ContainingType.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T:

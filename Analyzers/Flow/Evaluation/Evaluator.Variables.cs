@@ -19,6 +19,11 @@ internal sealed partial class Evaluator
         var instance = operation.Instance is null ? null : Evaluate(operation.Instance);
         Use(instance, operation);
         NoteThere(operation.Instance, instance);
+        return ReadField(instance, operation);
+    }
+
+    private Value ReadField(Value? instance, IFieldReferenceOperation operation)
+    {
         if (instance is not null && TupleElement(instance, operation.Field) is { } element)
             return element;
         if (S.Object<CopyObject>(instance) is { Whole: 0 } && S.Get(Variable.Of(instance, operation.Field)) is null && ReadSize(instance, operation.Field, operation) is { } size)
@@ -116,17 +121,6 @@ internal sealed partial class Evaluator
                 var term = new TermValue(TermKind.Member, member.OriginalDefinition, instance);
                 return term.IsTooDeep ? Unknown(at) : term;
         }
-    }
-
-    private static Value? TupleElement(Value instance, ISymbol member)
-    {
-        if (instance is not TermValue { Kind: TermKind.Tuple, Data: string[] names } tuple)
-            return null;
-        var name = member is IFieldSymbol { CorrespondingTupleField: { } field } ? field.Name : member.Name;
-        var index = Array.IndexOf(names, name);
-        if (index < 0)
-            index = Array.IndexOf(names, member.Name);
-        return index >= 0 && index < tuple.Arguments.Length ? tuple[index] : null;
     }
 
     /// <summary>Members that another thread, or time, changes.</summary>
@@ -245,7 +239,7 @@ internal sealed partial class Evaluator
     private Variable? PlaceOf(IOperation operation) => operation switch
     {
         ILocalReferenceOperation local => S.Get(Variable.Of(local.Local)) is TermValue { Kind: TermKind.Place, Data: Variable target } ? target : Variable.Of(local.Local),
-        IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept => Variable.Of(ThisValue(), kept),
+        IParameterReferenceOperation parameter when FieldFor(parameter) is { } kept => Variable.Of(ThisValue(), kept),
         IParameterReferenceOperation parameter => S.Get(Variable.Of(parameter.Parameter)) is TermValue { Kind: TermKind.Place, Data: Variable target } ? target : Variable.Of(parameter.Parameter),
         IFieldReferenceOperation field => Variable.Of(field.Instance is null ? null : Evaluate(field.Instance), Storing(field.Field)),
         IFlowCaptureReferenceOperation capture when Context.Graphs.CapturedBy(Frame.Graph, capture.Id) is { } captured => PlaceOf(captured),
@@ -280,7 +274,7 @@ internal sealed partial class Evaluator
                 Name(value, local.Local);
                 SetVariable(Variable.Of(local.Local), value, at);
                 break;
-            case IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept:
+            case IParameterReferenceOperation parameter when FieldFor(parameter) is { } kept:
                 AssignMember(ThisValue(), kept, kept.Type, value, at);
                 break;
             case IParameterReferenceOperation parameter:
@@ -358,59 +352,6 @@ internal sealed partial class Evaluator
         }
     }
 
-    /// <summary>One after the other; what is still to be assigned is held meanwhile.</summary>
-    private void AssignEach(ITupleOperation tuple, TermValue parts, IOperation at)
-    {
-        var mark = _held;
-        var held = parts.Arguments.Select(Hold).ToArray();
-        for (var i = 0; i < tuple.Elements.Length; i++)
-            Assign(tuple.Elements[i], S.Get(held[i]) ?? Value.Null, at);
-        Drop(mark);
-    }
-
-    /// <summary>A part of a tuple or record: the variable holds a changed value from here on.</summary>
-    /// <param name="exchanged">Where the part is itself a tuple of which one part changed: what that held, and holds now.</param>
-    private bool AssignPart(IOperation? instance, ISymbol member, Value value, IOperation at, (Value Old, Value New)? exchanged = null)
-    {
-        if (instance is null)
-            return false;
-        var whole = Evaluate(instance);
-        if (whole is ConstantValue { IsNull: true } && instance.Type is { IsTupleType: true } type)
-            whole = DefaultOf(type, instance);
-        if (whole is not TermValue { Kind: TermKind.Tuple, Data: string[] names } tuple)
-            return false;
-        var name = member is IFieldSymbol { CorrespondingTupleField: { } field } ? field.Name : member.Name;
-        var index = Array.IndexOf(names, name);
-        if (index < 0)
-            return false;
-        var changed = new TermValue(TermKind.Tuple, names, tuple.Arguments.SetItem(index, value));
-        var (old, now) = exchanged ?? (tuple[index], value);
-        if (instance is IMemberReferenceOperation { Instance: { } outer } part && AssignPart(outer, part.Member, changed, at, (old, now)))
-            return true;
-        if (HeldPlace(instance) is { Kind: TermKind.ElementPlace } element)
-        {
-            SetPlace(element, changed, at);
-        }
-        else if (instance is IFlowCaptureReferenceOperation capture)
-        {
-            S.Set(Variable.Of(Frame, capture.Id), changed);
-            if (Context.Graphs.CapturedBy(Frame.Graph, capture.Id) is { } captured && captured is ILocalReferenceOperation or IParameterReferenceOperation && !IsOperandOfWith(captured) && PlaceOf(captured) is { } origin)
-                S.Set(origin, changed);
-        }
-        else if (PlaceOf(instance) is { } place)
-        {
-            S.Set(place, changed);
-            if (place.Member is ISymbol owner && Contracts.For(owner).Owns is { } owns)
-                Exchange(old, now, new OwnedPlace(owner, owns.Portion), at);
-        }
-        else if (instance is IArrayElementReferenceOperation)
-        {
-            Assign(instance, changed, at);
-        }
-
-        return true;
-    }
-
     private void SetVariable(Variable variable, Value value, IOperation at)
     {
         if (!SetPlace(S.Get(variable), value, at))
@@ -465,6 +406,7 @@ internal sealed partial class Evaluator
         {
             if (AssignHeld(instance, member, value, at) || (Value.This.Equals(instance) && Context.Graphs.IsStatistic(member)))
                 return;
+            LinkToOwned(instance, member, value, at);
             if (IsClosure(value) && !IsPrivate(member))
                 GiveAway(value);
             if (IsFedByOthers(type))
@@ -478,7 +420,7 @@ internal sealed partial class Evaluator
             return;
         }
 
-        var old = HeldBefore(instance, member, at) ?? OwnedContent(instance, member, type, owns, at);
+        var old = HasNoTail(instance, member) ? Value.Null : HeldBefore(instance, member, at) ?? OwnedContent(instance, member, type, owns, at);
         S.Set(variable, value);
         if (S.Object<ContainerObject>(value) is { IsExact: false, Owner: null } array && FillCountOf(instance, member) is { } count)
             S.Put(array with { Filled = count });
@@ -492,7 +434,7 @@ internal sealed partial class Evaluator
             Unown(old, at);
         else if (place.Equals(S.Object<ContainerObject>(value)?.Owner))
             return;
-        Move(value, place.Portion, at.Syntax.GetLocation(), place: place);
+        Move(ChainFrom(value, place) ?? value, place.Portion, at.Syntax.GetLocation(), place: place);
         if (S.Object<ContainerObject>(value) is { } container)
             S.Put(container with { Owner = place });
         if (!old.Equals(value))

@@ -99,7 +99,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         {
             case ILocalReferenceOperation local:
                 return AsOwnNode(Read(Variable.Of(local.Local), local.Local.Type, local), local);
-            case IParameterReferenceOperation parameter when OwnedFieldFor(parameter) is { } kept:
+            case IParameterReferenceOperation parameter when FieldFor(parameter) is { } kept:
                 return ReadMember(ThisValue(), kept, kept.Type, parameter);
             case IParameterReferenceOperation parameter:
                 return Captured(parameter.Parameter) is { } captured ? S.Get(captured) ?? ReadOfOther(parameter) : Read(Variable.Of(parameter.Parameter), parameter.Parameter.Type, parameter);
@@ -115,7 +115,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return ReadMember(source, @event.Event, @event.Event.Type, @event);
             case IArrayElementReferenceOperation element:
                 if (element.Indices is [IRangeOperation range])
-                    return Evaluate(element.ArrayReference) is var cut && cut is TermValue { IsView: true } ? Unknown(element) : SliceOf(cut, range, element);
+                    return RangeOfArray(element, range);
                 if (FlagBeside(element) is { } flag)
                     return flag;
                 var parts = EvaluateEach(element.Indices.Insert(0, element.ArrayReference));
@@ -164,6 +164,9 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return EvaluateCreation(creation);
             case ITypeParameterObjectCreationOperation { Type: { } open } when Bound(open, Frame) is var made && IsSystem(made) && Context.Shapes.Of(made).Kind == ShapeKind.Collection:
                 return MakeContainer(operation.Syntax, []);
+            case ITypeParameterObjectCreationOperation { Type: { } open } when Bound(open, Frame) is INamedTypeSymbol made &&
+                                                                               made.InstanceConstructors.FirstOrDefault(one => one.Parameters.IsEmpty) is { } constructor && Contracts.For(constructor).Tracks is { } tracks:
+                return Acquire(made, tracks, operation, constructor);
             case IDelegateCreationOperation creation:
                 if (creation.Target is IFlowAnonymousFunctionOperation lambda && creation.Type is INamedTypeSymbol delegateType)
                     DelegateTypes[lambda.Symbol] = delegateType;

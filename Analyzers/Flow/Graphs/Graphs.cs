@@ -29,6 +29,7 @@ internal sealed class Graphs(Compilation compilation)
     private readonly ConcurrentDictionary<SyntaxTree, HashSet<string>> _askedForNull = new();
     private readonly ConcurrentDictionary<SyntaxTree, bool> _asksForTypes = new();
     private readonly ConcurrentDictionary<ISymbol, HashSet<string>> _namesReached = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<ISymbol, bool> _selecting = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _fatal = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _throwing = new(SymbolEqualityComparer.Default);
 
@@ -160,6 +161,11 @@ internal sealed class Graphs(Compilation compilation)
     /// <summary>The names in the method, and in the members of its type that it leads to.</summary>
     public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ => CalledMembers.NamesIn([method], method.ContainingType, CancellationToken.None));
 
+    /// <summary>The source of the member shows that it leaves entries out: <c>Uncached => Entries.Where(…)</c>. A prefix, <c>_slots[.._used]</c>, is all that there is.</summary>
+    public bool Selects(IMethodSymbol getter) => _selecting.GetOrAdd(getter.OriginalDefinition, static member => member.DeclaringSyntaxReferences.SelectMany(source => source.GetSyntax().DescendantNodes()).Any(node =>
+        (node is YieldStatementSyntax && node.Ancestors().Any(around => around is IfStatementSyntax)) ||
+        node is WhereClauseSyntax or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Where" or "FindAll" or "Skip" or "SkipWhile" or "TakeWhile" }));
+
     /// <summary>See <see cref="Statistics"/>.</summary>
     public bool IsStatistic(ISymbol member) => _statistics.GetOrAdd(member.OriginalDefinition, Statistics.Include);
 
@@ -167,7 +173,7 @@ internal sealed class Graphs(Compilation compilation)
     public bool IsSetInMembers(ISymbol member) =>
         _setInMembers.GetOrAdd(member.OriginalDefinition, static set => set.ContainingType.DeclaringSyntaxReferences
             .SelectMany(type => type.GetSyntax().DescendantNodes())
-            .Any(node => WrittenBy(node) is { } target && MemberNames.WrittenIn(target) == set.Name && node.FirstAncestorOrSelf<SyntaxNode>(static outer => outer is ConstructorDeclarationSyntax or InitializerExpressionSyntax) is null));
+            .Any(node => WrittenBy(node) is { } target && MemberNames.WrittenIn(target) == CapturedParameters.NameOf(set) && node.FirstAncestorOrSelf<SyntaxNode>(static outer => outer is ConstructorDeclarationSyntax or InitializerExpressionSyntax) is null));
 
     /// <summary>The names of what the file's code asks whether it is null.</summary>
     public HashSet<string> AskedForNull(SyntaxTree tree, MemoryContracts contracts) => _askedForNull.GetOrAdd(tree, file => NullTests.In(file.GetRoot(), contracts.MayMatter));

@@ -3,8 +3,10 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -13,6 +15,8 @@ internal sealed partial class TypeShapes
 {
     private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<ISymbol>> _heldMembers = new(SymbolEqualityComparer.Default);
 
+    private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<(ISymbol, MemoryPortion)>> _keptSizes = new(SymbolEqualityComparer.Default);
+
     private TypeShapes Owned => field ??= new(contracts, plain: this);
 
     /// <summary>
@@ -20,13 +24,33 @@ internal sealed partial class TypeShapes
     /// A collection of what is only known to be disposable holds copies.
     /// </summary>
     public Shape OfOwned(ITypeSymbol type) =>
-        (!Of(type).HasCopies || (Of(type).Kind != ShapeKind.Copy && IsOwner(type))) && Owned.Of(type) is { HasCopies: true } shape && !(shape.Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type))) ? shape
+        (!Of(type).HasCopies || (Of(type).Kind != ShapeKind.Copy && IsOwner(type))) && Owned.Of(type) is { HasCopies: true } shape && !IsChain(type) ? shape
         : !Of(type).HasCopies && IsSystem(type) && SequenceElement(type) is { Name: nameof(System.IDisposable) or "IAsyncDisposable" } disposed ? new Shape(ShapeKind.Collection, type, OfMarked(disposed), [])
         : OfMarked(type);
+
+    /// <summary>A holder that leads to others of its kind.</summary>
+    public bool IsChain(ITypeSymbol type) => Owned.Of(type).Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type));
 
     /// <summary>The fields, properties and captured parameters in which an object of the type has copies that it does not own itself.</summary>
     public ImmutableArray<ISymbol> HeldMembers(ITypeSymbol? type) => type is null ? [] : _heldMembers.GetOrAdd(
         type, holder => Owned.Of(holder) is { Kind: ShapeKind.Holder } shape ? [.. StoredIn(holder).Where(member => shape.Parts.Any(part => part.Name == member.Name))] : []);
+
+    /// <summary>The numbers that a holder of one copy reads from it as it is made, <c>Size = batch.TotalBytes</c>, where neither of them is ever another.</summary>
+    public ImmutableArray<(ISymbol Number, MemoryPortion Portion)> SizesKeptIn(ITypeSymbol type) => _keptSizes.GetOrAdd(type, _ =>
+        HeldMembers(type) is [var held] && ValueOf(held) is IdentifierNameSyntax { Identifier.ValueText: var passed }
+            ? [
+                .. from number in StoredIn(type)
+                   let read = ValueOf(number) as MemberAccessExpressionSyntax
+                   where MemberNames.WrittenIn(read?.Expression) is { } name && (name == passed || name == held.Name)
+                   from size in held.HeldType().SelfAndBases().SelectMany(part => part.GetMembers(read!.Name.Identifier.ValueText)).Take(1)
+                   where contracts.For(size).Bytes is not (null or MemoryPortion.None)
+                   select (number, contracts.For(size).Bytes!.Value),
+            ]
+            : []);
+
+    /// <summary>The one thing that is ever stored in a read-only member; null of any other.</summary>
+    private static ExpressionSyntax? ValueOf(ISymbol member) =>
+        member.Field is { IsReadOnly: true } && Writes.Of(member.ContainingType, member.Name, CancellationToken.None).Where(write => write.Value is not null).ToArray() is [var only] ? only.Value : null;
 
     private Shape OfHolder(INamedTypeSymbol type, int depth)
     {

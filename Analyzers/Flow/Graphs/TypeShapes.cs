@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -59,6 +61,11 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The shapes that types have for members to which a type argument is a copy.</summary>
+    private readonly ConcurrentDictionary<ITypeSymbol, TypeShapes> _byArgument = new(SymbolEqualityComparer.Default);
+
+    private readonly ConcurrentDictionary<ITypeSymbol, ITypeSymbol?> _wrapped = new(SymbolEqualityComparer.Default);
+
     /// <summary>For types in which nothing can be reported.</summary>
     private readonly TypeShapes? _released = isReleased ? null : new(contracts, isReleased: true, plain?._released);
 
@@ -93,9 +100,9 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         var shape = Of(type);
 
         // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
-        argument ??= IsSystem(type) && TaskResult(type) is null ? OnlyOwnIn(type) : null;
+        argument ??= shape.HasCopies || TaskResult(type) is not null ? OnlyOwnOf(type) : CopyKeyOf(type) ?? MessageIn(type) ?? OnlyOwnOf(type);
         if (argument is not null && (!shape.HasCopies || (SymbolEqualityComparer.Default.Equals(argument, type) && !HasSingleCopies(shape))))
-            shape = new TypeShapes(contracts, isReleased: true) { Argument = argument }.Of(type);
+            shape = _byArgument.GetOrAdd(argument, copy => new(contracts, isReleased: true) { Argument = copy }).Of(type);
         if (shape.HasCopies)
             return shape;
         if (TaskResult(type) is { } result)
@@ -103,12 +110,24 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         return new Shape(ShapeKind.Copy, WrappedIn(type) ?? type, null, ImmutableArray<(string, Shape)>.Empty);
     }
 
+    private static ITypeSymbol? OnlyOwnOf(ITypeSymbol type) => IsSystem(type) && TaskResult(type) is null ? OnlyOwnIn(type) : null;
+
+    /// <summary>The copies that are the keys of a dictionary, or of a list of pairs: <c>Dictionary&lt;Batch, long&gt;</c>.</summary>
+    private ITypeSymbol? CopyKeyOf(ITypeSymbol type) =>
+        IsSystem(type) && SequenceElement(type) is INamedTypeSymbol { MetadataName: "KeyValuePair`2", TypeArguments: [var key, _] } && !IsSystem(key) && Of(key).Kind == ShapeKind.Copy ? key : null;
+
+    /// <summary>The one part of a record that is a message with copies in some of its cases: <c>record Envelope(int To, Message Body)</c>.</summary>
+    private ITypeSymbol? MessageIn(ITypeSymbol type) =>
+        type is INamedTypeSymbol { IsRecord: true, IsAbstract: false } record && PropertiesOf(record).Where(part => !part.IsStatic && !CarryingCases(part.Type).IsEmpty).ToArray() is [var only] ? only.Type : null;
+
     private ITypeSymbol? Argument { get; init; }
 
     /// <summary>The one copy that a type shows which is none itself, and owns none: the value of a <c>Result&lt;Batch&gt;</c>. The wrapper is another name for it.</summary>
-    public ITypeSymbol? WrappedIn(ITypeSymbol type)
+    public ITypeSymbol? WrappedIn(ITypeSymbol type) => IsSystem(type) ? null : _wrapped.GetOrAdd(type, FindWrapped);
+
+    private ITypeSymbol? FindWrapped(ITypeSymbol type)
     {
-        var members = IsSystem(type) ? [] : type.SelfAndBases().SelectMany(part => part.GetMembers()).Where(member => member is IFieldSymbol or IPropertySymbol { IsIndexer: false } && !member.IsStatic).ToArray();
+        var members = type.SelfAndBases().SelectMany(part => part.GetMembers()).Where(member => member is IFieldSymbol or IPropertySymbol { IsIndexer: false } && !member.IsStatic).ToArray();
         return !members.Any(member => contracts.For(member) != MemberContract.None) &&
                members.Where(member => member.DeclaredAccessibility != Accessibility.Private).Select(member => Of(member.HeldType())).Where(shape => shape.HasCopies).ToArray() is [{ Kind: ShapeKind.Copy } only]
             ? only.Type
@@ -162,9 +181,9 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             return OfParts(type, named.TypeArguments.Select((item, i) => ("Item" + (i + 1), item)), depth);
         if (IsHolder(named))
             return Around(ShapeKind.Collection, type, Find(ElementOf(named)!, depth + 1));
-        if (SequenceElement(named) is { } element && !(plain is not null && IsOwner(named)))
+        if ((SequenceElement(named) ?? (plain is null || IsSystem(named) ? null : EnumerationOf(named).Current?.Type)) is { } element && !(plain is not null && IsOwner(named)))
         {
-            var inner = Find(element is INamedTypeSymbol { MetadataName: "KeyValuePair`2" } pair ? pair.TypeArguments[1] : element, depth + 1);
+            var inner = element is INamedTypeSymbol { MetadataName: "KeyValuePair`2" } pair ? InPair(pair, depth + 1) : Find(element, depth + 1);
             return Around(IsLazy(named) ? ShapeKind.Sequence : ShapeKind.Collection, type, inner);
         }
 
@@ -182,6 +201,10 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         return plain is not null ? OfHolder(named, depth) : Empty(type);
     }
 
+    /// <summary>What a dictionary holds: its values; where these have no copies and it is handed out as a whole, the copies that are its keys.</summary>
+    private Shape InPair(INamedTypeSymbol pair, int depth) =>
+        Find(pair.TypeArguments[1], depth) is var value && (value.HasCopies || !SymbolEqualityComparer.Default.Equals(pair.TypeArguments[0], Argument)) ? value : Find(Argument!, depth);
+
     /// <summary>The record's properties and those of the records that it derives from; a name counts once.</summary>
     private static IEnumerable<IPropertySymbol> PropertiesOf(INamedTypeSymbol record)
     {
@@ -193,7 +216,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     /// <summary>The property has a field of its own; of one that is not in source nobody knows.</summary>
     private static bool IsStored(IPropertySymbol property) => property.Name != "EqualityContract" &&
-        (property.DeclaringSyntaxReferences.IsEmpty || property.ContainingType.GetMembers().OfType<IFieldSymbol>().Any(f => SymbolEqualityComparer.Default.Equals(f.AssociatedSymbol, property)));
+        (property.DeclaringSyntaxReferences.IsEmpty || property.BackingField is not null);
 
     private Shape OfParts(ITypeSymbol type, IEnumerable<(string Name, ITypeSymbol Type)> parts, int depth)
     {
@@ -218,8 +241,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
 
     /// <summary>The type is a BCL container that is not itself enumerable: a channel, <c>Lazy</c>, a completion source, memory.</summary>
     private static bool IsHolder(INamedTypeSymbol type) =>
-        type.OriginalDefinition.MetadataName is "Channel`1" or "Channel`2" or "ChannelWriter`1" or "ChannelReader`1" or "Lazy`1" or "TaskCompletionSource`1"
-            or "Memory`1" or "ReadOnlyMemory`1" or "Span`1" or "ReadOnlySpan`1" or "StrongBox`1" or "ThreadLocal`1" or "AsyncLocal`1" or "WeakReference`1" && IsSystem(type);
+        HoldsOne(type) || IsSpanOrMemory(type) || (type.MetadataName is "Channel`1" or "Channel`2" or "ChannelWriter`1" or "ChannelReader`1" or "ThreadLocal`1" && IsSystem(type));
 
     /// <summary>Of the containers, those that hold one value at most.</summary>
     public static bool HoldsOne(ITypeSymbol type) =>
@@ -242,7 +264,14 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             : null;
 
     /// <summary>The element type of an enumerable, a span or another of the framework's containers.</summary>
-    public static ITypeSymbol? ElementOf(ITypeSymbol type) => type is INamedTypeSymbol named && IsHolder(named) ? named.TypeArguments[named.TypeArguments.Length - 1] : SequenceElement(type);
+    public static ITypeSymbol? ElementOf(ITypeSymbol type) => type is INamedTypeSymbol named && IsHolder(named) ? HeldIn(named) : SequenceElement(type);
+
+    /// <summary>The members by which the compiler goes through a value of the type, whether that implements an interface for it or not.</summary>
+    public static (IMethodSymbol? Start, IPropertySymbol? Current) EnumerationOf(ITypeSymbol? type)
+    {
+        var start = type?.SelfAndBases().SelectMany(part => part.GetMembers("GetEnumerator")).OfType<IMethodSymbol>().FirstOrDefault(method => method.Parameters.IsEmpty);
+        return (start, start?.ReturnType.SelfAndBases().SelectMany(part => part.GetMembers("Current")).OfType<IPropertySymbol>().FirstOrDefault());
+    }
 
     /// <summary>The element type of an enumerable.</summary>
     public static ITypeSymbol? SequenceElement(ITypeSymbol type)

@@ -84,6 +84,7 @@ internal abstract record AbstractObject(int Id, bool IsMany, bool IsNotNull);
 /// <param name="IsDueAsNumber">Reported as a number to somebody who also takes such copies, and takes numbers back: releasing the copy gives nothing back.</param>
 /// <param name="Shares">Amounts computed from its bytes that were reported, and may be shares that add up to them.</param>
 /// <param name="IsBeforeItsTurn">An exception has ended a loop that was still to come to it.</param>
+/// <param name="ReportedVersion">The version whose size was reported as a number.</param>
 /// <param name="IsImprecise">Paths that differ were joined; only what holds for all of them may be said.</param>
 internal sealed record CopyObject(
     int Id,
@@ -108,7 +109,8 @@ internal sealed record CopyObject(
     bool IsDueAsNumber = false,
     int RepeatOf = 0,
     EquatableArray<ReportedShare> Shares = default,
-    bool IsBeforeItsTurn = false) : AbstractObject(Id, IsMany, IsNotNull)
+    bool IsBeforeItsTurn = false,
+    int ReportedVersion = 0) : AbstractObject(Id, IsMany, IsNotNull)
 {
     private const int MaximumCounted = 8;
 

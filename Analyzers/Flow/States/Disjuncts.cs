@@ -160,7 +160,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
                 hash += Scattered(SignatureOf(item, agreement));
             foreach (var pair in state.Variables)
             {
-                if (agreement == Agreement.AllButConditions || !(Assumptions.IsPlain(pair.Value) || StateJoin.IsStatistic(pair.Value)))
+                if (agreement == Agreement.AllButConditions || !(Assumptions.IsPlain(pair.Value) || StateJoin.IsSumOfReadings(pair.Value)))
                     hash += Scattered((pair.Key.GetHashCode() * 13) ^ pair.Value.GetHashCode());
             }
 

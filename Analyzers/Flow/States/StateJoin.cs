@@ -303,7 +303,7 @@ internal static class StateJoin
     /// <summary>The objects that a value names, and those that a number in it counts.</summary>
     private static void CollectReferences(Value value, HashSet<int> named, HashSet<int> counted)
     {
-        if (IsStatistic(value))
+        if (IsSumOfReadings(value))
             return;
         value.Visit(part =>
         {
@@ -315,5 +315,5 @@ internal static class StateJoin
     }
 
     /// <summary>A sum of what was read from copies, and is none of their bytes, <c>_entries += batch.Count</c>: it is no name for them, and says nothing of what is owed.</summary>
-    public static bool IsStatistic(Value value) => value is TermValue { Kind: TermKind.Add } && !value.Contains(part => part is AmountValue or TermValue { Kind: TermKind.Index or TermKind.NextIndex });
+    public static bool IsSumOfReadings(Value value) => value is TermValue { Kind: TermKind.Add } && !value.Contains(part => part is AmountValue or TermValue { Kind: TermKind.Index or TermKind.NextIndex });
 }

@@ -1,6 +1,7 @@
-using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Contracts;
 
@@ -157,6 +158,5 @@ internal static class Applicability
     private static bool CanBeStored(IPropertySymbol property) =>
         property.SetMethod is not null
         || property.IsAbstract
-        || property.ContainingType.GetMembers().Any(member =>
-            member is IFieldSymbol { AssociatedSymbol: { } associated } && SymbolEqualityComparer.Default.Equals(associated, property));
+        || property.BackingField is not null;
 }

@@ -14,7 +14,7 @@ internal sealed partial class Evaluator
 
     /// <summary>An object of a private type is awaited as the task whose awaiter it gives: <c>public TaskAwaiter&lt;Batch> GetAwaiter() => _task.GetAwaiter();</c></summary>
     private Value AsAwaited(Value awaited, IAwaitOperation await) =>
-        awaited is ReferenceValue && StepsOfAwaiting(await.Operation.Type).LastOrDefault() is { } start && IsSystem(start.ReturnType) && IsInlined(start) &&
+        awaited is ReferenceValue && StepsOf(await).GetAwaiterMethod is { IsExtensionMethod: false } start && IsSystem(start.ReturnType) && IsInlined(start) &&
         Inline(start, await, awaited, [], []) is TermValue { Kind: TermKind.Task } task ? task : awaited;
 
     private Value EvaluateAwaited(IOperation operation, Func<CopyObject, bool> isMadeThere)

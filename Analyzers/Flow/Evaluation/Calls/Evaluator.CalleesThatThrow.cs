@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -35,6 +36,22 @@ internal sealed partial class Evaluator
         }
 
         return failed;
+    }
+
+    /// <summary>What a lambda throws that a collection of the framework runs at once, a comparer or a factory, leaves that call: as it is, or wrapped.</summary>
+    private void ThrowThrough(IMethodSymbol caller, Value? receiver, Passed[] arguments, IOperation at)
+    {
+        // The factories of a dictionary that is known are followed.
+        if (S.IsDead || !(caller.Name is "Sort" or "ForAll" || (caller.Name is "GetOrAdd" or "AddOrUpdate" && receiver is not ReferenceValue)) || !IsSystem(caller.ContainingType) ||
+            arguments.LastOrDefault(argument => IsClosure(argument.Value)).Value is not TermValue { Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod, IsAsync: false } lambda } || Context.Graphs.Of(lambda, Context.CancellationToken) is not { } body ||
+            !body.Graph.Blocks.Any(block => block is { IsReachable: true, FallThroughSuccessor.Semantics: ControlFlowBranchSemantics.Throw } && !IsNoMatch(block) && !body.ObservesExceptions(block.Ordinal)))
+        {
+            return;
+        }
+
+        var wrapper = caller.Name switch { "Sort" => "System.InvalidOperationException", "ForAll" => "System.AggregateException", _ => null };
+        foreach (var type in wrapper is null ? ThrownBy(lambda) : [Context.Compilation.GetTypeByMetadataName(wrapper)])
+            Throw(S.Clone(), type, at);
     }
 
     /// <summary>A constructor of the chain that takes a copy over and throws is told so itself.</summary>

@@ -72,6 +72,7 @@ internal sealed partial class Evaluator
                 MayThrow(invocation, receiver);
         }
 
+        ThrowThrough(method, receiver, arguments, invocation);
         NoteThere(invocation.Instance, receiver);
         EndRunningBy(method, receiver, arguments);
         if ((IsOwnStep(method, contract, receiver) || IsOfHolder(method, contract, receiver)) && Inline(method, invocation, receiver, InParameterOrder(method, arguments), invocation.Arguments) is { } step)
@@ -323,7 +324,7 @@ internal sealed partial class Evaluator
             {
                 if (number is not null)
                     ReleaseAmount(number, argument.Operation);
-                else
+                else if (!LeavesElements(method, argument.Value))
                     Release(argument.Value, at);
             }
 
@@ -340,8 +341,7 @@ internal sealed partial class Evaluator
         if (contract.ReportsReceiver is { } reportsReceiver && Holds(reportsReceiver))
             Report(receiver, reportsReceiver.Portion, at);
 
-        // What is said of everything that is disposed does not reach into the framework's collections.
-        if (contract.ReleasesReceiver && !(IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver) is not null))
+        if (contract.ReleasesReceiver && !LeavesElements(method, receiver))
             Release(receiver, at);
         // An extension block may take its receiver over.
         if (contract.Owns is { } ownsReceiver && receiver is not null && ExtensionBlocks.Receiver(method) is not null && Holds(ownsReceiver))
@@ -364,6 +364,9 @@ internal sealed partial class Evaluator
 
         return ResultOf(method, contract, at, receiver, arguments, returnType, returned);
     }
+
+    /// <summary>What is said of a member of the framework, of every <c>Dispose</c> or of a pool's <c>Return</c>, does not reach into a collection.</summary>
+    private bool LeavesElements(IMethodSymbol method, Value? released) => IsSystem(method.ContainingType) && S.Object<ContainerObject>(released) is not null;
 
     /// <summary>What a parameter for a number is passed, or the sum of the sizes that one for many numbers is; null where it takes copies.</summary>
     private Value? NumberIn(Value passed, ITypeSymbol parameter, IOperation at) =>

@@ -40,12 +40,17 @@ internal sealed partial class Evaluator
                 Assumptions.BecomeEmpty(S, receiver!);
                 return Value.True;
             case "SetException" or "SetCanceled" or "TrySetException" or "TrySetCanceled":
+                if (source is { RefusesNothing: true, IsMany: false })
+                    S.Set(FailureOf(receiver!, method.ContainingType), FailedFromStart(call));
                 S.Put(source with { RefusesNothing = false });
                 return null;
             default:
                 return null;
         }
     }
+
+    /// <summary>Where a source that was failed keeps its task.</summary>
+    private static Variable FailureOf(Value source, INamedTypeSymbol type) => Variable.Of(source, type);
 
     /// <summary>Nothing more goes into the source, channel or queue: who waited for that goes on.</summary>
     private void Complete(Value source, IOperation at)

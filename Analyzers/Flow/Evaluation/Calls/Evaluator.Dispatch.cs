@@ -135,10 +135,11 @@ internal sealed partial class Evaluator
         if (matters && _choices.From(() => kinds) is { } chosen)
             S.Learn(new TermValue(TermKind.IsType, chosen, receiver), Fact.Nothing with { Truth = true });
 
-        bool HandsOut(IMethodSymbol own) => Context.Shapes.Of(own.ReturnType).HasCopies && SyntaxOf(own, Context.CancellationToken) is { } source && Contracts.MayAcquire(source);
-
         static IEnumerable<INamedTypeSymbol> NestedIn(INamedTypeSymbol containing) => containing.GetTypeMembers().SelectMany(nested => NestedIn(nested).Prepend(nested));
     }
+
+    /// <summary>The method returns copies, and its source may make them.</summary>
+    private bool HandsOut(IMethodSymbol method) => Context.Shapes.Of(method.ReturnType).HasCopies && SyntaxOf(method, Context.CancellationToken) is { } source && Contracts.MayAcquire(source);
 
     /// <summary>The code that the call runs is private, and surely this.</summary>
     private bool IsFollowed(IMethodSymbol method, Value? receiver) =>

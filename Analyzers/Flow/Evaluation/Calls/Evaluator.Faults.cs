@@ -119,9 +119,9 @@ internal sealed partial class Evaluator
 
     private Thrown Wrapped(Thrown thrown) => thrown with { Type = Context.Compilation.GetTypeByMetadataName("System.AggregateException"), OtherThan = [] };
 
-    /// <summary><c>Task.FromException(error)</c>, <c>Task.FromCanceled(token)</c>: who waits for it gets what a <c>throw</c> would give.</summary>
+    /// <summary><c>Task.FromException(error)</c>, <c>source.SetCanceled()</c>: who waits for it gets what a <c>throw</c> would give.</summary>
     private TermValue FailedFromStart(IInvocationOperation call) => FailedTask(new Thrown(
-        true, call.TargetMethod.Name == "FromCanceled" ? Context.Compilation.GetTypeByMetadataName("System.Threading.Tasks.TaskCanceledException") : ThrownType(call.Arguments[0].Value), call.Syntax, []), call);
+        true, call.TargetMethod.Name.EndsWith("Canceled", System.StringComparison.Ordinal) ? Context.Compilation.GetTypeByMetadataName("System.Threading.Tasks.TaskCanceledException") : ThrownType(call.Arguments[0].Value), call.Syntax, []), call);
 
     /// <summary>How a task ends of which that is known; null of any other. What follows the question is a path like any other, but for what the task has left undone.</summary>
     private TaskStatus? AskEnd(Value? task)

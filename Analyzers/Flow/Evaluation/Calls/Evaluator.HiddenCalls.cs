@@ -25,7 +25,17 @@ internal sealed partial class Evaluator
         Use(source, spread.Operand);
         if (spread.Operand.Syntax is ExpressionSyntax named && AnyCallMayFail && IsMadeByOthers(source, named))
             MayThrow(spread.Operand);
-        return Enumerate(source, spread);
+        return MadeBySpread(spread) ?? Enumerate(source, spread);
+    }
+
+    /// <summary>The copies that a marked conversion, <c>GetEnumerator</c> or <c>Current</c> makes for a spread; null where none of them is marked.</summary>
+    private Value? MadeBySpread(ISpreadOperation spread)
+    {
+        var (start, current) = TypeShapes.EnumerationOf(spread.Operand.Type);
+        var converter = spread.ElementConversion.MethodSymbol;
+        return new ISymbol?[] { converter, start, current }.FirstOrDefault(step => Contracts.For(step).Tracks is not null) is { } marked && (converter?.ReturnType ?? spread.ElementType) is { } element
+            ? Acquire(Context.Compilation.CreateArrayTypeSymbol(element), Contracts.For(marked).Tracks!.Value, spread, marked, place: spread.Operand.Syntax)
+            : null;
     }
 
     /// <summary>Each element is made as it is asked for, by code that is not here. What a property returns is there already, as <c>map.Keys</c> is.</summary>

@@ -17,9 +17,9 @@ internal sealed partial class Evaluator
             return enumeration;
         if (method is { Name: "Equals", IsImplicitlyDeclared: true } && receiver is not null && arguments is [var compared])
             return EqualContents(method.ContainingType, receiver, compared.Value) ?? Equality(receiver, compared.Value);
-        var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
         if (method.ContainingType is not { } type || !IsSystem(type))
-            return IsLikeKnown(method, receiver) ? KnownCollection(call, method, receiver, arguments, values) : null;
+            return IsLikeKnown(method, receiver) ? KnownCollection(call, method, receiver, arguments, [.. InParameterOrder(method, arguments)]) : null;
+        var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();
         WaitForFault(call, method, receiver, values);
         if (S.IsDead || FillsPlainValues(call, method, receiver, values))
             return Value.Null;
@@ -35,6 +35,9 @@ internal sealed partial class Evaluator
         {
             case "Array" when S.Object<CopyObject>(values.FirstOrDefault()) is { Site.Type: IArrayTypeSymbol } && ReleasedIn(values[0]) is not null:
                 return null;
+            case "Array" when method.Name == "Resize" && IsRented(values[0]):
+                Assign(call.Arguments.First(argument => argument.Parameter?.Ordinal == 0).Value, Unknown(call), call);
+                return Value.Null;
             case "Task" or "ValueTask" or "TaskFactory" or "TaskExtensions":
                 return KnownTask(call, method, receiver, values);
             case "Thread" when method.Name is "Start" or "UnsafeStart":

@@ -6,6 +6,8 @@ using System.Threading.Tasks;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -45,8 +47,8 @@ internal sealed partial class Evaluator
         NoteWaitedFor(task, await.Operation);
 
         if (task is TermValue { Kind: TermKind.Task } known)
-            return await.Type is { TypeKind: TypeKind.Delegate } ? known[0] : NumberOf(Arrive(known[0]), await.Type);
-        if (await.Type is { } awaited && StepsOfAwaiting(await.Operation.Type).FirstOrDefault(step => Contracts.For(step).Tracks is not null) is { } marked)
+            return ResultAs(known, await.Type);
+        if (await.Type is { } awaited && MarkedStepOf(await) is { } marked)
             return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
     }
@@ -66,9 +68,13 @@ internal sealed partial class Evaluator
         S = outer;
     }
 
-    /// <summary>What brings the result of something awaitable that is no task.</summary>
-    private static IEnumerable<IMethodSymbol> StepsOfAwaiting(ITypeSymbol? awaitable) =>
-        awaitable?.GetMembers("GetAwaiter").OfType<IMethodSymbol>().FirstOrDefault(m => m.Parameters.IsEmpty) is { } start ? start.ReturnType.GetMembers("GetResult").OfType<IMethodSymbol>().Append(start) : [];
+    /// <summary>The marked <c>GetResult</c> or <c>GetAwaiter</c> that brings the result of something awaitable that is no task.</summary>
+    private IMethodSymbol? MarkedStepOf(IAwaitOperation await) =>
+        StepsOf(await) is var steps ? new[] { steps.GetResultMethod, steps.GetAwaiterMethod }.FirstOrDefault(step => Contracts.For(step).Tracks is not null) : null;
+
+    /// <summary>The methods that the compiler calls for an await, extensions too; none for a task.</summary>
+    private AwaitExpressionInfo StepsOf(IAwaitOperation await) =>
+        await.Syntax is AwaitExpressionSyntax written && !IsTask(await.Operation.Type) ? Context.Graphs.ModelOf(written.SyntaxTree).GetAwaitExpressionInfo(written) : default;
 
     /// <summary>The task was awaited before, as one of several: it is complete.</summary>
     private bool HasArrived(Value task) =>
@@ -86,8 +92,11 @@ internal sealed partial class Evaluator
     {
         WaitFor(task, at);
         ThrowFault(task, isWrapped: at is IPropertyReferenceOperation);
-        return NumberOf(Arrive(task[0]), at.Type);
+        return ResultAs(task, at.Type);
     }
+
+    /// <summary>A delegate in a task is its result where that is what the code asks for; else it is what brings the result.</summary>
+    private Value ResultAs(TermValue task, ITypeSymbol? type) => type is { TypeKind: TypeKind.Delegate } ? task[0] : NumberOf(Arrive(task[0]), type);
 
     /// <summary>The task of a completion source has that for its result; a number is what was put in.</summary>
     private Value NumberOf(Value result, ITypeSymbol? type) => IsNumeric(type) && S.Object<ContainerObject>(result)?.AllItems.ToArray() is [AmountValue bytes] ? bytes : result;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -118,6 +119,19 @@ internal sealed partial class Evaluator
         return true;
     }
 
+    /// <summary>A range of an array is a new array: it is no view of the other, nor can it be given back for that.</summary>
+    private Value RangeOfArray(IArrayElementReferenceOperation element, IRangeOperation range)
+    {
+        var array = Evaluate(element.ArrayReference);
+        if (!IsRented(array))
+            return array is TermValue { IsView: true } ? Unknown(element) : SliceOf(array, range, element);
+        Use(array, element);
+        return Unknown(element);
+    }
+
+    /// <summary>An array that is a copy itself, and is to be given back.</summary>
+    private bool IsRented(Value? array) => S.Object<CopyObject>(array) is { IsBorrowed: false, Site: { Type: IArrayTypeSymbol, HasReleaseHalf: true } };
+
     /// <summary>Another array in the place of the one, with as many of its elements as it has room for.</summary>
     private void Resize(ContainerObject array, Value length, IOperation at)
     {
@@ -164,7 +178,7 @@ internal sealed partial class Evaluator
         return collection is { ConstructMethod: { } maker, Type: { } type } && Contracts.For(maker).Tracks is { } tracks ? Acquire(type, tracks, collection, maker) : made;
     }
 
-    /// <summary>A type that is not the framework's gets the elements by its <c>Add</c>, or by its builder: as their contracts say.</summary>
+    /// <summary>A type that is not the framework's gets the elements by its <c>Add</c>, or by its builder: as their contracts say, or as a private <c>Add</c> passes them on.</summary>
     private void PassToOwnType(ICollectionExpressionOperation collection, ReferenceValue elements)
     {
         var taker = collection.ConstructMethod is { IsStatic: true } builder ? builder
@@ -172,6 +186,10 @@ internal sealed partial class Evaluator
             : null;
         if (taker is not null && !IsSystem(taker.ContainingType) && Contracts.For(taker).Parameter(0) is { Owns.When: null } or { Reports.When: null } && !S.IsDead)
             CallByContract(taker, collection, null, [new Passed(0, elements, collection)], Context.Compilation.GetSpecialType(SpecialType.System_Void));
+        else if (taker is { IsStatic: false } && IsInlined(taker) && S.Object<ContainerObject>(elements) is { IsExact: true } few && CallsMarked(taker))
+            few.Items.ToList().ForEach(element => Inline(taker, collection, Unknown(collection, "collected"), [element], []));
+
+        bool CallsMarked(IMethodSymbol add) => Context.Graphs.Of(add, Context.CancellationToken)?.Callees.Any(callee => Contracts.For(callee) != MemberContract.None) == true;
     }
 
     private ReferenceValue Collected(ICollectionExpressionOperation collection, Value[] elements)

@@ -96,6 +96,12 @@ internal sealed partial class Evaluator
         }
 
         Use(instance, operation);
+        if ((operation.IndexerSymbol as IMethodSymbol ?? (operation.IndexerSymbol as IPropertySymbol)?.GetMethod) is { } reader && IsInlined(reader) && HandsOut(reader) &&
+            Inline(reader, operation, instance, [.. reader.Parameters.Select(position => Unknown(operation, position.Name))], []) is { } made)
+        {
+            return made;
+        }
+
         return operation.Argument is IRangeOperation range ? AsShared(SliceOf(instance, range, operation)) : ElementAt(instance, Evaluate(operation.Argument), operation);
     }
 

@@ -21,7 +21,8 @@ internal sealed partial class Evaluator
             ? MakeContainer(call.Syntax, found, isExact: found.Length == 0, "of type")
             : null;
 
-        bool IsWanted(ITypeSymbol type) => Context.Compilation.ClassifyCommonConversion(type, wanted).IsImplicit;
+        // The messages of other cases have no copy that could be left out.
+        bool IsWanted(ITypeSymbol type) => IsDerived(type, wanted) || (Context.Shapes.CarryingCases(type) is { IsEmpty: false } cases && cases.All(one => IsDerived(one, wanted)));
 
         bool MayBe(ITypeSymbol type) => Context.Compilation.ClassifyCommonConversion(type, wanted).Exists;
     }

@@ -20,7 +20,7 @@ internal sealed partial class Evaluator
         var passed = receiver is null ? values : values.Prepend(receiver).ToArray();
         if (passed.Length == 0 || S.Object<ContainerObject>(Underlying(passed[0])) is not { } slots || !slots.AllItems.Any() || !slots.AllItems.All(Assumptions.IsPlain))
             return false;
-        if (ElementOf(call, receiver) is not { } element || Context.Shapes.Of(element).HasCopies)
+        if (SlotTypeOf(call, receiver) is not { } element || Context.Shapes.Of(element).HasCopies)
             return false;
         var isFill = method.Name == "Fill";
         var written = isFill ? passed[1] : PlainDefaultOf(element) ?? Unknown(call, "cleared");
@@ -28,7 +28,7 @@ internal sealed partial class Evaluator
         return true;
     }
 
-    private static ITypeSymbol? ElementOf(IInvocationOperation call, Value? receiver) =>
+    private static ITypeSymbol? SlotTypeOf(IInvocationOperation call, Value? receiver) =>
         receiver is not null ? call.TargetMethod.ContainingType.TypeArguments.FirstOrDefault()
         : call.Arguments.First(argument => argument.Parameter?.Ordinal == 0).Value is var array && ((array as IConversionOperation)?.Operand.Type ?? array.Type) is IArrayTypeSymbol slots ? slots.ElementType
         : null;

@@ -13,11 +13,6 @@ internal sealed partial class Evaluator
     private bool ShowsEntries(ITypeSymbol copy) => copy.SelfAndBases().SelectMany(type => type.GetMembers()).Any(member =>
         !member.IsStatic && member.DeclaredAccessibility != Accessibility.Private && Context.Shapes.IsOfEntries(member is IMethodSymbol { Parameters.IsEmpty: true } asked ? asked.ReturnType : (member as IFieldSymbol)?.Type));
 
-    /// <summary>The source of the member shows that it leaves entries out: <c>Uncached => Entries.Where(…)</c>. It is followed, whoever may call it. A prefix, <c>_slots[.._used]</c>, is all that there is.</summary>
-    private bool Selects(IMethodSymbol getter) => SyntaxOf(getter, Context.CancellationToken)?.DescendantNodes().Any(node =>
-        (node is YieldStatementSyntax && node.Ancestors().Any(around => around is IfStatementSyntax)) ||
-        node is WhereClauseSyntax or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Where" or "FindAll" or "Skip" or "SkipWhile" or "TakeWhile" }) == true;
-
     /// <summary>What a member tells, by its name, of how many entries a copy or collection has; null of any other.</summary>
     private Value? ReadSize(Value? instance, ISymbol member, IOperation at)
     {
@@ -36,14 +31,13 @@ internal sealed partial class Evaluator
     /// <summary>A method of a copy, or an extension of it, that stands for a property or an indexer: <c>page.IsEmpty()</c>, <c>page.EntryAt(i)</c>. Null of any other.</summary>
     private Value? AskCopy(IOperation at, IMethodSymbol method, Value? receiver, Passed[] arguments)
     {
-        var values = arguments.Select(argument => argument.Value).ToArray();
-        if (method.IsExtensionMethod && receiver is null)
-            (receiver, values) = (values[0], [.. values.Skip(1)]);
+        var first = method.IsExtensionMethod && receiver is null ? 1 : 0;
+        receiver ??= first == 1 ? arguments[0].Value : null;
         if (IsSystem(method.ContainingType) || S.Object<CopyObject>(receiver) is not { IsBorrowed: false } copy)
             return null;
-        if (values.Length == 0)
+        if (arguments.Length == first)
             return ResultTypes.IsPlainValue(method.ReturnType) ? ReadSize(receiver, method, at) : null;
-        return values is [TermValue { Kind: TermKind.Index } index] && Contracts.IsReportable(method.ReturnType) && !copy.Site.Type.SelfAndBases().Contains(method.ReturnType, SymbolEqualityComparer.Default)
+        return arguments.Length == first + 1 && arguments[first].Value is TermValue { Kind: TermKind.Index } index && Contracts.IsReportable(method.ReturnType) && !copy.Site.Type.SelfAndBases().Contains(method.ReturnType, SymbolEqualityComparer.Default)
             ? ReadElement(receiver!, [index], at)
             : null;
     }
@@ -59,7 +53,7 @@ internal sealed partial class Evaluator
         if (!isList && (place < 0 || copy.IsBorrowed))
             return null;
         Use(instance, at);
-        if (isList && (member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod) is { } getter && Selects(getter) && Inline(getter, at, instance, [], []) is { } selected)
+        if (isList && (member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod) is { } getter && Context.Graphs.Selects(getter) && Inline(getter, at, instance, [], []) is { } selected)
             return selected;
         if (parts.Length < 2 || place < 0 || (isList && copy.Whole != 0))
             return isList ? new TermValue(TermKind.Slice, SliceKind.Whole, instance!) : instance;

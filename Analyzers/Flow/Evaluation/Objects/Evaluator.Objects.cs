@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -24,16 +25,24 @@ internal sealed partial class Evaluator
         type = Bound(type, Frame);
         if ((TypeShapes.TaskResult(type) ?? type) is var result && PlainTypes.IsScalar(result) && !Context.Shapes.Of(result).HasCopies)
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
-        var taken = TakenByType(member, parameter => parameter.Reports is not null || parameter.Releases).ToArray();
-        var shape = Context.Shapes.OfMarked(type, taken.Contains(type, SymbolEqualityComparer.Default) ? type : taken.FirstOrDefault());
+        var taken = TakenByType(member);
+
+        // A pool of the framework knows nothing of copies: its array comes without any, and those that are put there are followed instead of it.
+        if (type is IArrayTypeSymbol { ElementType: var slot } && IsSystem(member.ContainingType) && taken.Any(one => one.IsReleased) && (Contracts.IsSingleCopy(slot) || Contracts.HasReleaseHalf(slot)))
+            return MakeContainer(at.Syntax, [], isExact: false);
+        var shape = Context.Shapes.OfMarked(type, taken.Any(one => SymbolEqualityComparer.Default.Equals(one.Type, type)) ? type : taken.FirstOrDefault().Type);
         var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, Call: at,
-            IsTakenBack: TakenByType(member, parameter => parameter.Releases).Contains(shape.Innermost.Type, SymbolEqualityComparer.Default));
+            IsTakenBack: IsCastToReleased(at) || taken.Any(one => one.IsReleased && SymbolEqualityComparer.Default.Equals(one.Type, shape.Innermost.Type)));
         var value = Make(shape, source, part, isMany: false);
         if (part.Length == 0 && IsNeverNull(member))
             MarkNotNull(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
         AllowNull(value, type);
         return value;
     }
+
+    /// <summary><c>(Pinned)Segment.Open()</c>: the copy is of the type that it is cast to, and has its release half.</summary>
+    private bool IsCastToReleased(IOperation made) =>
+        made.Parent is IConversionOperation { IsTryCast: false, Conversion: { IsReference: true, IsImplicit: false }, Type: { TypeKind: TypeKind.Class } derived } && Contracts.HasReleaseHalf(derived);
 
     /// <summary>What holds copies may be missing where its type says so: <c>List&lt;Batch>? Find()</c>.</summary>
     private void AllowNull(Value value, ITypeSymbol type)
@@ -45,12 +54,19 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>
-    /// What a generic type takes by a parameter of such a contract, it says of each of its type arguments: the pages of a <c>Pool&lt;Page&gt;</c> are to be given back, by whichever member they come.
+    /// What a generic type reports or releases by a parameter, it says of each of its type arguments: the pages of a <c>Pool&lt;Page&gt;</c> are to be given back, by whichever member they come.
     /// </summary>
-    private IEnumerable<ITypeSymbol> TakenByType(ISymbol member, Func<ParameterContract, bool> isMeant) =>
-        (member.ContainingType?.SelfAndBases() ?? []).Where(type => type is INamedTypeSymbol { IsGenericType: true }).SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
-            .SelectMany(taker => taker.Parameters.Where(p => IsOpen(p.OriginalDefinition.Type) && !taker.IsGenericMethod && isMeant(Contracts.For(taker).Parameter(p.Ordinal))))
-            .Select(parameter => Bound(parameter.Type, Frame));
+    private (ITypeSymbol Type, bool IsReleased)[] TakenByType(ISymbol member) =>
+    [
+        .. from type in member.ContainingType?.SelfAndBases() ?? []
+           where type is INamedTypeSymbol { IsGenericType: true }
+           from taker in type.GetMembers().OfType<IMethodSymbol>()
+           from parameter in taker.Parameters
+           where !taker.IsGenericMethod && IsOpen(parameter.OriginalDefinition.Type)
+           let contract = Contracts.For(taker).Parameter(parameter.Ordinal)
+           where contract.Reports is not null || contract.Releases
+           select (Bound(parameter.Type, Frame), contract.Releases),
+    ];
 
     /// <summary>The member says, in code that is annotated for null, that what comes out is there.</summary>
     private static bool IsNeverNull(ISymbol member)
@@ -285,7 +301,9 @@ internal sealed partial class Evaluator
         var shape = Context.Shapes.OfOwned(type);
         var place = new OwnedPlace(symbol, owns.Portion);
         var isCollection = shape.Kind is ShapeKind.Collection or ShapeKind.Sequence;
-        var isMade = instance is ReferenceValue reference && S.Object(reference.Id) is InstanceObject;
+        
+        // Of an object that was made here only a private type's initializers have been followed.
+        var isMade = instance is ReferenceValue reference && S.Object(reference.Id) is InstanceObject && (IsPrivate(symbol.ContainingType) || !BeginsWithCopy(symbol));
         if (isMade || IsUnderConstruction(instance, symbol) && !BeginsWithCopy(symbol) || IsInitialized(instance, symbol))
         {
             if (!isCollection || (!isMade && !HasInitializer(symbol) && TypeShapes.InlineArray(type) is null))

@@ -18,12 +18,22 @@ internal sealed partial class Evaluator
         S.Put(new InstanceObject(holder.Id, isMany, shape.Type.IsValueType, shape.Type, IsHolder: true, source.Owner));
         foreach (var (member, value) in Context.Shapes.HeldMembers(shape.Type).Zip(held, (member, value) => (member, value)))
             S.Set(Variable.Of(holder, member), value);
+        if (held is [var only] && S.Object<CopyObject>(only) is { } copy)
+        {
+            foreach (var (number, portion) in Context.Shapes.SizesKeptIn(shape.Type))
+                S.Set(Variable.Of(holder, number), AmountValue.Of(copy.Id, portion, copy.Version));
+        }
+
         return holder;
     }
 
     /// <summary>What is in the members of an object for which an owned field would hold it.</summary>
     private IEnumerable<Value> HeldBy(InstanceObject holder) =>
         Context.Shapes.HeldMembers(holder.Type).Select(member => S.Get(Variable.Of(new ReferenceValue(holder.Id), member))).OfType<Value>();
+
+    /// <summary>Two members of one holder lead to the copy: <c>lane.Waiting.Enqueue(lane.Sent);</c></summary>
+    private bool IsTwiceInHolder(CopyObject copy) => copy.StoredAgain is not null &&
+        S.Objects.Values.OfType<InstanceObject>().Any(holder => holder.Owner is not null && HeldBy(holder).Count(held => CopiesIn(held).Exists(one => one.Id == copy.Id)) > 1);
 
     /// <summary>The holders in the value, and the collections in these, are the field's from here on, or nobody's.</summary>
     private void SetOwnerOfHolders(Value? value, OwnedPlace? place)

@@ -22,10 +22,13 @@ internal sealed partial class Evaluator
 
     private IEnumerable<IFieldSymbol> OwnedFieldsOf(INamedTypeSymbol type) => FieldsOf(type).Where(field => Contracts.For(Storing(field)).Owns is not null);
 
-    /// <summary>What a primary constructor takes over, and its object keeps for its disposal, is an owned field to the members; null of any other parameter.</summary>
-    private IFieldSymbol? OwnedFieldFor(IParameterReferenceOperation reference) =>
+    /// <summary>What a primary constructor takes over, and its object keeps for its disposal, is an owned field to the members, and a flag that these set is a field beside it; null of any other parameter.</summary>
+    private IFieldSymbol? FieldFor(IParameterReferenceOperation reference) =>
         Frame.Root.Method is not null && !SymbolEqualityComparer.Default.Equals(reference.Parameter.ContainingSymbol, Frame.Method) &&
-        CapturedParameters.FieldOf(reference.Parameter) is { } field && Contracts.For(field).Owns is not null ? field : null;
+        CapturedParameters.FieldOf(reference.Parameter) is { } field && (Contracts.For(field).Owns is not null || IsFlagOfOwner(field)) ? field : null;
+
+    private bool IsFlagOfOwner(IFieldSymbol kept) =>
+        kept.Type.SpecialType == SpecialType.System_Boolean && Value.This.Equals(ThisValue()) && Context.Graphs.IsSetInMembers(kept) && OwnedFieldsOf(kept.ContainingType).Any();
 
     /// <summary>An owner's bytes are those of the copies that it owns: <c>trace.Add(Bytes)</c>, <c>trace.Report(this)</c>. Null where it is no owner.</summary>
     private TermValue? OwnedByThis(IOperation at) =>
@@ -55,11 +58,13 @@ internal sealed partial class Evaluator
 
         if (IsDisposal(method) && call.Instance?.Syntax is BaseExpressionSyntax && DischargeByBase(method, call))
             return;
+        if (contract.ReleasesReceiver && !Value.This.Equals(owner))
+            ReleaseInside(owner, method);
         var reports = contract.ReportsReceiver is { When: null, Portion: MemoryPortion.All };
         if (!reports && !(contract == MemberContract.None && IsDisposal(method)))
             return;
         foreach (var field in OwnedFieldsOf(method.ContainingType))
-            DischargeMember(owner, Storing(field), field, reports, call, isReleased: Value.This.Equals(owner) && IsReleasedBy(method, Storing(field)));
+            DischargeMember(owner, Storing(field), field, reports, call, isReleased: IsReleasedBy(method, Storing(field)));
     }
 
     /// <summary>What a member of this very object surely takes out of its owned fields, <c>Flush(); _batch = batch;</c>, is not lost where they are filled again.</summary>
@@ -187,7 +192,7 @@ internal sealed partial class Evaluator
                 var record = Verdict.Of(copy.Site);
                 if (!IsCounted(thrown, record))
                     continue;
-                if ((!held.Add(copy.Id) || IsTwiceIn(variable.Key, copy)) && copy is { IsImprecise: false, StoredAgain: { } again } && Verdict.InPlace.TryGetValue(again, out var store))
+                if ((!held.Add(copy.Id) || IsTwiceIn(variable.Key, copy) || IsTwiceInHolder(copy)) && copy is { IsImprecise: false, StoredAgain: { } again } && Verdict.InPlace.TryGetValue(again, out var store))
                     Verdict.Note(store.Portion == MemoryPortion.None ? record.ReleasedTwice : record.ReportedTwice, store.Place, store.Path, store.Portion, "stays");
                 NoteDischargedAgain(copy, variable.Key);
             }

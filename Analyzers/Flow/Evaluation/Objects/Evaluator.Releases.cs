@@ -42,8 +42,16 @@ internal sealed partial class Evaluator
     /// <summary>Gives back, as a number, what was reported as a number.</summary>
     private void ReleaseAmount(Value value, IOperation at)
     {
-        if (S.IsDead || value is not AmountValue amount)
+        if (S.IsDead)
             return;
+        if (value is not AmountValue amount)
+        {
+            // Of a copy with a release half it is said that it is not released.
+            foreach (var counted in MentionedCopies(value).Select(S.Object).OfType<CopyObject>().Where(copy => IsCountedAsNumber(copy) && !copy.Site.HasReleaseHalf && value.Equals(SizeOf(new ReferenceValue(copy.Id)))))
+                WrongAmount(counted.Site, at, counted.Site.Portion, "its bytes were reported, and a count is given back");
+            return;
+        }
+
         var argument = at as IArgumentOperation;
         var call = argument?.Parent ?? at;
         foreach (var group in amount.Terms.GroupBy(t => t.Copy).ToArray())
@@ -65,17 +73,29 @@ internal sealed partial class Evaluator
                     Verdict.Note(record.SubtractedForAdded, Where(argument?.Value ?? at, copy.Site), S.Path, copy.Missing, "it is subtracted");
             }
 
+            // What a change has taken off, `old - batch.TotalBytes`, leaves the new size reported.
+            if (group.Any(t => t.Factor < 0))
+                copy = copy with { ReportedVersion = copy.Version };
+            else if (IsCountedAsNumber(copy) && group.All(t => !t.IsPart && t.Version > copy.ReportedVersion))
+                WrongAmount(copy.Site, at, copy.Site.Portion, "the copy changed after its size was reported, and another size is given back");
+
             var given = portions.Aggregate(ReleaseStates.None, (all, p) => all | (p == MemoryPortion.Dangling ? ReleaseStates.DanglingAsNumber : ReleaseStates.NonDanglingAsNumber));
             S.Put(copy with { Release = copy.Release | given });
         }
     }
+
+    /// <summary>One copy, all of whose bytes count as a number that nothing was given back of.</summary>
+    private static bool IsCountedAsNumber(CopyObject copy) =>
+        copy is { IsMany: false, IsImprecise: false, Whole: 0, Dangling: PortionStates.ReportedAsNumber, NonDangling: PortionStates.ReportedAsNumber } && (copy.Release & ReleaseStates.AsNumber) == 0;
 
     /// <summary>The copy is looked at, or a view of it: wrong once it was released.</summary>
     private void Use(Value? value, IOperation at)
     {
         if (ViewedIn(value) is not { } copy)
             return;
-        if (IsReleased(copy) && IsKeyOfRemoved(at))
+
+        // The first node of a chain stands for its copy, and outlives it: `node.Lease.Dispose(); node = node.Next;`
+        if (IsReleased(copy) && (IsKeyOfRemoved(at) || (at is IMemberReferenceOperation { Member.ContainingType: { } node } && Context.Shapes.IsChain(node))))
             return;
         if (IsReleased(copy))
             Verdict.Note(Verdict.Of(copy.Site).UsedAfterRelease, Where(at, copy.Site), S.Path, MemoryPortion.All, string.Empty);
