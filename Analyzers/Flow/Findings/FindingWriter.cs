@@ -60,7 +60,7 @@ internal sealed class FindingWriter(AnalysisContext context, Frame frame)
     {
         var losses = record.Losses.Select(l => Surely(l, record))
             .Where(l => l.Missing != MemoryPortion.None && !Refusals.IsRefused(site, l.Thrown) && (context.Options.AllExceptions || IsOnCountedPath(l, record, site))).ToArray();
-        if (First(record.WrongAmounts) is { } wrong)
+        if ((First(record.WrongAmounts) ?? (record.AnyAdjustment ? null : First(record.GivenBackChanged))) is { } wrong)
             return At(FindingKind.WrongAmount, site, wrong, wrong.Note);
         if (First(record.HandedOut) is { } handedOut && frame.Method is { } method)
             return Make(FindingKind.UnmarkedHandOut, LocationOf(MemberOf(method)), site, handedOut.Portion, string.Empty, handedOut.Path, handedOut.Location, subject: Describe(MemberOf(method)));

@@ -86,6 +86,12 @@ internal sealed class SiteRecord
     /// <summary>Amounts that were given back where nothing was reported, of a copy that has nothing to be released.</summary>
     public Dictionary<Location, Event> SubtractedForAdded { get; } = new();
 
+    /// <summary>Where a size was given back that was read after a change, and never reported.</summary>
+    public Dictionary<Location, Event> GivenBackChanged { get; } = new();
+
+    /// <summary>While its bytes counted as a number, another number was added or given back: that may be by how much it has changed.</summary>
+    public bool AnyAdjustment { get; set; }
+
     public Dictionary<Location, Event> UsedAfterRelease { get; } = new();
 
     public Dictionary<Location, Event> HeldAcross { get; } = new();

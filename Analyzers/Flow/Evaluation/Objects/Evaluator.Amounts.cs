@@ -12,6 +12,7 @@ internal sealed partial class Evaluator
     {
         if (S.IsDead)
             return;
+        NoteAdjustment(value);
         var number = FirstWritten(at, site: null).Number;
         var call = at is IArgumentOperation { Parent: { } parent } ? parent : at;
         if (value is not AmountValue amount)

@@ -301,7 +301,7 @@ internal sealed partial class Evaluator
         var shape = Context.Shapes.OfOwned(type);
         var place = new OwnedPlace(symbol, owns.Portion);
         var isCollection = shape.Kind is ShapeKind.Collection or ShapeKind.Sequence;
-        
+
         // Of an object that was made here only a private type's initializers have been followed.
         var isMade = instance is ReferenceValue reference && S.Object(reference.Id) is InstanceObject && (IsPrivate(symbol.ContainingType) || !BeginsWithCopy(symbol));
         if (isMade || IsUnderConstruction(instance, symbol) && !BeginsWithCopy(symbol) || IsInitialized(instance, symbol))

@@ -44,6 +44,7 @@ internal sealed partial class Evaluator
     {
         if (S.IsDead)
             return;
+        NoteAdjustment(value);
         if (value is not AmountValue amount)
         {
             // Of a copy with a release half it is said that it is not released.
@@ -77,11 +78,18 @@ internal sealed partial class Evaluator
             if (group.Any(t => t.Factor < 0))
                 copy = copy with { ReportedVersion = copy.Version };
             else if (IsCountedAsNumber(copy) && group.All(t => !t.IsPart && t.Version > copy.ReportedVersion))
-                WrongAmount(copy.Site, at, copy.Site.Portion, "the copy changed after its size was reported, and another size is given back");
+                Verdict.Note(record.GivenBackChanged, WhereWritten(at, copy.Site), S.Path, copy.Site.Portion, "the copy changed after its size was reported, and another size is given back");
 
             var given = portions.Aggregate(ReleaseStates.None, (all, p) => all | (p == MemoryPortion.Dangling ? ReleaseStates.DanglingAsNumber : ReleaseStates.NonDanglingAsNumber));
             S.Put(copy with { Release = copy.Release | given });
         }
+    }
+
+    /// <summary>A number that is none of a counted copy's sizes may bring its count up to date: <c>batch.Append(entry); trace.Add(entry.Size);</c></summary>
+    private void NoteAdjustment(Value number)
+    {
+        foreach (var copy in S.Copies.Where(copy => IsCountedAsNumber(copy) && (number as AmountValue)?.Terms.Any(t => t.Copy == copy.Id && !t.IsPart) != true))
+            Verdict.Of(copy.Site).AnyAdjustment = true;
     }
 
     /// <summary>One copy, all of whose bytes count as a number that nothing was given back of.</summary>
