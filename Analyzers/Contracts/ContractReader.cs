@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using Microsoft.CodeAnalysis;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;
 
@@ -150,12 +151,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
             return marks;
 
         // `[field: OwnsMemory]`, `[field: MemoryBytes]`, and the positional parameter of a record: the property is where the copy is kept.
-        foreach (var member in property.ContainingType.GetMembers())
-        {
-            if (member is IFieldSymbol { AssociatedSymbol: { } associated } field && SymbolEqualityComparer.Default.Equals(associated, property))
-                marks = marks.Or(MemoryMarks.Read(field.GetAttributes()));
-        }
-
+        if (property.BackingField is { } field)
+            marks = marks.Or(MemoryMarks.Read(field.GetAttributes()));
         return marks.Owns is null && PositionalParameter(property) is { } parameter
             ? marks.Or(MemoryMarks.None with { Owns = MemoryMarks.Read(parameter.GetAttributes()).Owns })
             : marks;

@@ -10,6 +10,7 @@ internal sealed class FillFields
     private readonly ConcurrentDictionary<ISymbol, ISymbol?> _counters = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, ISymbol?> _ringCounters = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, RingEnds?> _ringEnds = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<ISymbol, ImmutableArray<ISymbol>> _chainEnds = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, ImmutableArray<FilledFlag>> _flags = new(SymbolEqualityComparer.Default);
 
     /// <inheritdoc cref="FillCounters"/>
@@ -20,6 +21,9 @@ internal sealed class FillFields
 
     /// <inheritdoc cref="RingEnds"/>
     public RingEnds? RingEndsOf(ISymbol array) => _ringEnds.GetOrAdd(array, RingEnds.Of);
+
+    /// <inheritdoc cref="ChainEnds"/>
+    public ImmutableArray<ISymbol> ChainEndsOf(ISymbol head) => _chainEnds.GetOrAdd(head, ChainEnds.Of);
 
     /// <inheritdoc cref="FilledFlag"/>
     public ImmutableArray<FilledFlag> FlagsOf(ISymbol owned) => _flags.GetOrAdd(owned, FilledFlag.Of);

@@ -127,6 +127,9 @@ internal sealed class MemoryContracts
     /// <summary>Whether a copy may come from the body, or be kept there, whatever is passed to it; decided by names as well.</summary>
     public bool MayAcquire(SyntaxNode body) => _gate.MayAcquire(body);
 
+    /// <inheritdoc cref="NameGate.MayReportUnseen"/>
+    public bool MayReportUnseen(SyntaxTree tree) => _gate.MayReportUnseen(tree);
+
     /// <summary>The places in the member at which a name that matters stands, comments and strings among them.</summary>
     public IEnumerable<int> MentionsIn(MemberDeclarationSyntax member) => _gate.MentionsIn(member);
 

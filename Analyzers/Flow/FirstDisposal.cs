@@ -24,9 +24,11 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
         var disposal = CalledMembers.From(new[] { disposing }, type, context.CancellationToken);
         disposal.Add(disposing.Name);
         var methods = type.GetMembers().OfType<IMethodSymbol>().Where(method => method.MethodKind == MethodKind.Ordinary).ToArray();
-        disposal.ExceptWith(methods.Where(method => method.DeclaredAccessibility == Accessibility.Private && disposal.Contains(method.Name) && !CalledMembers.From(new[] { method }, type, context.CancellationToken).Any())
+        disposal.ExceptWith(methods.Where(method => method.DeclaredAccessibility == Accessibility.Private && disposal.Contains(method.Name) && CalledMembers.From(new[] { method }, type, context.CancellationToken).All(IsAtomic))
             .Select(mark => mark.Name).Where(mark => methods.Any(other => !disposal.Contains(other.Name) && CalledMembers.From(new[] { other }, type, context.CancellationToken).Contains(mark))).ToArray());
         return disposal;
+
+        static bool IsAtomic(string called) => called is "Exchange" or "CompareExchange" or "Read" or "Write";
     }
 
     /// <summary>Puts into the state what is known.</summary>

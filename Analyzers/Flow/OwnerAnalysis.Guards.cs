@@ -130,7 +130,7 @@ internal sealed partial class OwnerAnalysis
         var frame = new Frame(method, method, body, null, null) { FollowsDisposal = true, OwnerType = type };
         try
         {
-            return evaluator.Run(frame, new[] { evaluator.Enter(frame) }).Normal;
+            return evaluator.HandOutOutputs(frame, evaluator.Run(frame, new[] { evaluator.Enter(frame) }).Normal);
         }
         catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
         {

@@ -68,7 +68,7 @@ internal sealed class PrimaryConstructorAnalysis(AnalysisContext context)
          context.Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is not { Owns.Portion: not MemoryPortion.None, Reports: null });
 
     /// <summary>Nothing comes back of what it is passed, and it is no collection that might be owned.</summary>
-    private static bool OnlyBorrows(IMethodSymbol callee) => callee is { ReturnsVoid: true, MethodKind: MethodKind.Ordinary } && (!IsSystem(callee.ContainingType) || callee.ContainingType.Name is "Console" or "Debug" or "GC");
+    public static bool OnlyBorrows(IMethodSymbol callee) => callee is { ReturnsVoid: true, MethodKind: MethodKind.Ordinary } && (!IsSystem(callee.ContainingType) || callee.ContainingType.Name is "Console" or "Debug" or "GC");
 
     /// <summary>The parameter is compared, or something of it is read that does not go to a report: <c>_count = batch.Count</c>.</summary>
     private bool IsLook(IOperation reference)

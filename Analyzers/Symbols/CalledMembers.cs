@@ -50,6 +50,17 @@ internal static class CalledMembers
     public static HashSet<string> NamesIn(IEnumerable<IMethodSymbol> members, INamedTypeSymbol type, CancellationToken cancellationToken) =>
         [.. Reached(members, type, cancellationToken).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Select(name => name.Identifier.ValueText)];
 
+    /// <summary>The names of what the member, or what it calls, disposes: <c>_lease.Dispose()</c>, <c>_lease?.Dispose()</c>.</summary>
+    public static HashSet<string> DisposedBy(IMethodSymbol member) =>
+    [
+        .. Reached([member], member.ContainingType, CancellationToken.None).SelectMany(CallsIn).Select(called => MemberNames.WrittenIn(called switch
+        {
+            MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Dispose" or "DisposeAsync" } access => access.Expression,
+            MemberBindingExpressionSyntax { Name.Identifier.ValueText: "Dispose" or "DisposeAsync", Parent.Parent: ConditionalAccessExpressionSyntax access } => access.Expression,
+            _ => null,
+        })).OfType<string>(),
+    ];
+
     private static IEnumerable<ExpressionSyntax> CallsIn(SyntaxNode source) => source.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(call => call.Expression);
 
     private static bool IsOnThis(ExpressionSyntax called) => called is SimpleNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax or BaseExpressionSyntax };

@@ -31,11 +31,9 @@ internal static class FrameworkTypes
     /// <summary>The one thing within the framework's collections, tasks and tuples that is not the framework's; null where there is none, or more.</summary>
     public static ITypeSymbol? OnlyOwnIn(ITypeSymbol type) => type switch
     {
-        IArrayTypeSymbol array => OnlyOwnIn(array.ElementType),
         ITypeParameterSymbol => type,
         INamedTypeSymbol { TypeKind: TypeKind.Class or TypeKind.Struct or TypeKind.Interface } when !IsSystem(type) => type,
         INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(static part => OnlyOwnIn(part.Type)).OfType<ITypeSymbol>().Distinct<ITypeSymbol>(SymbolEqualityComparer.Default).ToArray() is [var only] ? only : null,
-        INamedTypeSymbol { TypeKind: not TypeKind.Delegate, TypeArguments: [.., var held] } => OnlyOwnIn(held),
-        _ => null,
+        _ => type.TypeKind != TypeKind.Delegate && HeldIn(type) is { } held ? OnlyOwnIn(held) : null,
     };
 }

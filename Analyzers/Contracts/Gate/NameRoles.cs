@@ -25,11 +25,18 @@ internal sealed class NameRoles
         var changed = Add(name, role);
         if (isConstructor)
             changed |= Add("base", role);
-        // What takes a copy is found by the parameter that it takes; only what brings one out must not be missed.
+        // What releases a copy or takes it over matters only where one comes from.
         if ((role & MentionRole.Copy) == 0)
             return changed;
         if (isConstructor)
             changed |= Add("new", role);
+        return changed | AddImplicitUses(name, role);
+    }
+
+    /// <summary>Adds the ways in which a member can be used without its name; true when that changed anything.</summary>
+    public bool AddImplicitUses(string name, MentionRole role)
+    {
+        var changed = false;
         foreach (var use in ImplicitUses.Of(name))
         {
             if (use == ImplicitUses.Everywhere)

@@ -81,6 +81,8 @@ internal sealed partial class Evaluator
     /// <summary>The code passes on both what the expression gives and what that leaves.</summary>
     private bool IsDivided(SyntaxNode share)
     {
+        if (share.Parent is CastExpressionSyntax cast)
+            share = cast;
         var name = share.Parent switch
         {
             EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable } => variable.Identifier.ValueText,
@@ -157,6 +159,11 @@ internal sealed partial class Evaluator
             };
         }
     }
+
+    /// <summary><c>(int)Math.Min(left, 65536)</c> loses nothing by its cast.</summary>
+    private static bool IsCapped(IConversionOperation cast) =>
+        cast is { Operand: IInvocationOperation { TargetMethod.Name: "Min", Arguments: { Length: 2 } sides }, Type: { } narrow } &&
+        sides.Any(side => side.Value is IConversionOperation { Operand.Type: { } cap } && Width(cap) <= Width(narrow));
 
     /// <summary>The code has asked, <c>if (bytes &lt;= int.MaxValue)</c>, whether the narrower type can hold the number.</summary>
     private bool IsWithin(AmountValue amount, ITypeSymbol type, int width) =>

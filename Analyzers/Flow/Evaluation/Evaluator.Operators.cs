@@ -243,6 +243,8 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.NextIndex, counted);
             case BinaryOperatorKind.Add when left is TermValue { Kind: TermKind.Subtract } lowered && lowered[1].Equals(right):
                 return lowered[0];
+            case BinaryOperatorKind.Add when right is TermValue { Kind: TermKind.Subtract } rest && rest[1].Equals(left) && PagedBy(left) is null:
+                return rest[0];
             case BinaryOperatorKind.Subtract when left is TermValue { Kind: TermKind.Index, Data: int id } && S.Object(id) is IterationObject { IsDown: false, IsFromPast: false }:
                 break;
             case BinaryOperatorKind.Add when left is TermValue { Kind: TermKind.Index } first && PagedBy(left) is { Width: { } width } paged && IsWidthOf(paged, right):
@@ -368,7 +370,7 @@ internal sealed partial class Evaluator
 
     private Value EvaluateConversion(IConversionOperation conversion)
     {
-        if (conversion.OperatorMethod is { } method)
+        if (conversion.OperatorMethod is { } method && !(IsNumeric(conversion.Type) && IsNumeric(conversion.Operand.Type)))
         {
             var operand = Evaluate(conversion.Operand);
             if (CallOperator(method, conversion, (operand, conversion.Operand)) is { } called)
@@ -407,7 +409,7 @@ internal sealed partial class Evaluator
 
         KeepType(value, conversion);
         MayOverflow(conversion, conversion.IsChecked && conversion.Operand.Type is { } wide && conversion.Type is { } narrow && Width(narrow) < Width(wide));
-        return Narrow(WithoutFraction(value, conversion), conversion.Operand.Type, conversion.Type, conversion.IsChecked);
+        return Narrow(WithoutFraction(value, conversion), conversion.Operand.Type, conversion.Type, conversion.IsChecked || IsCapped(conversion));
     }
 
     private Value Narrow(Value value, ITypeSymbol? from, ITypeSymbol? to, bool isChecked)

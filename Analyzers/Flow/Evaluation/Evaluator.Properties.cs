@@ -89,9 +89,6 @@ internal sealed partial class Evaluator
         (accessor.PartialImplementationPart ?? accessor).DeclaringSyntaxReferences is { IsEmpty: false } references &&
         references.All(r => r.GetSyntax() is not (AccessorDeclarationSyntax { Body: null, ExpressionBody: null } or ParameterSyntax));
 
-    private static bool IsAutoProperty(IPropertySymbol property) =>
-        property.BackingField is not null;
-
     private bool StoreByContract(IPropertyReferenceOperation indexer, Value value, IOperation at)
     {
         if (Contracts.For(indexer.Property).Owns is not { } owns)
@@ -168,7 +165,7 @@ internal sealed partial class Evaluator
 
     /// <summary>To its own type an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
-        IsAutoProperty(property) && property is { IsVirtual: false, IsOverride: false } && (property.SetMethod is not { } setter || !HasBody(setter)) &&
+        property.BackingField is not null && property is { IsVirtual: false, IsOverride: false } && (property.SetMethod is not { } setter || !HasBody(setter)) &&
         new[] { Frame.Root, Frame }.Any(code => SymbolEqualityComparer.Default.Equals(code.Owner.ContainingType?.OriginalDefinition, property.ContainingType.OriginalDefinition));
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>

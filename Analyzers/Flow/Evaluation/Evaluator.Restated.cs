@@ -21,11 +21,17 @@ internal sealed partial class Evaluator
         return ends is [var first, var last] ? And(Not(LessThan(values[0], first, at)), Not(LessThan(last, values[0], at))) : null;
     }
 
+    /// <summary><c>int.Min(a, b)</c> is <c>Math.Min(a, b)</c>; null of any other method.</summary>
+    private IMethodSymbol? AsOfMath(IMethodSymbol method) => method is { IsStatic: true, Name: "Min" or "Max" or "Clamp" or "Abs" } && IsNumeric(method.ContainingType)
+        ? Context.Compilation.GetTypeByMetadataName("System.Math")?.GetMembers(method.Name).OfType<IMethodSymbol>().FirstOrDefault(same => SymbolEqualityComparer.Default.Equals(same.ReturnType, method.ReturnType))
+        : null;
+
     /// <summary><c>n.CompareTo(0) > 0</c> is <c>n > 0</c>, and so with <c>int.IsPositive(n)</c>; null of any other method, and of numbers that may be none.</summary>
     private Value? AskedOfNumber(IInvocationOperation call, Value[] numbers) => call.TargetMethod switch
     {
+        { Name: "IsZero", ContainingType.Name: "INumberBase" } => Equality(numbers[0], Value.Zero),
         not { ContainingType.SpecialType: >= SpecialType.System_Int32 and <= SpecialType.System_UInt64 } => null,
-        _ when !numbers.All(Assumptions.IsPlain) => null,
+        _ when !numbers.All(number => number is AmountValue || Assumptions.IsPlain(number)) => null,
         { Name: "IsNegative" } => LessThan(numbers[0], Value.Zero, call),
         { Name: "IsPositive" } => Not(LessThan(numbers[0], Value.Zero, call)),
         { Name: "CompareTo" } when call.Parent is IBinaryOperation =>

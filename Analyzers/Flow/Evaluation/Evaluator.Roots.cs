@@ -106,6 +106,8 @@ internal sealed partial class Evaluator
 
         if (method.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction)
             EnterCaptured(frame, method);
+        else if (contract.Tracks is { Portion: not MemoryPortion.None } tracks && MayReportItself(method))
+            MakeThis(method, tracks, frame.Graph.OriginalOperation);
         return S;
     }
 
@@ -327,6 +329,13 @@ internal sealed partial class Evaluator
             Verdict.Note(Verdict.Of(copy.Site).UsedAfterRelease, returned.GetLocation(), S.Path, MemoryPortion.All, string.Empty);
         else if (frame.Graph.Blocks.Select(block => block.BranchValue).FirstOrDefault(value => value?.Syntax == returned) is { } at)
             NoteRunLater(result, at);
+    }
+
+    /// <summary>The exits of a root, once its <c>out</c> parameters have handed over.</summary>
+    public List<State> HandOutOutputs(Frame frame, IEnumerable<State> exits)
+    {
+        Frame = frame;
+        return [.. exits.SelectMany(exit => { S = exit.Clone(); return HandOutOutputs(frame); })];
     }
 
     private IEnumerable<State> HandOutOutputs(Frame frame)

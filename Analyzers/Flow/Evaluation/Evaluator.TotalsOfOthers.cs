@@ -26,7 +26,7 @@ internal sealed partial class Evaluator
     private bool IsLasting(ExpressionSyntax owner, Frame frame) => SymbolOf(owner) switch
     {
         IFieldSymbol field => (field.IsReadOnly || field.DeclaredAccessibility == Accessibility.Private) && IsNeverReplaced(field) && IsHolderLasting(field, owner, frame),
-        IPropertySymbol { SetMethod: null or { DeclaredAccessibility: Accessibility.Private } } property => IsAutoProperty(property) && IsNeverReplaced(property) && IsHolderLasting(property, owner, frame),
+        IPropertySymbol { SetMethod: null or { DeclaredAccessibility: Accessibility.Private } } property => property.BackingField is not null && IsNeverReplaced(property) && IsHolderLasting(property, owner, frame),
         ILocalSymbol local => SyntaxOf(local, Context.CancellationToken) is VariableDeclaratorSyntax { Initializer.Value: { } value } &&
             !Writes.In(value.FirstAncestorOrSelf<MemberDeclarationSyntax>()!, local.Name).Any() && IsLasting(value, frame),
         IParameterSymbol parameter when SymbolEqualityComparer.Default.Equals(parameter.ContainingSymbol, frame.Method) =>

@@ -59,6 +59,8 @@ internal sealed partial class Evaluator
             return MakeContainer(at.Syntax, Array.Empty<Value>());
         if (member is { IsStatic: true, Name: "Empty", ContainingType.SpecialType: SpecialType.System_String })
             return Assumptions.EmptyText;
+        if (member is { IsStatic: true, Name: "Zero" } && IsNumeric(type) && type.SpecialType == SpecialType.None)
+            return Value.Zero;
         if (IsNamedDefault(member, type))
             return DefaultOf(type, at);
         if (type.SpecialType == SpecialType.System_Boolean && FixedFlag(member) is { } isFixed)
@@ -137,9 +139,6 @@ internal sealed partial class Evaluator
             S.Set(name, place);
             return Dereferenced(place, assignment);
         }
-
-        if (AssignBeforeIndexMoves(assignment) is { } stored)
-            return stored;
 
         // The target's parts are evaluated before the value, as the language does.
         PrepareTarget(assignment.Target);

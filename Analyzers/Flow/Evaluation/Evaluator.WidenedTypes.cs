@@ -12,10 +12,10 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    /// <summary>What holds copies keeps its type where it becomes an <c>object</c>, an interface or a base.</summary>
+    /// <summary>What holds copies, or a number, keeps its type where it becomes an <c>object</c>, an interface or a base.</summary>
     private void KeepType(Value value, IConversionOperation conversion)
     {
-        if (conversion is not { Conversion: { IsImplicit: true, IsIdentity: false }, Operand.Type: { } from, Type: { IsReferenceType: true } } || !IsHolding(value) ||
+        if (conversion is not { Conversion: { IsImplicit: true, IsIdentity: false }, Operand.Type: { } from, Type: { IsReferenceType: true } } || !(IsHolding(value) || IsBoxed(value, from)) ||
             !Declarations.FilesAround(Frame.Owner).Any(Context.Graphs.AsksForTypes) || MadeAs(value) is not null || FoundToBe(value) is not null)
         {
             return;
@@ -25,12 +25,14 @@ internal sealed partial class Evaluator
         if (CopiesIn(value) is [{ Site.Kind: SiteKind.Expression }, ..] && (Choose(IsNull(value)) || S.IsDead))
             return;
         S.Learn(new TermValue(TermKind.IsType, Bound(from, Frame), value), Fact.Nothing with { Truth = true });
+        if (IsBoxed(value, from) && value is not ConstantValue)
+            S.Learn(value, S.FactOf(value) with { IsNull = false });
     }
 
     /// <summary><c>object state = (batch, trace); … state is (Batch b, Trace t)</c>: each part is what it is in the tuple, null only where that says so.</summary>
     private void KeepTypeOfPart(Value whole, int index, Value part)
     {
-        if (part is not (UnknownValue or TermValue) || FoundToBe(whole) is not INamedTypeSymbol { IsTupleType: true, TupleElements: var parts } || index >= parts.Length || FoundToBe(part) is not null)
+        if (part is ReferenceValue or AmountValue or ConstantValue { IsNull: true } || FoundToBe(whole) is not INamedTypeSymbol { IsTupleType: true, TupleElements: var parts } || index >= parts.Length || FoundToBe(part) is not null)
             return;
         S.Learn(new TermValue(TermKind.IsType, parts[index].Type, part), Fact.Nothing with { Truth = true });
         if (parts[index].Type.NullableAnnotation != NullableAnnotation.Annotated && Assumptions.DecideNull(S, part) is null)
@@ -52,6 +54,8 @@ internal sealed partial class Evaluator
         var one = kinds.Count == 1 ? kinds[0] : _choices.From(() => kinds);
         return one?.WithNullableAnnotation(type.NullableAnnotation) ?? type;
     }
+
+    private static bool IsBoxed(Value value, ITypeSymbol type) => type.IsValueType && type.OriginalDefinition.SpecialType != SpecialType.System_Nullable_T && PlainTypes.IsScalar(type) && Assumptions.IsPlain(value);
 
     private bool IsHolding(Value value) => value is TermValue { Kind: TermKind.Task or TermKind.Tuple } || S.Object<ContainerObject>(value) is not null;
 

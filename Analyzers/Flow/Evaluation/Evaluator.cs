@@ -93,6 +93,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
     {
         if (operation is null || S.IsDead)
             return Value.Null;
+        if (AsSettled(operation) is { } settled)
+            return settled;
         if (operation.ConstantValue is { HasValue: true } constant && operation is not IInterpolatedStringOperation)
             return constant.Value is null && IsStandIn(operation) ? Unknown(operation) : Constant(constant.Value);
         switch (operation)
@@ -114,7 +116,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 Use(@event.Parent is IEventAssignmentOperation { Adds: true } ? source : null, @event);
                 return ReadMember(source, @event.Event, @event.Event.Type, @event);
             case IArrayElementReferenceOperation element:
-                if (element.Indices is [IRangeOperation range])
+                if (element.Indices is [var range] && IsRange(range.Type))
                     return RangeOfArray(element, range);
                 if (FlagBeside(element) is { } flag)
                     return flag;
@@ -127,13 +129,13 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 var (buffer, slot) = EvaluateBoth(element.Instance, element.Argument);
                 return ReadElement(buffer, new[] { slot }, element);
             case ISimpleAssignmentOperation assignment:
-                return EvaluateSpelledOut(assignment) ?? EvaluateAssignment(assignment);
+                return EvaluateSpelledOut(assignment) ?? WithTarget(assignment.Target, assignment.Value, () => EvaluateAssignment(assignment));
             case ICompoundAssignmentOperation compound:
-                return EvaluateCompound(compound);
+                return WithTarget(compound.Target, compound.Value, () => EvaluateCompound(compound));
             case IEventAssignmentOperation subscription:
                 return Subscribe(subscription);
             case IIncrementOrDecrementOperation increment:
-                return EvaluateIncrement(increment);
+                return WithTarget(increment.Target, null, () => EvaluateIncrement(increment));
             case IDeconstructionAssignmentOperation deconstruction:
                 return EvaluateDeconstruction(deconstruction);
             case IDeclarationExpressionOperation declaration:
@@ -162,11 +164,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return CallPointer(called);
             case IObjectCreationOperation creation:
                 return EvaluateCreation(creation);
-            case ITypeParameterObjectCreationOperation { Type: { } open } when Bound(open, Frame) is var made && IsSystem(made) && Context.Shapes.Of(made).Kind == ShapeKind.Collection:
-                return MakeContainer(operation.Syntax, []);
-            case ITypeParameterObjectCreationOperation { Type: { } open } when Bound(open, Frame) is INamedTypeSymbol made &&
-                                                                               made.InstanceConstructors.FirstOrDefault(one => one.Parameters.IsEmpty) is { } constructor && Contracts.For(constructor).Tracks is { } tracks:
-                return Acquire(made, tracks, operation, constructor);
+            case ITypeParameterObjectCreationOperation { Type: { } open } when CreateAs(Bound(open, Frame), operation) is { } made:
+                return made;
             case IDelegateCreationOperation creation:
                 if (creation.Target is IFlowAnonymousFunctionOperation lambda && creation.Type is INamedTypeSymbol delegateType)
                     DelegateTypes[lambda.Symbol] = delegateType;
@@ -193,6 +192,8 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 var (one, other) = EvaluateBoth(tuples.LeftOperand, tuples.RightOperand);
                 var areEqual = TupleEquality(one, other) ?? Bounded(new TermValue(TermKind.Operator, "equal in parts", one, other), tuples);
                 return tuples.OperatorKind == BinaryOperatorKind.NotEquals ? Not(areEqual) : areEqual;
+            case IRangeOperation positions:
+                return EvaluateRange(positions);
             case IUnaryOperation unary:
                 return EvaluateUnary(unary);
             case IIsTypeOperation isType:

@@ -49,7 +49,7 @@ internal sealed class AcquisitionSite(
     /// <summary>One of the elements of a collection that the member hands out.</summary>
     public bool IsElement { get; init; }
 
-    /// <summary>The copy came in a function from a delegate that only whoever calls the function knows.</summary>
+    /// <summary>Only whoever calls the code knows what is owed: the copy came from a delegate of theirs, or has its release half by their type argument.</summary>
     public bool IsKnownToCaller { get; init; }
 
     /// <summary>Which element of the tuple that private code returned; empty where it returned no tuple.</summary>

@@ -29,6 +29,7 @@ internal sealed class Graphs(Compilation compilation)
     private readonly ConcurrentDictionary<SyntaxTree, HashSet<string>> _askedForNull = new();
     private readonly ConcurrentDictionary<SyntaxTree, bool> _asksForTypes = new();
     private readonly ConcurrentDictionary<ISymbol, HashSet<string>> _namesReached = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<IMethodSymbol, HashSet<string>> _disposed = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _selecting = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _fatal = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _throwing = new(SymbolEqualityComparer.Default);
@@ -160,6 +161,9 @@ internal sealed class Graphs(Compilation compilation)
 
     /// <summary>The names in the method, and in the members of its type that it leads to.</summary>
     public HashSet<string> NamesReachedFrom(IMethodSymbol method) => _namesReached.GetOrAdd(method, _ => CalledMembers.NamesIn([method], method.ContainingType, CancellationToken.None));
+
+    /// <inheritdoc cref="CalledMembers.DisposedBy"/>
+    public HashSet<string> DisposedBy(IMethodSymbol disposal) => _disposed.GetOrAdd(disposal, CalledMembers.DisposedBy);
 
     /// <summary>The source of the member shows that it leaves entries out: <c>Uncached => Entries.Where(…)</c>. A prefix, <c>_slots[.._used]</c>, is all that there is.</summary>
     public bool Selects(IMethodSymbol getter) => _selecting.GetOrAdd(getter.OriginalDefinition, static member => member.DeclaringSyntaxReferences.SelectMany(source => source.GetSyntax().DescendantNodes()).Any(node =>

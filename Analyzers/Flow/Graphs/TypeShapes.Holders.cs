@@ -13,6 +13,7 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Objects that an owned field holds for the copies in their members.</summary>
 internal sealed partial class TypeShapes
 {
+    private readonly ConcurrentDictionary<ITypeSymbol, bool> _chains = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<ISymbol>> _heldMembers = new(SymbolEqualityComparer.Default);
 
     private readonly ConcurrentDictionary<ITypeSymbol, ImmutableArray<(ISymbol, MemoryPortion)>> _keptSizes = new(SymbolEqualityComparer.Default);
@@ -29,7 +30,7 @@ internal sealed partial class TypeShapes
         : OfMarked(type);
 
     /// <summary>A holder that leads to others of its kind.</summary>
-    public bool IsChain(ITypeSymbol type) => Owned.Of(type).Kind == ShapeKind.Holder && StoredIn(type).Any(member => IsLink(member, type));
+    public bool IsChain(ITypeSymbol type) => _chains.GetOrAdd(type, node => Owned.Of(node).Kind == ShapeKind.Holder && StoredIn(node).Any(member => IsLink(member, node)));
 
     /// <summary>The fields, properties and captured parameters in which an object of the type has copies that it does not own itself.</summary>
     public ImmutableArray<ISymbol> HeldMembers(ITypeSymbol? type) => type is null ? [] : _heldMembers.GetOrAdd(

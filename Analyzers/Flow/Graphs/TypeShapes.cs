@@ -100,7 +100,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
         var shape = Of(type);
 
         // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
-        argument ??= shape.HasCopies || TaskResult(type) is not null ? OnlyOwnOf(type) : CopyKeyOf(type) ?? MessageIn(type) ?? OnlyOwnOf(type);
+        argument ??= (shape.HasCopies || TaskResult(type) is not null ? null : CopyKeyOf(type) ?? MessageIn(type)) ?? OnlyOwnOf(type);
         if (argument is not null && (!shape.HasCopies || (SymbolEqualityComparer.Default.Equals(argument, type) && !HasSingleCopies(shape))))
             shape = _byArgument.GetOrAdd(argument, copy => new(contracts, isReleased: true) { Argument = copy }).Of(type);
         if (shape.HasCopies)

@@ -20,7 +20,7 @@ internal sealed class Borrowers(SemanticModel model, MemoryContracts contracts, 
     {
         if (!ExtensionBlocks.PassedTo(method).Any(shapes.MayBeReported))
             return false;
-        if (body.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member)
+        if (body.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member || contracts.MayReportUnseen(body.SyntaxTree))
             return true;
         var root = model.SyntaxTree.GetRoot(cancellationToken);
         foreach (var position in contracts.MentionsIn(member).Where(position => body is not PrimaryConstructorBaseTypeSyntax || body.Span.Contains(position)))

@@ -6,6 +6,7 @@ using System.Runtime.CompilerServices;
 using System.Threading;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -250,13 +251,16 @@ internal sealed class ParameterReach
     /// <summary>Whether the operation hands a value that is followed to a report, a release or an owner.</summary>
     private bool Arrives(IOperation operation, Member member) => operation switch
     {
+        // Which `Dispose` a `using` calls, the type of its value tells.
+        IInvocationOperation { IsImplicit: true, TargetMethod.Name: "Dispose" or "DisposeAsync", Syntax.Parent: not CommonForEachStatementSyntax } disposal => Carries(disposal.Instance, member),
         IInvocationOperation call => Arrives(call.TargetMethod, call.Instance, call.Arguments, member),
         IObjectCreationOperation { Constructor: { } constructor } creation => Arrives(constructor, null, creation.Arguments, member),
 
         // Whoever calls it may pass anything: `batches.ForEach(trace.Report)`.
         IMethodReferenceOperation { Method: var method } => _contracts.For(method) is var contract && (Discharges(contract) || contract.Parameters.Any(Takes)),
-        IPropertyReferenceOperation property => Carries(property.Instance, member) && Discharges(_contracts.For(property.Property)),
-        IBinaryOperation { OperatorMethod: not null } or IUnaryOperation { OperatorMethod: not null } or IConversionOperation { OperatorMethod: not null } or IDynamicInvocationOperation =>
+        IPropertyReferenceOperation property => _contracts.For(property.Property) is var contract &&
+            ((Discharges(contract) && Carries(property.Instance, member)) || (contract.Parameters.Any(Takes) && property.Arguments.Any(argument => Carries(argument.Value, member)))),
+        IBinaryOperation { OperatorMethod: not null } or IUnaryOperation { OperatorMethod: not null } or IConversionOperation { OperatorMethod: not null } or ICompoundAssignmentOperation { OperatorMethod: not null } or IDynamicInvocationOperation =>
             operation.ChildOperations.Any(part => Carries(part, member)),
         IAssignmentOperation { Target: IFieldReferenceOperation { Field: var field } } assignment => Owns(field) && Carries(assignment.Value, member),
         IAssignmentOperation { Target: IPropertyReferenceOperation { Property: var property } } assignment => Owns(property) && Carries(assignment.Value, member),

@@ -374,7 +374,7 @@ internal static partial class Assumptions
                     BecomeSingle(state, size[0]);
                 break;
             case AmountValue { TellsEmpty: true } amount when maximum <= 0 && amount.Terms.All(t => !t.IsPart):
-                foreach (var term in amount.Terms)
+                foreach (var term in amount.Terms.Where(t => state.Object(t.Copy) is not CopyObject changed || changed.Version <= t.Version))
                     Waive(state, term.Copy, term.Portion);
                 break;
             case AmountValue { TellsEmpty: true } amount when maximum <= 0:

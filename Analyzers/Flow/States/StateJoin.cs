@@ -189,6 +189,7 @@ internal static class StateJoin
                     NonDangling = one.NonDangling | other.NonDangling,
                     Release = one.Release | other.Release,
                     Version = Math.Max(one.Version, other.Version),
+                    ReportedVersion = Math.Max(one.ReportedVersion, other.ReportedVersion),
                     IsPartlyReported = one.IsPartlyReported || other.IsPartlyReported,
                     IsInTask = one.IsInTask && other.IsInTask,
                     Counted = one.Counted.Equals(other.Counted) ? one.Counted : default,

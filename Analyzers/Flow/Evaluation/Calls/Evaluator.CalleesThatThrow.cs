@@ -1,8 +1,10 @@
+using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -38,20 +40,22 @@ internal sealed partial class Evaluator
         return failed;
     }
 
-    /// <summary>What a lambda throws that a collection of the framework runs at once, a comparer or a factory, leaves that call: as it is, or wrapped.</summary>
-    private void ThrowThrough(IMethodSymbol caller, Value? receiver, Passed[] arguments, IOperation at)
+    /// <summary>What a lambda throws that the framework runs within a call, a comparer or a factory, leaves that call: as it is, or wrapped. Other code may catch it.</summary>
+    private void ThrowThrough(Value function, IOperation at)
     {
-        // The factories of a dictionary that is known are followed.
-        if (S.IsDead || !(caller.Name is "Sort" or "ForAll" || (caller.Name is "GetOrAdd" or "AddOrUpdate" && receiver is not ReferenceValue)) || !IsSystem(caller.ContainingType) ||
-            arguments.LastOrDefault(argument => IsClosure(argument.Value)).Value is not TermValue { Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod, IsAsync: false } lambda } || Context.Graphs.Of(lambda, Context.CancellationToken) is not { } body ||
+        if (S.IsDead || at is not IInvocationOperation { TargetMethod: var caller } || !IsSystem(caller.ContainingType) || IsTask(caller.ReturnType) || IsQuery(caller.ReturnType) ||
+            function is not TermValue { Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod, IsAsync: false } lambda } || Context.Graphs.Of(lambda, Context.CancellationToken) is not { } body ||
             !body.Graph.Blocks.Any(block => block is { IsReachable: true, FallThroughSuccessor.Semantics: ControlFlowBranchSemantics.Throw } && !IsNoMatch(block) && !body.ObservesExceptions(block.Ordinal)))
         {
             return;
         }
 
-        var wrapper = caller.Name switch { "Sort" => "System.InvalidOperationException", "ForAll" => "System.AggregateException", _ => null };
+        var wrapper = caller.Name == "Sort" ? "System.InvalidOperationException" : caller.ContainingType.Name is "Parallel" or "ParallelEnumerable" ? "System.AggregateException" : null;
         foreach (var type in wrapper is null ? ThrownBy(lambda) : [Context.Compilation.GetTypeByMetadataName(wrapper)])
             Throw(S.Clone(), type, at);
+
+        // It runs nothing until it is enumerated.
+        static bool IsQuery(ITypeSymbol result) => (result.TypeKind == TypeKind.Interface || result.Name.EndsWith("Query", StringComparison.Ordinal)) && TypeShapes.SequenceElement(result) is not null;
     }
 
     /// <summary>A constructor of the chain that takes a copy over and throws is told so itself.</summary>

@@ -62,7 +62,7 @@ internal sealed partial class Evaluator
             return Value.Null;
         // Private code throws where one of its own calls does.
         var isFollowed = contract == MemberContract.None && (method.MethodKind == MethodKind.DelegateInvoke || IsFollowed(method, receiver));
-        if (!Discharges(contract) && (!invocation.IsImplicit || MayFailUnseen(invocation, receiver)) && !isFollowed && !IsSafe(invocation, method, receiver, arguments))
+        if (!Discharges(contract) && !DisposesOwner(method, receiver) && (!invocation.IsImplicit || MayFailUnseen(invocation, receiver)) && !isFollowed && !IsSafe(invocation, method, receiver, arguments))
         {
             if (receiver is TermValue { Kind: TermKind.Task } waited && method.Name is "GetResult" or "Wait")
                 MayFail(waited, invocation);
@@ -72,10 +72,9 @@ internal sealed partial class Evaluator
                 MayThrow(invocation, receiver);
         }
 
-        ThrowThrough(method, receiver, arguments, invocation);
         NoteThere(invocation.Instance, receiver);
         EndRunningBy(method, receiver, arguments);
-        if ((IsOwnStep(method, contract, receiver) || IsOfHolder(method, contract, receiver)) && Inline(method, invocation, receiver, InParameterOrder(method, arguments), invocation.Arguments) is { } step)
+        if ((IsOwnStep(method, contract, receiver) || IsOfHolder(method, contract, receiver)) && (ChainToPrimary(method, receiver, arguments, invocation) ?? Inline(method, invocation, receiver, InParameterOrder(method, arguments), invocation.Arguments)) is { } step)
             return TakenOver(step, contract, arguments, invocation);
         if (contract != MemberContract.None)
         {

@@ -11,6 +11,10 @@ internal sealed partial class Evaluator
     {
         if (method is { IsPartialDefinition: true, PartialImplementationPart: null, ReturnsVoid: true })
             return true;
+
+        // An override cannot have the attribute, and is left out as the method is that it overrides.
+        while (method.OverriddenMethod is { } overridden)
+            method = overridden;
         var symbols = method.GetAttributes().Where(a => a.AttributeClass is { Name: "ConditionalAttribute", ContainingNamespace.Name: "Diagnostics" })
             .Select(a => a.ConstructorArguments.FirstOrDefault().Value as string).Where(s => s is not null).ToArray();
         return symbols.Length > 0 && !symbols.Any(s => IsDefined(at.Syntax.SyntaxTree, s!));

@@ -22,7 +22,7 @@ internal sealed partial class Evaluator
         var isConfigured = method is { Name: "DisposeAsync", ContainingType.Name: "ConfiguredAsyncDisposable" };
         var member = isConfigured
             ? Context.Compilation.GetTypeByMetadataName("System.IAsyncDisposable")?.GetMembers("DisposeAsync").OfType<IMethodSymbol>().First() ?? method
-            : method;
+            : AsBound(method);
         if (OwnOf(receiver, member) is { } own)
             return own;
         if (method.ContainingType.TypeKind != TypeKind.Interface && !isConfigured)
@@ -30,7 +30,7 @@ internal sealed partial class Evaluator
         while (instance is IConversionOperation { OperatorMethod: null } conversion)
             instance = conversion.Operand;
         var type = (instance?.Type ?? constrained) is { } declared ? Bound(declared, Frame) : null;
-        if ((isConfigured || type is null or { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } || !type.AllInterfaces.Contains(method.ContainingType, SymbolEqualityComparer.Default)) && S.Object<CopyObject>(receiver) is { } copy)
+        if ((isConfigured || type is null or { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } || !type.AllInterfaces.Contains(member.ContainingType, SymbolEqualityComparer.Default)) && S.Object<CopyObject>(receiver) is { } copy)
             type = copy.Site.Type;
         return type?.FindImplementationForInterfaceMember(member) is IMethodSymbol found && !(found.DeclaringSyntaxReferences.IsEmpty && found.MethodKind == MethodKind.ExplicitInterfaceImplementation) ? found : DisposalOf(type, member) ?? method;
     }
@@ -140,6 +140,11 @@ internal sealed partial class Evaluator
 
     /// <summary>The method returns copies, and its source may make them.</summary>
     private bool HandsOut(IMethodSymbol method) => Context.Shapes.Of(method.ReturnType).HasCopies && SyntaxOf(method, Context.CancellationToken) is { } source && Contracts.MayAcquire(source);
+
+    /// <summary>The member of <c>IWeigher&lt;T></c> as that of the interface which the calls that lead here make of it.</summary>
+    private IMethodSymbol AsBound(IMethodSymbol method) => method is { IsGenericMethod: false, ContainingType: { TypeKind: TypeKind.Interface } open } && IsOpen(open)
+        ? Bound(open, Frame).GetMembers(method.Name).OfType<IMethodSymbol>().FirstOrDefault(bound => SymbolEqualityComparer.Default.Equals(bound.OriginalDefinition, method.OriginalDefinition)) ?? method
+        : method;
 
     /// <summary>The code that the call runs is private, and surely this.</summary>
     private bool IsFollowed(IMethodSymbol method, Value? receiver) =>

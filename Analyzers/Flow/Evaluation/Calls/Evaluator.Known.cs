@@ -17,6 +17,7 @@ internal sealed partial class Evaluator
             return enumeration;
         if (method is { Name: "Equals", IsImplicitlyDeclared: true } && receiver is not null && arguments is [var compared])
             return EqualContents(method.ContainingType, receiver, compared.Value) ?? Equality(receiver, compared.Value);
+        method = AsOfMath(method) ?? method;
         if (method.ContainingType is not { } type || !IsSystem(type))
             return IsLikeKnown(method, receiver) ? KnownCollection(call, method, receiver, arguments, [.. InParameterOrder(method, arguments)]) : null;
         var values = arguments.OrderBy(a => a.Ordinal).Select(a => a.Value).ToArray();

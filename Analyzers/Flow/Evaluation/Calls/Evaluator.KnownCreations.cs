@@ -60,6 +60,8 @@ internal sealed partial class Evaluator
         if ((TypeShapes.SequenceElement(type) is null && !IsUntyped(type)) || type.SpecialType == SpecialType.System_String)
             return null;
         Use(values.FirstOrDefault(), creation);
+        if (values.Length > 0 && TakesElements(creation) && AsSetOfSizes(creation, values[0]) is { } sizes)
+            return sizes;
         if (values.Length > 0 && IsOfKeys(values[0]))
             return values[0];
         if (values.Length > 0 && Enumerated(values[0], creation) is var source && S.Object<ContainerObject>(Underlying(source)) is { } copied)

@@ -107,6 +107,12 @@ internal sealed partial class Evaluator
         return found;
     }
 
+    /// <summary>The task of <c>StartNew(async () => …)</c> is complete at the lambda's first await: the task that is its result goes on.</summary>
+    private static Value WithoutInner(Value task, IOperation? waited) =>
+        waited is IInvocationOperation { TargetMethod.Name: "StartNew" } && task is TermValue { Kind: TermKind.Task, Arguments: [TermValue { Kind: TermKind.Task }, ..] } outer
+            ? new TermValue(TermKind.Task, outer.Data, outer.Arguments.SetItem(0, Value.Null))
+            : task;
+
     /// <summary>The code goes on once the tasks in the value are complete.</summary>
     private void WaitFor(Value? value, IOperation at)
     {
@@ -170,7 +176,7 @@ internal sealed partial class Evaluator
     /// <summary><c>_ = Task.Run(…);</c> Nobody waits for it, unless the code comes to something that may be a signal from it.</summary>
     private Value LeaveRunning(Value result, IOperation statement)
     {
-        if (!S.IsDead && statement is IInvocationOperation or ISimpleAssignmentOperation { Target: IDiscardOperation } && ReadsIn(result).Count > 0)
+        if (!S.IsDead && statement is IInvocationOperation or IAwaitOperation or ISimpleAssignmentOperation { Target: IDiscardOperation } && ReadsIn(result).Count > 0)
             S.Set(LeftRunning(Frame.Root, statement.Syntax), result);
         return result;
     }

@@ -57,7 +57,11 @@ internal sealed partial class Evaluator
     {
         var given = GivenAway().ToArray();
         foreach (var function in called)
+        {
+            ThrowThrough(function, at);
             GiveAway(function);
+        }
+
         LetOthersSet(at);
         foreach (var (variable, _) in GivenAway().ToArray())
             S.Remove(variable);

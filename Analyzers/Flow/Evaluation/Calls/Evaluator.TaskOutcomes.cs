@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
 using System.Threading.Tasks;
+using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
@@ -40,6 +41,14 @@ internal sealed partial class Evaluator
         return new TermValue(TermKind.Task, null, first);
     }
 
+    /// <summary>The task has failed: there is nothing to report of its result, and nothing to release.</summary>
+    private void NeverComes(TermValue task)
+    {
+        Assumptions.BecomeEmpty(S, task[0]);
+        if (S.Object<CopyObject>(task[0]) is { IsMany: false } unmade)
+            S.Put(unmade.With(MemoryPortion.All, _ => PortionStates.None) with { Release = unmade.Release & ~(ReleaseStates.Open | ReleaseStates.Owned) });
+    }
+
     private bool HasEnded(Value task) => S.FactOf(OutcomeOf(task)).Minimum >= (long)TaskStatus.RanToCompletion;
 
     /// <summary>One that has not succeeded brings no copy where it has surely ended.</summary>
@@ -56,7 +65,7 @@ internal sealed partial class Evaluator
             return null;
         var succeeded = _choices.Either();
         if (!succeeded)
-            Assumptions.BecomeEmpty(S, task[0]);
+            NeverComes(task);
         switch (property)
         {
             case "Exception" when succeeded:
@@ -77,7 +86,7 @@ internal sealed partial class Evaluator
             return new ConstantValue((long)TaskStatus.RanToCompletion);
         var hasFailed = hasEnded || _choices.Either();
         if (hasFailed)
-            Assumptions.BecomeEmpty(S, task[0]);
+            NeverComes(task);
         var status = Unknown(at);
         S.Learn(status, hasFailed ? Fact.Nothing with { Minimum = (long)TaskStatus.Canceled, Maximum = (long)TaskStatus.Faulted } : Fact.Nothing with { Minimum = 0, Maximum = (long)TaskStatus.WaitingForChildrenToComplete });
         return status;

@@ -29,8 +29,9 @@ internal sealed partial class Evaluator
         if (!isStep && !HasArrived(task))
             NoteSuspension(await, task, isMadeThere);
         Suspend();
-        WaitFor(task, await.Operation);
-        if (ReadsIn(task) is { Count: > 0 } read)
+        var completed = WithoutInner(task, AwaitedBy(await));
+        WaitFor(completed, await.Operation);
+        if (ReadsIn(completed) is { Count: > 0 } read)
             task = task.Rewrite(value => WithoutReads(value, read));
         NoteEnded(task, AwaitedBy(await));
         LetOthersIn(await.Syntax);
@@ -61,9 +62,7 @@ internal sealed partial class Evaluator
         var outer = S;
         S = S.Clone();
         if (task is TermValue { Kind: TermKind.Task } failed)
-            Assumptions.BecomeEmpty(S, failed[0]);
-        if (task is TermValue { Kind: TermKind.Task } none && S.Object<CopyObject>(none[0]) is { IsInTask: true, IsMany: false } unmade)
-            S.Put(unmade.With(MemoryPortion.All, _ => PortionStates.None));
+            NeverComes(failed);
         MayThrow(at);
         S = outer;
     }
@@ -78,7 +77,7 @@ internal sealed partial class Evaluator
 
     /// <summary>The task was awaited before, as one of several: it is complete.</summary>
     private bool HasArrived(Value task) =>
-        task is TermValue { Kind: TermKind.Task } && CopiesIn(task) is { Count: > 0 } results && results.All(r => !r.IsInTask && r is { IsBorrowed: false, Whole: 0 });
+        task is TermValue { Kind: TermKind.Task } && CopiesIn(task) is { Count: > 0 } results && results.All(r => r is { IsInTask: false, IsBorrowed: false, Whole: 0 });
 
     /// <summary>An asynchronous method's result waits in its task.</summary>
     private void Depart(Value value)
@@ -158,7 +157,7 @@ internal sealed partial class Evaluator
     private Value Completed(Value task, Value[] arguments)
     {
         // A continuation with options says itself when it runs.
-        if (task is not TermValue { Kind: TermKind.Task, Data: null } pending || arguments.Any(a => a is ConstantValue) || CopiesIn(task) is not { Count: > 0 } results || results.Any(c => c.IsOwned))
+        if (task is not TermValue { Kind: TermKind.Task, Data: null } pending || arguments.Any(a => a is ConstantValue) || CopiesIn(task).Count == 0)
             return task;
         if (_choices.Either())
             return new TermValue(TermKind.Task, TaskStatus.RanToCompletion, pending[0]);
@@ -169,7 +168,7 @@ internal sealed partial class Evaluator
     /// <param name="status">How it ended; null where either way is meant.</param>
     private TermValue Failed(TermValue task, TaskStatus? status)
     {
-        Assumptions.BecomeEmpty(S, task[0]);
+        NeverComes(task);
         return new TermValue(TermKind.Task, status ?? (_choices.Either() ? TaskStatus.Faulted : TaskStatus.Canceled), Value.Null);
     }
 

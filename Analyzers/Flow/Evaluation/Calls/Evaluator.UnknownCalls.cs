@@ -12,6 +12,8 @@ internal sealed partial class Evaluator
     private Value CallUnknown(
         IOperation at, IMethodSymbol method, Value? receiver, Passed[] arguments, ImmutableArray<IArgumentOperation> operations)
     {
+        if (MadeByFactory(at, method, arguments) is { } ofFactory)
+            return ofFactory;
         Use(receiver, at);
         PassOnRunning(method, receiver, arguments, at);
         var question = Question.Of(at);
@@ -25,8 +27,8 @@ internal sealed partial class Evaluator
             if (question is null && argument.Operation is IArgumentOperation { Parameter: var taking } && MayChange(taking))
                 ForgetAnswersOf(argument.Value);
 
-            // Unknown code may enumerate a sequence that it receives, and its elements are not ours then; the framework surely does.
-            if (TakesElements(method, argument.Ordinal))
+            // Unknown code may enumerate a sequence that it receives, and its elements are not ours then; the framework surely does, and so does code that shows it.
+            if (TakesElements(method, argument.Ordinal) || (IsMadeOnDemand(argument.Value) && Enumerations.GoThrough(method, argument.Ordinal, Context.CancellationToken)))
                 Enumerated(argument.Value, argument.Operation);
             ForgetPassed(argument);
         }

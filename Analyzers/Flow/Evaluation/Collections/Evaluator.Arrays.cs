@@ -120,11 +120,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A range of an array is a new array: it is no view of the other, nor can it be given back for that.</summary>
-    private Value RangeOfArray(IArrayElementReferenceOperation element, IRangeOperation range)
+    private Value RangeOfArray(IArrayElementReferenceOperation element, IOperation range)
     {
         var array = Evaluate(element.ArrayReference);
         if (!IsRented(array))
-            return array is TermValue { IsView: true } ? Unknown(element) : SliceOf(array, range, element);
+            return array is TermValue { IsView: true } ? Unknown(element) : SliceBy(array, Evaluate(range), element);
         Use(array, element);
         return Unknown(element);
     }
@@ -172,6 +172,12 @@ internal sealed partial class Evaluator
         // What is spread is held until the new collection holds it.
         var mark = _held;
         var elements = InOrder(collection.Elements.Select(e => e is ISpreadOperation s ? (Func<Value>)(() => Spread(s)) : () => Evaluate(e)).ToArray());
+        if (collection.Elements is [ISpreadOperation] && AsSetOfSizes(collection, elements[0]) is { } sizes)
+        {
+            Drop(mark);
+            return sizes;
+        }
+
         var made = Collected(collection, elements);
         PassToOwnType(collection, made);
         Drop(mark);

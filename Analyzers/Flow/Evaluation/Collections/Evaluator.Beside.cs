@@ -86,7 +86,10 @@ internal sealed partial class Evaluator
     {
         foreach (var around in S.Objects.Values.OfType<IterationObject>().Where(i => i.ToCome.Any(IsMeant)).ToArray())
             S.Put(around with { ToCome = around.ToCome.Where(group => !IsMeant(group)).ToImmutableArray(), Group = around.Group is { } group && IsMeant(group) ? around.Current : around.Group });
-        S.Rewrite(v => IsMeant(v) ? Value.Null : null);
+
+        // Nor has such a loop passed any, and its sums count none.
+        var isPassed = S.Objects.Values.Any(around => around is IterationObject { Current: not null } outer && outer.Done.Any(IsMeant));
+        S.Rewrite(v => IsMeant(v) ? Value.Null : isPassed && v is AmountValue sum && sum.Terms.Any(t => t.Copy == id) ? sum.Map(t => t.Copy == id ? null : t) : null);
 
         bool IsMeant(Value value) => value is ReferenceValue gone && gone.Id == id;
     }

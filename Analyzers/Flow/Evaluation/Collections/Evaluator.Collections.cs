@@ -102,7 +102,7 @@ internal sealed partial class Evaluator
             return made;
         }
 
-        return operation.Argument is IRangeOperation range ? AsShared(SliceOf(instance, range, operation)) : ElementAt(instance, Evaluate(operation.Argument), operation);
+        return IsRange(operation.Argument.Type) ? AsShared(SliceBy(instance, Evaluate(operation.Argument), operation)) : ElementAt(instance, Evaluate(operation.Argument), operation);
     }
 
     private Value ElementAt(Value collection, Value key, IOperation at, bool isProjected = false)
@@ -126,8 +126,12 @@ internal sealed partial class Evaluator
 
         if (FromOtherEnd(collection, key, at) is { } fromEnd)
             return fromEnd;
-        if (key is TermValue { Kind: TermKind.KeyOf } of && S.Object<CopyObject>(of[0]) is { Whole: not 0 and var whole } && collection.Equals(new ReferenceValue(whole)))
+        if (key is TermValue { Kind: TermKind.KeyOf } of && S.Object<CopyObject>(of[0]) is { } placed &&
+            (placed.Whole != 0 ? collection.Equals(new ReferenceValue(placed.Whole)) : !HasKeys(at) && S.Object<ContainerObject>(collection)?.Items.Contains(of[0]) == true))
+        {
             return of[0];
+        }
+
         if (key is TermValue { Kind: TermKind.Index, Data: int running } && BesideCurrent(running, collection) is { } beside)
             return beside;
         if (S.Object<ContainerObject>(collection) is { } container)

@@ -56,6 +56,8 @@ internal sealed partial class Evaluator
             return rest;
         }
 
+        if (place is null)
+            S.Learn(rest, Fact.Nothing with { Minimum = 0 });
         if (S.Object(array.Id) is ContainerObject now)
         {
             S.Put(Changed(now) with { Items = now.Items.Where(i => !i.Equals(last)).ToImmutableArray(), Keyed = now.Keyed.Where(k => !k.Item.Equals(last)).ToImmutableArray(), Filled = rest, IsEmpty = null });

@@ -48,8 +48,8 @@ internal sealed partial class Evaluator
         add.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText is "Contains" or "TryGetValue" && name.SpanStart < add.SpanStart) == true;
 
     /// <summary>Of equal sizes a set keeps one: <c>batch.Select(r => r.Size).ToHashSet().Sum()</c></summary>
-    private TermValue? AsSetOfSizes(IInvocationOperation call, Value source) =>
-        call.TargetMethod.TypeArguments is [var element] && IsNumeric(element) &&
+    private TermValue? AsSetOfSizes(IOperation call, Value source) =>
+        call.Type is INamedTypeSymbol { Name: var kind, TypeArguments: [var element] } && kind.EndsWith("Set", System.StringComparison.Ordinal) && IsNumeric(element) &&
         Explore(S, () => Sum(source, null, call) ?? Unknown(call)).Exists(sum => sum.Value is AmountValue)
             ? new TermValue(TermKind.Slice, SliceKind.Part, Materialize(call, source))
             : null;

@@ -355,8 +355,8 @@ internal sealed partial class Evaluator
             var done = group;
             foreach (var item in Rows.IsNumber(group) ? new() : ObjectsIn(group))
             {
-                // One that a loop around this one stands at stays itself.
-                if (group.Equals(iteration.Current) && S.Objects.Values.Any(around => around is IterationObject { Current: { } stands } && around.Id != id && stands.Equals(group)))
+                // One that a loop around this one stands at, or has passed, stays itself.
+                if (group.Equals(iteration.Current) && S.Objects.Values.Any(around => around is IterationObject { Current: { } stands } outer && around.Id != id && (stands.Equals(group) || outer.Done.Contains(group))))
                     continue;
                 var instance = Ids.Derived(id, item, Identities.Current);
                 var current = S.Object(instance) is null && S.Object(item) is { IsMany: false } ? item : instance;

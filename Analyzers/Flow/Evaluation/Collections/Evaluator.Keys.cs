@@ -116,7 +116,7 @@ internal sealed partial class Evaluator
         if (rest.Any(Rows.IsNumber))
             return SomeNumber(container, key);
         S.Put(container with { Keyed = EquatableArray<KeyedItem>.Empty });
-        var groups = WithoutNewest(container, Summarize((ContainerObject)S.Object(container.Id)!, staysInLoop: key is ConstantValue || HasKeys(at) || (key is not null && PositionOf(key) is not null)), at);
+        var groups = WithoutNewest(container, Summarize((ContainerObject)S.Object(container.Id)!, staysInLoop: key is ConstantValue || HasKeys(at) || (key is not null && (PositionOf(key) is not null || key.Contains(part => part is TermValue { Kind: TermKind.KeyOf })))), at);
         groups = PossiblyUnder(groups, key);
         if (groups.IsEmpty)
             return Impossible();

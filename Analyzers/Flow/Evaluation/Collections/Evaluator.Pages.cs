@@ -57,6 +57,7 @@ internal sealed partial class Evaluator
             EqualsValueClauseSyntax { Parent.Parent.Parent: ForStatementSyntax } or RangeExpressionSyntax => true,
             BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression, Parent.Parent: BracketedArgumentListSyntax } sum => CountingLoop.Around(sum).Take(1).Any(inner => StartBeside(sum, inner.Counter) == name),
             ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetRange" or "Slice" or "Skip" or "AsSpan" or "AsMemory" or "RemoveRange" } } } => true,
+            ArgumentSyntax { Parent.Parent: ObjectCreationExpressionSyntax { Type: GenericNameSyntax { Identifier.ValueText: "Span" or "ReadOnlySpan" or "Memory" or "ReadOnlyMemory" or "ArraySegment" } } } => true,
             _ => false,
         };
     }

@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -13,7 +14,7 @@ internal sealed partial class Evaluator
     private Value? Indexed(IInvocationOperation call, Value source)
     {
         var all = Enumerate(source, call);
-        if (IsOfEntries(all))
+        if (IsOfEntries(all) || (call.Syntax.Parent is CommonForEachStatementSyntax && S.Object<ContainerObject>(all) is { IsExact: false } many && many.AllItems.All(IsCopyOrRow)))
             return new TermValue(TermKind.Projection, EntryShape.Indexed, all, Value.Null);
         return S.Object<ContainerObject>(Underlying(all)) is { } container
             ? MakeContainer(call.Syntax, Shown(container, all, call).Select((item, i) => Pair(NoCopy(call, i), item)).ToArray(), container.IsExact && !IsPartial(all), "indexed")
@@ -75,6 +76,8 @@ internal sealed partial class Evaluator
     /// <summary>The same elements in groups, none of them empty. Of a copy's entries a group is part of the copy, as one entry is.</summary>
     private Value? Grouped(IInvocationOperation call, Value source, Value? selector = null)
     {
+        if (selector is not null && source is TermValue { Kind: TermKind.Projection } && new TermValue(TermKind.Projection, null, source, selector) is { IsTooDeep: false } selected)
+            return Grouped(call, selected);
         var all = Enumerate(source, call);
         if ((IsOfEntries(all) || S.Object<CopyObject>(Underlying(all)) is { IsBorrowed: false }) && all is not TermValue { Kind: TermKind.Projection })
         {

@@ -118,10 +118,8 @@ internal sealed partial class Evaluator
                 return Filtered(source, values[1], call);
             case "Take" when values.Length == 2 && PageFrom(source, values[1], call) is { } page:
                 return page;
-            case "Take" when values.Length == 2 && HasPositions(source) && method.Parameters[^1].Type.Name != "Range":
-                return SliceOf(source, Value.Zero, values[1], call);
-            case "Take" when values.Length == 2 && HasPositions(source) && call.Arguments[^1].Value is IRangeOperation range:
-                return SliceOf(source, range, call);
+            case "Take" when values.Length == 2 && HasPositions(source):
+                return IsRange(method.Parameters[^1].Type) ? SliceBy(source, values[1], call) : SliceOf(source, Value.Zero, values[1], call);
             case "Skip" when values.Length == 2 && HasPositions(source):
                 return SliceOf(source, values[1], null, call);
             case "TakeLast" or "SkipLast" when values.Length == 2 && HasPositions(source) && SizeOf(source) is { } length:
@@ -162,7 +160,7 @@ internal sealed partial class Evaluator
             case "UnionBy":
                 return new TermValue(TermKind.Slice, SliceKind.Part, Concatenate(call, "Union", source, values[1]));
             case "ToList" or "ToArray" or "ToHashSet" or "ToImmutableArray" or "ToImmutableList" or "ToFrozenSet" or "ToImmutableHashSet":
-                return method.Name.Contains("Set") && AsSetOfSizes(call, source) is { } sizes ? sizes : Materialize(call, source);
+                return AsSetOfSizes(call, source) ?? Materialize(call, source);
             case "ToListAsync" or "ToArrayAsync":
                 return new TermValue(TermKind.Task, null, Materialize(call, source));
             case "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary":
@@ -170,7 +168,7 @@ internal sealed partial class Evaluator
             case "Sum" or "SumAsync":
                 var sum = Sum(source, values.Length > 1 ? values[1] : null, call);
                 return method.Name == "SumAsync" && sum is not null ? new TermValue(TermKind.Task, null, sum) : sum;
-            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1])) && !IsFew(source):
+            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1]) || (IsProjected(source) && !Context.Shapes.Of(call.Type).HasCopies)) && !IsFew(source):
                 // The first number, or copy, is what the others are added to.
                 return Accumulate(source, call, Value.Null, (sum, element) => sum is ConstantValue { IsNull: true } ? element : InvokeClosure(values[1], new[] { sum, element }, call) ?? Unknown(call));
             case "Aggregate" when values.Length == 2 && IsClosure(values[1]):

@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -14,21 +15,31 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    private Value SliceOf(Value source, IRangeOperation range, IOperation at)
+    private static bool IsRange(ITypeSymbol? type) => type is { Name: "Range", ContainingNamespace.Name: "System" };
+
+    /// <summary><c>from..to</c>, wherever it is kept or passed; the end is null where it is left out.</summary>
+    private Value EvaluateRange(IRangeOperation range)
     {
-        var from = range.LeftOperand is { } left ? Position(source, Evaluate(Bound(left)), at) : Value.Zero;
-        var to = range.RightOperand is { } right ? Position(source, Evaluate(Bound(right)), at) : null;
-        return from is null || (to is null && range.RightOperand is not null)
-            ? new TermValue(TermKind.Slice, SliceKind.Part, source)
-            : SliceOf(source, from, to, at);
+        var (from, to) = (range.LeftOperand is { } left ? Evaluate(Bound(left)) : Value.Zero, range.RightOperand is { } right ? Evaluate(Bound(right)) : Value.Null);
+        return new TermValue(TermKind.Operator, OperationKind.Range, from, to);
 
         static IOperation Bound(IOperation bound) => bound is IConversionOperation { Type.Name: "Index" } conversion ? conversion.Operand : bound;
+    }
+
+    /// <summary>A slice by a <c>Range</c>; some part where nothing is known of that.</summary>
+    private Value SliceBy(Value source, Value range, IOperation at)
+    {
+        if (range is TermValue { Data: OperationKind.Range, Arguments: [var start, var end] } && Position(source, start, at) is { } from && Position(source, end, at) is { } to)
+            return SliceOf(source, from, to.Equals(Value.Null) ? null : to, at);
+        return new TermValue(TermKind.Slice, SliceKind.Part, source);
     }
 
     /// <summary>A slice by start, or start and length.</summary>
     private Value SliceOf(Value source, Value[] values, int first, IOperation at)
     {
         WriteInPart(source, at);
+        if (at is IInvocationOperation { Arguments: [.., var last] } && IsRange(last.Parameter?.Type))
+            return SliceBy(source, values[first], at);
         var from = Position(source, values[first], at);
         if (from is null || values.Length > first + 2)
             return new TermValue(TermKind.Slice, SliceKind.Part, source);
@@ -51,7 +62,7 @@ internal sealed partial class Evaluator
         var array = S.Object<ContainerObject>(source);
         if (array is { Beyond.Length: > 0 } && from.Equals(Value.Zero) && to is not null && to.Equals(array.Filled))
             return MakeContainer(at.Syntax, array.Present.Distinct(), isExact: false, part: "slice");
-        if (to is not null && IsSizeOf(to, source))
+        if (to is not null && (IsSizeOf(to, source) || to is ConstantValue { Content: long and >= int.MaxValue }))
             to = null;
         if (from.Equals(Value.Zero) && to is null)
             return source;
@@ -75,7 +86,14 @@ internal sealed partial class Evaluator
             return SliceOf(whole[0], from, to, at);
         if (S.Object<CopyObject>(source) is not null)
             return new TermValue(TermKind.Slice, SliceKind.Range, source, from, to ?? Value.Null);
-        return S.Object<ContainerObject>(source) is { Acquires: null } container && Cut(container, from, to, at) is { } cut ? cut : part;
+        var size = SizeOf(source);
+        if (S.Object<ContainerObject>(source) is not { Acquires: null } container || Cut(container, from, to, at) is not { } cut)
+            return part;
+
+        // `Skip(k).Take(list.Count - k)` is all of the rest.
+        if (to is null && size is TermValue && at.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Take" } && S.Object<ContainerObject>(cut) is { IsExact: false } rest)
+            S.Put(rest with { Count = Arithmetic(BinaryOperatorKind.Subtract, size, from, at) });
+        return cut;
     }
 
     /// <summary>A slice up to <c>Math.Min(most, list.Count)</c> is one up to that number, and so is what is left from there on.</summary>

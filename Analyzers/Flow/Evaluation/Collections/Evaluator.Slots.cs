@@ -17,16 +17,6 @@ internal sealed partial class Evaluator
         WriteElement(slots, keys, value, at);
     }
 
-    /// <summary><c>pages[i] = cache.Take(i++)</c>: the slot is the one under the index as it was before. Null where the value leaves the index alone.</summary>
-    private Value? AssignBeforeIndexMoves(ISimpleAssignmentOperation assignment)
-    {
-        if (assignment is not { IsRef: false, Target: IArrayElementReferenceOperation { Indices: [ILocalReferenceOperation index] } slot } || !Writes.In(assignment.Value.Syntax, index.Local.Name).Any())
-            return null;
-        var parts = EvaluateEach(ImmutableArray.Create(slot.ArrayReference, index, assignment.Value));
-        WriteElement(parts[0], [parts[1]], parts[2], assignment);
-        return parts[2];
-    }
-
     /// <summary>What is to be stored is held while private code computes where, <c>_pages[SlotOf(id)] = cache.Take()</c>: nothing else leads to it yet.</summary>
     private (Value Collection, Value[] Keys) EvaluateSlot(IOperation? collection, IEnumerable<IOperation> indexes, ref Value value)
     {

@@ -33,7 +33,7 @@ internal sealed partial class Evaluator
             S.Put(now with { Items = groups.ToImmutableArray(), Keyed = EquatableArray<KeyedItem>.Empty, IsExact = false });
         return groups.ToImmutableArray();
 
-        bool IsApart(Value item) => IsInHand(item) || running.Any(i => item.Equals(i.Current)) || (staysInLoop && IsCountedFirst(item));
+        bool IsApart(Value item) => IsInHand(item) || running.Any(i => item.Equals(i.Current) || (i.Current is TermValue { Kind: TermKind.Tuple } row && row.Arguments.Contains(item))) || (staysInLoop && IsCountedFirst(item));
 
         // A sum has begun with it: `var bytes = pages[0].TotalBytes;`.
         bool IsCountedFirst(Value item) => item is ReferenceValue one && container.Keyed.Contains(new KeyedItem(Value.Zero, item)) && NumbersOf(one.Id).Count > 0;

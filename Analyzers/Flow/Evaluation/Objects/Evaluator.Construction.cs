@@ -39,6 +39,15 @@ internal sealed partial class Evaluator
             Inline(constructor, at, instance, InParameterOrder(constructor, arguments), operations);
     }
 
+    /// <summary><c>: this(cache.Take())</c> runs the initialisers where it calls the primary constructor; null where it calls another.</summary>
+    private ConstantValue? ChainToPrimary(IMethodSymbol constructor, Value? instance, Passed[] arguments, IOperation at)
+    {
+        if (!Value.This.Equals(instance) || SyntaxOf(constructor, Context.CancellationToken) is not TypeDeclarationSyntax || constructor.ContainingType.IsRecord)
+            return null;
+        Initialize(constructor, Value.This, arguments, at);
+        return Value.Null;
+    }
+
     /// <summary>The properties that a record declares by its parameters have what these were passed.</summary>
     private void SetPositional(IMethodSymbol constructor, Value instance, Passed[] arguments)
     {

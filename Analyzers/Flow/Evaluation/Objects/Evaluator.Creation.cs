@@ -21,6 +21,15 @@ internal sealed partial class Evaluator
         return result;
     }
 
+    /// <summary><c>new T()</c>, where the type argument is a collection of copies or has a marked constructor; else null.</summary>
+    private Value? CreateAs(ITypeSymbol type, IOperation creation)
+    {
+        if (IsSystem(type) && Context.Shapes.Of(type).Kind == ShapeKind.Collection)
+            return MakeContainer(creation.Syntax, []);
+        var constructor = (type as INamedTypeSymbol)?.InstanceConstructors.FirstOrDefault(one => one.Parameters.IsEmpty);
+        return Contracts.For(constructor).Tracks is { } tracks ? Acquire(type, tracks, creation, constructor!) : null;
+    }
+
     private Value EvaluateHeldCreation(IObjectCreationOperation creation)
     {
         var first = _held;

@@ -16,12 +16,13 @@ internal sealed partial class Evaluator
     /// <summary>What makes the copies of a value that is about to be made.</summary>
     private sealed record Source(
         SiteKind Kind, SyntaxNode Place, Location Location, string Origin, PortionContract Contract, ISymbol? Symbol = null, OwnedPlace? Owner = null, bool IsTakenBack = false, bool IsAnothers = false,
-        IOperation? Call = null);
+        IOperation? Call = null, bool IsKnownToCaller = false);
 
     /// <summary>The copies that a marked member hands out.</summary>
     private Value Acquire(ITypeSymbol type, PortionContract contract, IOperation at, ISymbol member, string part = "", SyntaxNode? place = null)
     {
         LetOthersSet(at);
+        var declared = type;
         type = Bound(type, Frame);
         if ((TypeShapes.TaskResult(type) ?? type) is var result && PlainTypes.IsScalar(result) && !Context.Shapes.Of(result).HasCopies)
             return TypeShapes.TaskResult(type) is null ? Unknown(at, part) : new TermValue(TermKind.Task, null, Unknown(at, part));
@@ -32,7 +33,8 @@ internal sealed partial class Evaluator
             return MakeContainer(at.Syntax, [], isExact: false);
         var shape = Context.Shapes.OfMarked(type, taken.Any(one => SymbolEqualityComparer.Default.Equals(one.Type, type)) ? type : taken.FirstOrDefault().Type);
         var source = new Source(SiteKind.Expression, place ?? at.Syntax, (place ?? at.Syntax).GetLocation(), MemberWords.Of(member), contract, Call: at,
-            IsTakenBack: IsCastToReleased(at) || taken.Any(one => one.IsReleased && SymbolEqualityComparer.Default.Equals(one.Type, shape.Innermost.Type)));
+            IsTakenBack: IsCastToReleased(at) || taken.Any(one => one.IsReleased && SymbolEqualityComparer.Default.Equals(one.Type, shape.Innermost.Type)),
+            IsKnownToCaller: IsOpen(declared) && Contracts.HasReleaseHalf(shape.Innermost.Type) && !Contracts.HasReleaseHalf(Context.Shapes.OfMarked(declared).Innermost.Type));
         var value = Make(shape, source, part, isMany: false);
         if (part.Length == 0 && IsNeverNull(member))
             MarkNotNull(value is TermValue { Kind: TermKind.Task } task ? task[0] : value);
@@ -160,7 +162,7 @@ internal sealed partial class Evaluator
             source.Kind, source.Location, source.Origin, type, hasReleaseHalf, source.Contract.Portion, Frame)
         {
             IsElement = isMany || part.Contains("[]"), Symbol = source.Symbol, When = source.Kind == SiteKind.OwnedParameter ? source.Contract.When : null, Name = source.Symbol,
-            IsAnothers = source.IsAnothers, Cases = cases,
+            IsAnothers = source.IsAnothers, IsKnownToCaller = source.IsKnownToCaller, Cases = cases,
         });
         var (open, release) = source.Kind switch
         {

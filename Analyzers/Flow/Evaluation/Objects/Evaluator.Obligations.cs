@@ -308,8 +308,12 @@ internal sealed partial class Evaluator
     {
         if (value is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy)
         {
+            // What was found to be empty may have bytes from here on.
+            if (copy is { IsBorrowed: false, Whole: 0, Site.Kind: not SiteKind.OwnedField } && copy.Release != ReleaseStates.None)
+                copy = copy.With(copy.Site.Portion, states => states == PortionStates.None ? PortionStates.Pending : states);
             S.Put(copy with { Version = System.Math.Min(copy.Version + 1, 3) });
             S.Forget(key => Recency.Mentions(key, copy.Id));
+            S.Rewrite(known => known is TermValue { Kind: TermKind.Size } size && size[0].Equals(value) ? new UnknownValue(Ids.Of(null, known, "before")) : null);
             if (copy.Whole != 0 && S.Object(copy.Whole) is CopyObject { Whole: 0 } whole)
                 S.Put(whole with { Version = System.Math.Min(whole.Version + 1, 3) });
             S.Rewrite(known => known is TermValue { Kind: TermKind.Projection, Data: Written } sizes && IsOver(sizes) ? new TermValue(sizes.Kind, Outdated, sizes.Arguments) : null);

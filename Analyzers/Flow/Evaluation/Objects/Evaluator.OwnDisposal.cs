@@ -13,20 +13,15 @@ internal sealed partial class Evaluator
     {
         foreach (var member in OwnedFieldsOf(release.ContainingType).Select(Storing))
         {
-            if (S.Object<CopyObject>(S.Get(Variable.Of(owner, member))) is { IsMany: false, Release: ReleaseStates.Owned } copy && IsReleasedBy(release, member))
-                S.Put(copy.LeftToOwner() with { Release = ReleaseStates.Released });
+            if (S.Object<CopyObject>(S.Get(Variable.Of(owner, member))) is { } copy)
+                S.Put(AsReleasedBy(release, member, copy) ?? copy);
         }
     }
 
-    /// <summary>The disposal, or what it calls, has <c>_lease.Dispose()</c> or <c>_lease?.Dispose()</c> in it.</summary>
-    private bool IsReleasedBy(IMethodSymbol disposal, ISymbol owned) =>
-        CalledMembers.Reached(new[] { disposal }, disposal.ContainingType, Context.CancellationToken).SelectMany(source => source.DescendantNodes()).OfType<InvocationExpressionSyntax>()
-            .Any(call => MemberNames.WrittenIn(ReleasedAt(call)) == owned.Name);
+    /// <summary>An owner's own disposal is its release, <c>catch { Dispose(); throw; }</c>, and does not fail either.</summary>
+    private bool DisposesOwner(IMethodSymbol method, Value? receiver) => Value.This.Equals(receiver) && IsDisposal(method) && !Frame.Root.FollowsDisposal && OwnedFieldsOf(method.ContainingType).Any();
 
-    private static ExpressionSyntax? ReleasedAt(InvocationExpressionSyntax call) => call.Expression switch
-    {
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Dispose" or "DisposeAsync" } access => access.Expression,
-        MemberBindingExpressionSyntax { Name.Identifier.ValueText: "Dispose" or "DisposeAsync" } when call.Parent is ConditionalAccessExpressionSyntax access => access.Expression,
-        _ => null,
-    };
+    /// <summary>The one copy in an owned member after a disposal that releases it by name; null where that is not known of it.</summary>
+    private CopyObject? AsReleasedBy(IMethodSymbol disposal, ISymbol owned, CopyObject copy) =>
+        copy is { IsMany: false, Release: ReleaseStates.Owned } && Context.Graphs.DisposedBy(disposal).Contains(owned.Name) ? copy.LeftToOwner() with { Release = ReleaseStates.Released } : null;
 }

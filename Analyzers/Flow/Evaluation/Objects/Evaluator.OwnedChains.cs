@@ -29,6 +29,6 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A chain is empty where its other end was found to be null: <c>if (_tail is null) _head = node;</c></summary>
-    private bool HasNoTail(Value? instance, ISymbol head) => instance is not null && Context.Shapes.IsChain(head.HeldType()) && head.ContainingType.Stores.Any(end =>
-        SymbolEqualityComparer.Default.Equals(end.HeldType(), head.HeldType()) && Contracts.For(end).Owns is null && S.Get(Variable.Of(instance, end)) is null && Assumptions.DecideNull(S, AsFound(instance, end)) == true);
+    private bool HasNoTail(Value? instance, ISymbol head) => instance is not null && Context.Shapes.IsChain(head.HeldType()) && Contracts.FillFields.ChainEndsOf(head).Any(end =>
+        Contracts.For(end).Owns is null && S.Get(Variable.Of(instance, end)) is null && Assumptions.DecideNull(S, AsFound(instance, end)) == true);
 }

@@ -64,7 +64,7 @@ internal sealed partial class Evaluator
         if (!reports && !(contract == MemberContract.None && IsDisposal(method)))
             return;
         foreach (var field in OwnedFieldsOf(method.ContainingType))
-            DischargeMember(owner, Storing(field), field, reports, call, isReleased: IsReleasedBy(method, Storing(field)));
+            DischargeMember(owner, Storing(field), field, reports, call, disposal: method);
     }
 
     /// <summary>What a member of this very object surely takes out of its owned fields, <c>Flush(); _batch = batch;</c>, is not lost where they are filled again.</summary>
@@ -120,7 +120,7 @@ internal sealed partial class Evaluator
         return isFilled;
     }
 
-    private void DischargeMember(Value owner, ISymbol member, IFieldSymbol field, bool reportsOnly, IOperation at, bool isReleased = false)
+    private void DischargeMember(Value owner, ISymbol member, IFieldSymbol field, bool reportsOnly, IOperation at, IMethodSymbol? disposal = null)
     {
         var content = ReadMember(owner, member, field.Type, at);
         var copies = CopiesIn(content).ToArray();
@@ -129,7 +129,7 @@ internal sealed partial class Evaluator
         foreach (var copy in copies)
         {
             NoteDischargedAgain(copy, Variable.Of(owner, member));
-            S.Put(isReleased && !copy.IsMany && copy.Release == ReleaseStates.Owned ? copy.LeftToOwner() with { Release = ReleaseStates.Released } : copy.LeftToOwner());
+            S.Put((disposal is null ? null : AsReleasedBy(disposal, member, copy)) ?? copy.LeftToOwner());
         }
 
         // The member may have put something else there, or nothing.
@@ -165,7 +165,7 @@ internal sealed partial class Evaluator
     private bool IsCalledByDisposal(IMethodSymbol method)
     {
         var isFinalizer = method.MethodKind == MethodKind.Destructor;
-        var isDisposal = isFinalizer || method.Name == "Close";
+        var isDisposal = isFinalizer || method is { Name: "Close" } or { Name: "ReleaseHandle", IsOverride: true };
         if (!isDisposal && method.DeclaredAccessibility is not (Accessibility.Protected or Accessibility.ProtectedAndInternal or Accessibility.Private))
             return false;
         var disposals = CalledMembers.SourceTypes(method.ContainingType).SelectMany(type => type.GetMembers()).OfType<IMethodSymbol>().Where(m => !m.IsAbstract && m.Name != "Close" && IsDisposal(m)).ToArray();
@@ -242,13 +242,24 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A flag of the object is set, which may tell its disposal what was done already.</summary>
-    private bool IsFlagged(Value? owner) => owner is not null && S.Variables.Any(v => owner.Equals(v.Key.Instance) && v.Key.Member switch
+    private bool IsFlagged(Value? owner) => owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member &&
+        (owner.Equals(v.Key.Instance) ? TellsDisposal(member, v.Value) : v.Key.Equals(FlaggedBefore(member)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, member)) is null));
+
+    private bool TellsDisposal(ISymbol member, Value value) => member switch
     {
-        IFieldSymbol { Type.SpecialType: SpecialType.System_Boolean } flag => (v.Value.Equals(Value.True) || IsSetting(flag, v.Value)) && FilledBy(flag).Length == 0,
-        ISymbol { Field.Type.Name: "Task" } task when v.Value is not ConstantValue => IsOfOnce(task),
-        IFieldSymbol or IPropertySymbol => (v.Value is ConstantValue { Content: true or long and not 0 } || IsTurned((ISymbol)v.Key.Member, v.Value)) && IsAskedByDisposal((ISymbol)v.Key.Member) && FilledBy((ISymbol)v.Key.Member).Length == 0,
+        IFieldSymbol { Type.SpecialType: SpecialType.System_Boolean } flag => (value.Equals(Value.True) || IsSetting(flag, value) || IsCleared(flag, value)) && FilledBy(flag).Length == 0,
+        { Field.Type.Name: "Task" } when value is not ConstantValue => IsOfOnce(member),
+        IFieldSymbol or IPropertySymbol => (value is ConstantValue { Content: true or long and not 0 } || IsTurned(member, value) || IsCleared(member, value)) && IsAskedByDisposal(member) && FilledBy(member).Length == 0,
         _ => false,
-    });
+    };
+
+    /// <summary>The flag was set here before others came in: they may have set it on, to a later state, and what was done is done.</summary>
+    private static Variable FlaggedBefore(ISymbol flag) => new("flagged before", flag);
+
+    /// <summary>A flag that begins true says by being false that all is done: <c>bool _isOpen = true;</c></summary>
+    private bool IsCleared(ISymbol flag, Value value) =>
+        value.Equals(Value.False) && IsAskedByDisposal(flag) && Writes.Of(flag.ContainingType, flag.Name, Context.CancellationToken).ToArray() is var writes &&
+        writes.Any(write => write.Value.IsKind(SyntaxKind.TrueLiteralExpression) && (write.Kind == WriteKind.Declared || write.Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null));
 
     /// <summary>The code has asked for it and made it another: <c>if (!IsOpen) return; IsOpen = false;</c>, <c>if (_reason != null) return; _reason = reason;</c></summary>
     private bool IsTurned(ISymbol member, Value now)
@@ -286,6 +297,9 @@ internal sealed partial class Evaluator
         var disposals = members.Where(IsDisposal).ToArray();
         var called = CalledMembers.From(disposals, type, Context.CancellationToken);
         return members.Where(member => disposals.Contains(member, SymbolEqualityComparer.Default) || called.Contains(member.Name)).SelectMany(member => member.DeclaringSyntaxReferences)
-            .Any(body => body.GetSyntax(Context.CancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == flag.Name));
+            .Any(body => body.GetSyntax(Context.CancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == flag.Name && !IsOnlySet(name)));
+
+        bool IsOnlySet(IdentifierNameSyntax name) =>
+            Contracts.For(flag).Owns is null && name.Qualified.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } write && write.Left == name.Qualified;
     }
 }

@@ -57,8 +57,11 @@ internal sealed partial class Evaluator
             return;
         foreach (var (place, held) in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && v.Value is ConstantValue { IsNull: false } && IsSettable(v.Key.Member)).Select(v => (v.Key, v.Value)).ToArray())
         {
-            if (place.Member is ISymbol member && IsFlag(member.HeldType()) && (isCalledBack && IsSetByAnybody(member) || IsSetElsewhere(member, held, at)))
-                ForgetFlag(place, member);
+            if (place.Member is not ISymbol member || !IsFlag(member.HeldType()) || !(isCalledBack && IsSetByAnybody(member) || IsSetElsewhere(member, held, at)))
+                continue;
+            if (member.HeldType().TypeKind == TypeKind.Enum && TellsDisposal(member, held))
+                S.Set(FlaggedBefore(member), Value.True);
+            ForgetFlag(place, member);
         }
 
         foreach (var place in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && Assumptions.IsPlain(v.Value) && IsSettable(v.Key.Member) && Contracts.For(v.Key.Member as ISymbol).Owns is null && IsComparedAfter(at, (ISymbol)v.Key.Member!)).Select(v => v.Key).ToArray())

@@ -1,4 +1,5 @@
 using System.Linq;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -25,10 +26,12 @@ internal sealed partial class Evaluator
         return uses.Length > 0 && uses.All(name => name.Qualified.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Value" or "IsValueCreated" } asked && (asked.Name.Identifier.ValueText != "Value" || IsReadOf(asked)));
     }
 
-    private static bool IsReadOf(SyntaxNode value)
+    private bool IsReadOf(SyntaxNode value)
     {
         while (value.Parent is AwaitExpressionSyntax or ParenthesizedExpressionSyntax)
             value = value.Parent;
-        return value.Parent is MemberAccessExpressionSyntax { Parent: not InvocationExpressionSyntax };
+        return value.Parent is MemberAccessExpressionSyntax { Parent: not InvocationExpressionSyntax } ||
+               (value.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } && Context.Graphs.ModelOf(call.SyntaxTree).GetSymbolInfo(call, Context.CancellationToken).Symbol is IMethodSymbol callee &&
+                PrimaryConstructorAnalysis.OnlyBorrows(callee) && !IsPrivate(callee) && Contracts.For(callee) == MemberContract.None);
     }
 }
