@@ -12,8 +12,6 @@ internal sealed partial class Evaluator
     private Value CallUnknown(
         IOperation at, IMethodSymbol method, Value? receiver, Passed[] arguments, ImmutableArray<IArgumentOperation> operations)
     {
-        if (MadeByFactory(at, method, arguments) is { } ofFactory)
-            return ofFactory;
         Use(receiver, at);
         PassOnRunning(method, receiver, arguments, at);
         var question = Question.Of(at);
@@ -69,7 +67,7 @@ internal sealed partial class Evaluator
             ForgetNumbersIn(receiver, at);
         }
 
-        return isDone ?? FailedAsPassed(at, method, arguments) ?? RunningOn(at, receiver, arguments) ?? ResultOfUnknown(at, at.Type ?? method.ReturnType, receiver, arguments);
+        return isDone ?? MadeByFactory(at, method, arguments) ?? FailedAsPassed(at, method, arguments) ?? RunningOn(at, receiver, arguments) ?? ResultOfUnknown(at, at.Type ?? method.ReturnType, receiver, arguments);
     }
 
     /// <summary>Such as <c>string.Join</c>: what the framework is passed as a sequence, and whose elements it does not pass on in another, it goes through.</summary>
