@@ -63,7 +63,7 @@ internal static class MarkedMembers
             if (MemberNames.KeyOf(member) is not { } name)
                 continue;
             names.AddMember(name, RoleOf(member, contract), member is IMethodSymbol { MethodKind: MethodKind.Constructor });
-            if (contract.ReportsReceiver is not null || contract.Parameters.Any(static parameter => parameter.Reports is not null))
+            if (contract.Reports)
                 names.AddImplicitUses(name, RoleOf(member, contract));
             AddPrimaryParameters(names, member, contract);
             if (contract.Tracks is not null && ImplicitUses.StandInFor(member) is { } standIn)

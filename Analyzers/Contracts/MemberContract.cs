@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Linq;
 
 namespace MemTrace.Analyzers.Contracts;
 
@@ -38,6 +39,12 @@ internal sealed record MemberContract(
 {
     public static readonly MemberContract None =
         new(null, null, false, false, false, null, null, ImmutableArray<ParameterContract>.Empty);
+
+    /// <summary>The call reports its receiver, or an argument.</summary>
+    public bool Reports => ReportsReceiver is not null || Parameters.Any(static parameter => parameter.Reports is not null);
+
+    /// <summary>The call releases its receiver, or an argument.</summary>
+    public bool Releases => ReleasesReceiver || Parameters.Any(static parameter => parameter.Releases);
 
     public ParameterContract Parameter(int ordinal) =>
         ordinal >= 0 && ordinal < Parameters.Length ? Parameters[ordinal] : ParameterContract.None;

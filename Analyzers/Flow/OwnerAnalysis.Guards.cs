@@ -43,7 +43,7 @@ internal sealed partial class OwnerAnalysis
         var asked = flag.AssociatedSymbol ?? flag;
         var writes = Writes.Of(asked.ContainingType, asked.Name, context.CancellationToken).ToArray();
         if (((asked as IPropertySymbol)?.SetMethod ?? asked).DeclaredAccessibility != Accessibility.Private || !open.Facts.Keys.Any(condition => condition.Contains(AsFound(asked).Equals)) ||
-            writes.Any(write => (write.Kind == WriteKind.Declared || write.Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null) && MayLeadTo(open, asked, write)))
+            writes.Any(write => write.IsInitial && MayLeadTo(open, asked, write)))
         {
             return [];
         }

@@ -35,7 +35,11 @@ internal enum WriteKind
 /// <param name="Node">The assignment, step, argument, or declaration.</param>
 /// <param name="Kind">How it is written.</param>
 /// <param name="Value">What is written, where that is said.</param>
-internal readonly record struct Write(SyntaxNode Node, WriteKind Kind, ExpressionSyntax? Value);
+internal readonly record struct Write(SyntaxNode Node, WriteKind Kind, ExpressionSyntax? Value)
+{
+    /// <summary>It is made with the object: by an initializer, or in a constructor.</summary>
+    public bool IsInitial => Kind == WriteKind.Declared || Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null;
+}
 
 /// <summary>What a piece of source writes, by the names of the variables: gone through once for all who ask.</summary>
 internal static class Writes

@@ -28,5 +28,5 @@ internal static class ReportingStatements
     private static bool IsReport(Fault fault, InvocationExpressionSyntax call) =>
         fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol method &&
         fault.Source.Contracts.For(method.ReducedFrom ?? method) is var contract &&
-        (contract.ReportsReceiver is not null || contract.Parameters.Any(static parameter => parameter.Reports is not null));
+        contract.Reports;
 }

@@ -29,7 +29,7 @@ internal sealed partial class Evaluator
             IMemberReferenceOperation member => (member.Instance, []),
             _ => (null, []),
         };
-        if (instance is null)
+        if (instance is null || (indexes.IsEmpty && instance is IInstanceReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation))
             return assign();
         var (mark, frame) = (_held, Frame);
         var parts = indexes.Where(index => (isRead && HasEffects(index)) || IsMoved(index)).ToList();

@@ -206,8 +206,7 @@ internal sealed class BodyGraph
             .SelectMany(b => b.Operations)
             .SelectMany(o => o.DescendantsAndSelf())
             .OfType<IInvocationOperation>()
-            .Where(i => contracts.For(i.TargetMethod) is { Bytes: null } contract &&
-                        (contract.ReportsReceiver is not null || contract.ReleasesReceiver || contract.Parameters.Any(p => p.Reports is not null || p.Releases)))
+            .Where(i => contracts.For(i.TargetMethod) is { Bytes: null } and ({ Reports: true } or { Releases: true }))
             .Any(i => i.Syntax.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == local.Name || name.Meant.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(meant => meant.Identifier.ValueText == local.Name)));
 
     /// <summary>There is a loop in the region.</summary>

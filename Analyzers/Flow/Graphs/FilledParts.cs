@@ -61,7 +61,7 @@ internal static class FilledParts
     private static bool IsSteady(CountingLoop loop, ISymbol array, SyntaxNode[] scope, SemanticModel model) =>
         loop.Start.DescendantNodesAndSelf().Concat(loop.Condition.DescendantNodes()).OfType<IdentifierNameSyntax>()
             .Where(name => name.Identifier.ValueText != loop.Counter && name.Identifier.ValueText != array.Name && !IsOfAnother(name))
-            .All(name => WritesIn(scope, name.Identifier.ValueText).All(write => array is not ILocalSymbol && (write.Kind == WriteKind.Declared || write.Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null)) &&
+            .All(name => WritesIn(scope, name.Identifier.ValueText).All(write => array is not ILocalSymbol && write.IsInitial) &&
                          (array is ILocalSymbol || model.GetSymbolInfo(name).Symbol is IFieldSymbol or IPropertySymbol or IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } }));
 
     /// <summary>A member of something else that is named itself.</summary>

@@ -195,9 +195,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A report, a release or a size: such calls are taken not to throw.</summary>
-    private static bool Discharges(MemberContract contract) =>
-        contract.ReportsReceiver is not null || contract.ReleasesReceiver || contract.Bytes is not null ||
-        contract.Parameters.Any(p => p.Reports is not null || p.Releases);
+    private static bool Discharges(MemberContract contract) => contract.Reports || contract.Releases || contract.Bytes is not null;
 
     /// <summary>An exception's constructor does nothing that fails: what it makes is thrown, or handed to who asked.</summary>
     private static bool IsException(ITypeSymbol type)

@@ -67,7 +67,7 @@ internal sealed partial class Evaluator
         var type = member switch
         {
             IFieldSymbol field when field.IsReadOnly || field.DeclaredAccessibility == Accessibility.Private => field.Type,
-            IPropertySymbol { IsIndexer: false } property when property.BackingField is not null && property.SetMethod is null or { IsInitOnly: false, DeclaredAccessibility: Accessibility.Private } => property.Type,
+            IPropertySymbol { IsIndexer: false, BackingField: not null } property when property.SetMethod is null or { IsInitOnly: false, DeclaredAccessibility: Accessibility.Private } => property.Type,
             IEventSymbol { DeclaredAccessibility: Accessibility.Private } changed => changed.Type,
             _ => null,
         };

@@ -85,7 +85,7 @@ internal sealed partial class Evaluator
         return model.GetSymbolInfo(size, Context.CancellationToken).Symbol switch
         {
             IFieldSymbol { IsReadOnly: true } field => field,
-            IPropertySymbol { SetMethod: null } property when property.BackingField is not null => property,
+            IPropertySymbol { SetMethod: null, BackingField: not null } property => property,
             IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } constructor } parameter => KeptIn(constructor, parameter) ?? (IsOfPrimaryConstructor(parameter) ? parameter : null),
             _ => null,
         };

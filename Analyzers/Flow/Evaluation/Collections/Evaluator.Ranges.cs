@@ -86,12 +86,12 @@ internal sealed partial class Evaluator
             return SliceOf(whole[0], from, to, at);
         if (S.Object<CopyObject>(source) is not null)
             return new TermValue(TermKind.Slice, SliceKind.Range, source, from, to ?? Value.Null);
-        var size = SizeOf(source);
+        var size = to is null && at.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Take" } ? SizeOf(source) : null;
         if (S.Object<ContainerObject>(source) is not { Acquires: null } container || Cut(container, from, to, at) is not { } cut)
             return part;
 
         // `Skip(k).Take(list.Count - k)` is all of the rest.
-        if (to is null && size is TermValue && at.Syntax.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Take" } && S.Object<ContainerObject>(cut) is { IsExact: false } rest)
+        if (size is TermValue && S.Object<ContainerObject>(cut) is { IsExact: false } rest)
             S.Put(rest with { Count = Arithmetic(BinaryOperatorKind.Subtract, size, from, at) });
         return cut;
     }

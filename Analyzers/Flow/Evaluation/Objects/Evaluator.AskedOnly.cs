@@ -106,7 +106,7 @@ internal sealed partial class Evaluator
     /// <summary>Code outside the type can write the member, or another member does. What is only ever set to what it is stays so.</summary>
     private bool IsWrittenByOthers(ISymbol member, bool? truth, SyntaxNode at)
     {
-        if (member is IPropertySymbol { SetMethod: null, IsIndexer: false } computed && computed.BackingField is null)
+        if (member is IPropertySymbol { SetMethod: null, IsIndexer: false, BackingField: null } computed)
             return IsComputedFromState(computed, at);
         if (!IsSettable(member) || member.ContainingType is not { } type || Context.Shapes.Of(member.HeldType()).HasCopies || (IsNumeric(member.HeldType()) && member.Field is not null && CountedIn(member) is not null))
             return false;

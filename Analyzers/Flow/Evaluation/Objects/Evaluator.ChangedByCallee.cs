@@ -99,7 +99,7 @@ internal sealed partial class Evaluator
         ForgetAnswersOf(receiver);
         S.Rewrite(value => value is TermValue { Kind: TermKind.Member, Data: ISymbol member } term && term.Arguments.Length == 1 && term[0].Equals(receiver) &&
                            !IsSettling(member) && member is not IFieldSymbol { IsReadOnly: true } and not IPropertySymbol { SetMethod: null, ContainingType.IsValueType: true } &&
-                           !(member is IPropertySymbol { SetMethod: null or { IsInitOnly: true } } property && property.BackingField is not null)
+                           member is not IPropertySymbol { SetMethod: null or { IsInitOnly: true }, BackingField: not null }
             ? new UnknownValue(Ids.Of(null, value, "before"))
             : null);
         foreach (var variable in S.Variables.ToArray())

@@ -26,7 +26,7 @@ internal sealed partial class Evaluator
     /// <summary>A marked constructor that begins the chain and passes its object on, or calls a member that reports it: its callers would report it again.</summary>
     private bool MayReportItself(IMethodSymbol constructor) =>
         SyntaxOf(constructor, Context.CancellationToken) is ConstructorDeclarationSyntax { Initializer: null } && constructor.ContainingType.BaseType?.InstanceConstructors.All(inherited => Contracts.For(inherited).Tracks is null) != false &&
-        Context.Graphs.Of(constructor, Context.CancellationToken)?.Callees.Select(Contracts.For).Any(callee => callee.ReportsReceiver is not null || callee.Parameters.Any(parameter => parameter.Reports is not null)) == true;
+        Context.Graphs.Of(constructor, Context.CancellationToken)?.Callees.Any(callee => Contracts.For(callee).Reports) == true;
 
     private static Variable ThisOf(Frame frame) => new(frame, "this");
 

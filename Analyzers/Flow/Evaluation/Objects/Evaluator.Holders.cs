@@ -27,7 +27,7 @@ internal sealed partial class Evaluator
         if (!_carried.TryGetValue(definition, out var carried))
             _carried.Add(definition, carried = definition.ContainingType.GetMembers().Select(member => (Member: member, Ordinal: StoredIn(member, definition))).Where(found => found.Ordinal >= 0).ToArray());
         // Of `public Batch Page => page;` it is the parameter that an owned field holds the object for.
-        var captured = carried.Where(found => found.Member is IPropertySymbol property && property.BackingField is null).Select(found => ((ISymbol)definition.Parameters[found.Ordinal], found.Ordinal));
+        var captured = carried.Where(found => found.Member is IPropertySymbol { BackingField: null }).Select(found => ((ISymbol)definition.Parameters[found.Ordinal], found.Ordinal));
         foreach (var (member, ordinal) in carried.Concat(captured))
         {
             foreach (var argument in arguments.Where(argument => argument.Ordinal == ordinal && (CopiesIn(argument.Value).Count > 0 || IsNextOfItsKind(member, argument.Value))))

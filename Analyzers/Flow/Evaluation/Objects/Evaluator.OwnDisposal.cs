@@ -1,7 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 

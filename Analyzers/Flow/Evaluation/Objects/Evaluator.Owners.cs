@@ -258,8 +258,8 @@ internal sealed partial class Evaluator
 
     /// <summary>A flag that begins true says by being false that all is done: <c>bool _isOpen = true;</c></summary>
     private bool IsCleared(ISymbol flag, Value value) =>
-        value.Equals(Value.False) && IsAskedByDisposal(flag) && Writes.Of(flag.ContainingType, flag.Name, Context.CancellationToken).ToArray() is var writes &&
-        writes.Any(write => write.Value.IsKind(SyntaxKind.TrueLiteralExpression) && (write.Kind == WriteKind.Declared || write.Node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null));
+        value.Equals(Value.False) && IsAskedByDisposal(flag) && Writes.Of(flag.ContainingType, flag.Name, Context.CancellationToken)
+            .Any(write => write.Value.IsKind(SyntaxKind.TrueLiteralExpression) && write.IsInitial);
 
     /// <summary>The code has asked for it and made it another: <c>if (!IsOpen) return; IsOpen = false;</c>, <c>if (_reason != null) return; _reason = reason;</c></summary>
     private bool IsTurned(ISymbol member, Value now)
