@@ -26,5 +26,5 @@ internal sealed class FillFields
     public ImmutableArray<ISymbol> ChainEndsOf(ISymbol head) => _chainEnds.GetOrAdd(head, ChainEnds.Of);
 
     /// <inheritdoc cref="FilledFlag"/>
-    public ImmutableArray<FilledFlag> FlagsOf(ISymbol owned) => _flags.GetOrAdd(owned, FilledFlag.Of);
+    public ImmutableArray<FilledFlag> FlagsOf(ISymbol owned, System.Func<SyntaxTree, SemanticModel> modelOf) => _flags.GetOrAdd(owned, field => FilledFlag.Of(field, modelOf));
 }

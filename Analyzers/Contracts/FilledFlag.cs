@@ -1,3 +1,4 @@
+using System;
 using System.Collections.Immutable;
 using System.Linq;
 using System.Threading;
@@ -20,7 +21,7 @@ namespace MemTrace.Analyzers.Contracts;
 internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnlyWitness, bool HasOtherStates)
 {
     /// <summary>The flags of an owned field.</summary>
-    public static ImmutableArray<FilledFlag> Of(ISymbol owned)
+    public static ImmutableArray<FilledFlag> Of(ISymbol owned, Func<SyntaxTree, SemanticModel> modelOf)
     {
         if (owned.Field is not { IsStatic: false, IsReadOnly: false, ContainingType: { } type } field)
             return ImmutableArray<FilledFlag>.Empty;
@@ -32,32 +33,36 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
             return ImmutableArray<FilledFlag>.Empty;
         var nodes = type.DeclaringSyntaxReferences.SelectMany(reference => reference.GetSyntax().DescendantNodes()).ToArray();
         var fills = writes.Select(write => write.Node).ToArray();
-        return flags.Select(flag => Of(flag, owned.Name, fills, nodes)).OfType<FilledFlag>().ToImmutableArray();
+        var calls = new PrivateCalls(type);
+        return flags.Select(flag => Of(flag, owned.Name, fills, nodes, calls, modelOf)).OfType<FilledFlag>().ToImmutableArray();
     }
 
     private static bool MaySay(IFieldSymbol flag, IFieldSymbol owned) =>
         flag is { IsStatic: false, IsReadOnly: false, IsConst: false } && !SymbolEqualityComparer.Default.Equals(flag, owned) &&
         (flag.AssociatedSymbol is IPropertySymbol { SetMethod: { } setter } ? setter.DeclaredAccessibility : flag.DeclaredAccessibility) == Accessibility.Private &&
-        (flag.Type.SpecialType == SpecialType.System_Boolean || flag.Type.TypeKind == TypeKind.Enum || flag.Type.IsReferenceType ||
+        (flag.Type.SpecialType == SpecialType.System_Boolean || flag.Type.TypeKind == TypeKind.Enum || flag.Type.IsReferenceType || FlagWrites.IsNullable(flag.Type) ||
          NumericTypes.IsNumeric(flag.Type) && owned.Type is not IArrayTypeSymbol);
 
-    private static FilledFlag? Of(IFieldSymbol flag, string owned, SyntaxNode[] fills, SyntaxNode[] nodes)
+    private static FilledFlag? Of(IFieldSymbol flag, string owned, SyntaxNode[] fills, SyntaxNode[] nodes, PrivateCalls calls, Func<SyntaxTree, SemanticModel> modelOf)
     {
-        var writes = FlagWrites.Of(flag, owned, CancellationToken.None);
+        var writes = FlagWrites.Of(flag, owned, calls, modelOf);
         if (writes is null)
             return null;
         var sets = writes.Where(write => write.IsSet).ToArray();
 
         // Of the states of an object one says that the field is filled, where the others come with its end.
-        var filling = sets.Where(set => fills.Any(fill => MemberOf(fill) == MemberOf(set.Node))).ToArray();
-        var isState = flag.Type.TypeKind == TypeKind.Enum && filling.Length > 0 && filling.Length < sets.Length && FlagWrites.ConstantOf(filling, flag.Type) is not null && sets.Except(filling).All(set => IsSurelyEmptiedWith(set.Node, owned));
+        var filling = sets.Where(IsFilling).ToArray();
+        var isState = flag.Type.TypeKind == TypeKind.Enum && filling.Length > 0 && filling.Length < sets.Length && FlagWrites.ConstantOf(filling) is not null && sets.Except(filling).All(set => IsSurelyEmptiedWith(set.Node, owned));
         if (isState)
             sets = filling;
-        var isFlag = sets.Length > 0 && (!NumericTypes.IsNumeric(flag.Type) || nodes.Any(node => IsComparedWithConstant(node, (flag.AssociatedSymbol ?? flag).Name))) &&
-                     fills.All(fill => sets.Any(set => IsAlongWith(set.Node, fill))) &&
-                     (flag.Type.TypeKind == TypeKind.Enum || NumericTypes.IsNumeric(flag.Type) || sets.All(set => fills.Any(fill => MemberOf(fill) == MemberOf(set.Node)))) &&
+        var isNumber = NumericTypes.IsNumeric(flag.Type) && !FlagWrites.IsNullable(flag.Type);
+        var isFlag = sets.Length > 0 && (!isNumber || nodes.Any(node => IsComparedWithConstant(node, (flag.AssociatedSymbol ?? flag).Name, modelOf))) &&
+                     fills.All(fill => calls.Always(fill, place => sets.SelectMany(set => calls.Leading(set.Node)).Any(set => IsAlongWith(set, place)))) &&
+                     (flag.Type.TypeKind == TypeKind.Enum || isNumber || sets.All(IsFilling)) &&
                      writes.Where(write => !write.IsSet).All(write => IsEmptiedWith(write.Node, flag, owned) && !fills.Any(fill => IsInOtherCase(write.Node, fill, owned)));
-        return isFlag ? new FilledFlag(flag, FlagWrites.ConstantOf(sets, flag.Type), flag.Type.SpecialType == SpecialType.System_Boolean || !nodes.Any(node => IsAskedForNull(node, owned)), isState) : null;
+        return isFlag ? new FilledFlag(flag, FlagWrites.ConstantOf(sets), flag.Type.SpecialType == SpecialType.System_Boolean || !nodes.Any(node => IsAskedForNull(node, owned)), isState) : null;
+
+        bool IsFilling(FlagWrite set) => calls.Always(set.Node, place => fills.SelectMany(fill => calls.Leading(fill)).Any(fill => MemberOf(fill) == MemberOf(place)));
     }
 
     private static bool IsAskedForNull(SyntaxNode node, string owned) => node switch
@@ -70,9 +75,10 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     };
 
     /// <summary>A number that is only compared with others, as a version is, says nothing.</summary>
-    private static bool IsComparedWithConstant(SyntaxNode node, string flag) =>
-        (node switch { BinaryExpressionSyntax { Bound: LiteralExpressionSyntax } comparison => comparison.Subject, SwitchStatementSyntax choice => choice.Expression, _ => null })
-        ?.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == flag) == true;
+    private static bool IsComparedWithConstant(SyntaxNode node, string flag, Func<SyntaxTree, SemanticModel> modelOf) =>
+        (node switch { BinaryExpressionSyntax comparison => comparison.Subject, SwitchStatementSyntax choice => choice.Expression, _ => null })
+        ?.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == flag) == true &&
+        (node is not BinaryExpressionSyntax { Bound: var bound } || FlagWrites.ConstantIn(bound, modelOf) is not null);
 
     /// <summary>Who takes the flag back looks at the field; a timer or a name that goes says less of it.</summary>
     private static bool IsEmptiedWith(SyntaxNode reset, IFieldSymbol flag, string owned) =>
@@ -94,6 +100,9 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     /// <summary>Code that fills the field comes by where the flag is set: in the same block, or before, in a condition or a statement around it.</summary>
     private static bool IsAlongWith(SyntaxNode set, SyntaxNode fill)
     {
+        // `_loading ??= LoadAsync()`
+        if (set.Contains(fill))
+            return true;
         var statement = set.FirstAncestorOrSelf<StatementSyntax>();
         while (statement?.Parent is BlockSyntax { Parent: BlockSyntax } inner && !inner.Contains(fill))
             statement = inner;

@@ -1,6 +1,6 @@
+using System;
 using System.Collections.Generic;
 using System.Linq;
-using System.Threading;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -11,26 +11,28 @@ namespace MemTrace.Analyzers.Contracts;
 /// <summary>A place that writes a flag.</summary>
 /// <param name="Node">The place.</param>
 /// <param name="IsSet">It makes it something else than false, zero or null; else it takes it back.</param>
-/// <param name="Value">What is written, where that is said.</param>
-internal readonly record struct FlagWrite(SyntaxNode Node, bool IsSet, ExpressionSyntax? Value);
+/// <param name="Constant">What is written, where that is a constant.</param>
+internal readonly record struct FlagWrite(SyntaxNode Node, bool IsSet, object? Constant);
 
 /// <summary>Where a type writes a member that is false, zero or null in the beginning, told by its syntax.</summary>
 internal static class FlagWrites
 {
     /// <param name="flag">The member.</param>
     /// <param name="measured">A field whose size counts as something: <c>Count = _page.Count;</c>.</param>
+    /// <param name="calls">The calls within its type.</param>
+    /// <param name="modelOf">Tells constants, however they are written.</param>
     /// <returns>Null where it may get any value.</returns>
-    public static IReadOnlyList<FlagWrite>? Of(IFieldSymbol flag, string measured, CancellationToken cancellationToken)
+    public static IReadOnlyList<FlagWrite>? Of(IFieldSymbol flag, string measured, PrivateCalls calls, Func<SyntaxTree, SemanticModel> modelOf)
     {
         var writes = new List<FlagWrite>();
-        foreach (var write in Writes.Of(flag.ContainingType, (flag.AssociatedSymbol ?? flag).Name, cancellationToken))
+        foreach (var write in calls.WritesOf((flag.AssociatedSymbol ?? flag).Name))
         {
             var isKnown = write.Kind switch
             {
-                WriteKind.Assigned => write.Node.IsKind(SyntaxKind.SimpleAssignmentExpression) && Add(write.Node, write.Value!),
+                WriteKind.Assigned => write.Node.Kind() is SyntaxKind.SimpleAssignmentExpression or SyntaxKind.CoalesceAssignmentExpression or SyntaxKind.InvocationExpression && Add(write.Node, write.Value!),
                 WriteKind.Raised or WriteKind.Lowered => AddStep(write.Node, write.Kind == WriteKind.Raised),
                 WriteKind.ByReference => AddExchange((ArgumentSyntax)write.Node),
-                WriteKind.Declared => IsDefault(write.Value!, flag.Type),
+                WriteKind.Declared => IsBeginning(write.Value!),
                 _ => false,
             };
             if (!isKnown)
@@ -41,10 +43,15 @@ internal static class FlagWrites
 
         bool Add(SyntaxNode at, ExpressionSyntax value)
         {
-            var isSet = !IsDefault(value, flag.Type);
-            writes.Add(new FlagWrite(at, isSet, value));
-            return !isSet || IsSomething(value, flag.Type, measured);
+            var (isSet, constant) = (!IsBeginning(value), ConstantIn(value, modelOf));
+            writes.Add(new FlagWrite(at, isSet, constant));
+            return !isSet || constant is not null || IsSomething(value, flag.Type, measured, modelOf);
         }
+
+        // Zero is something to a nullable number.
+        bool IsBeginning(ExpressionSyntax value) => ConstantIn(value, modelOf) is { } constant
+            ? constant is false or 0 or 0L or 0U or (byte)0 && !IsNullable(flag.Type)
+            : IsDefault(value, flag.Type);
 
         bool AddStep(SyntaxNode at, bool isRaised)
         {
@@ -69,17 +76,15 @@ internal static class FlagWrites
             : null;
 
     /// <summary>The one constant that is written; null where there are several, or none that is said.</summary>
-    public static object? ConstantOf(IReadOnlyList<FlagWrite> writes, ITypeSymbol type)
+    public static object? ConstantOf(IReadOnlyList<FlagWrite> writes) => writes.All(write => Equals(write.Constant, writes[0].Constant)) ? writes[0].Constant : null;
+
+    /// <summary>What a literal, the name of a constant or <c>(int)State.Running</c> stands for; null of any other value.</summary>
+    public static object? ConstantIn(ExpressionSyntax value, Func<SyntaxTree, SemanticModel> modelOf) => value switch
     {
-        if (writes[0].Value is not { } first || writes.Any(write => write.Value?.IsEquivalentTo(first) != true))
-            return null;
-        return first switch
-        {
-            LiteralExpressionSyntax literal => literal.Token.Value,
-            MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } when type.TypeKind == TypeKind.Enum => (type.GetMembers(name)[0] as IFieldSymbol)?.ConstantValue,
-            _ => null,
-        };
-    }
+        LiteralExpressionSyntax { RawKind: not (int)SyntaxKind.DefaultLiteralExpression } literal => literal.Token.Value,
+        IdentifierNameSyntax or MemberAccessExpressionSyntax or CastExpressionSyntax or ParenthesizedExpressionSyntax => modelOf(value.SyntaxTree).GetConstantValue(value).Value,
+        _ => null,
+    };
 
     /// <summary>False, zero, null, or the first member of an enumeration.</summary>
     public static bool IsDefault(ExpressionSyntax value, ITypeSymbol? type) => value switch
@@ -88,20 +93,21 @@ internal static class FlagWrites
         DefaultExpressionSyntax => true,
         PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression, Operand: var forgiven } => IsDefault(forgiven, type),
         AssignmentExpressionSyntax { Right: var last } => IsDefault(last, type),
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } when type?.TypeKind == TypeKind.Enum => IsMember(type, name, isFirst: true),
+        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } when type?.TypeKind == TypeKind.Enum => IsFirst(type, name),
         _ => false,
     };
 
-    private static bool IsSomething(ExpressionSyntax value, ITypeSymbol type, string measured) => value switch
+    private static bool IsSomething(ExpressionSyntax value, ITypeSymbol type, string measured, Func<SyntaxTree, SemanticModel> modelOf) => value switch
     {
-        LiteralExpressionSyntax => true,
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } when type.TypeKind == TypeKind.Enum => IsMember(type, name, isFirst: false),
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" or "TotalBytes" } size => MemberNames.WrittenIn(size.Expression) == measured,
-        BaseObjectCreationExpressionSyntax => type.IsReferenceType,
-        InvocationExpressionSyntax => type.IsReferenceType,
-        _ => false,
+        MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" or "TotalBytes" } size when MemberNames.WrittenIn(size.Expression) == measured => true,
+        BaseObjectCreationExpressionSyntax or InvocationExpressionSyntax when type.IsReferenceType => true,
+        _ when IsNullable(type) => modelOf(value.SyntaxTree).GetTypeInfo(value).Type is { IsValueType: true } given && !IsNullable(given),
+        _ => type.IsReferenceType && modelOf(value.SyntaxTree).GetSymbolInfo(value).Symbol is IParameterSymbol { NullableAnnotation: NullableAnnotation.NotAnnotated },
     };
 
-    private static bool IsMember(ITypeSymbol enumeration, string name, bool isFirst) =>
-        enumeration.GetMembers(name).OfType<IFieldSymbol>().FirstOrDefault() is { HasConstantValue: true } member && System.Convert.ToDecimal(member.ConstantValue, System.Globalization.CultureInfo.InvariantCulture) == 0 == isFirst;
+    /// <summary>It begins as null, though it is a value.</summary>
+    public static bool IsNullable(ITypeSymbol type) => type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T;
+
+    private static bool IsFirst(ITypeSymbol enumeration, string name) =>
+        enumeration.GetMembers(name).OfType<IFieldSymbol>().FirstOrDefault() is { HasConstantValue: true } member && Convert.ToDecimal(member.ConstantValue, System.Globalization.CultureInfo.InvariantCulture) == 0;
 }

@@ -87,11 +87,12 @@ internal sealed partial class OwnerAnalysis
         var ofDisposal = CalledMembers.From([method], type, context.CancellationToken);
         var methods = type.GetMembers().OfType<IMethodSymbol>().ToArray();
         var called = CalledMembers.From(methods, type, context.CancellationToken);
+        var sets = new PrivateCalls(type).WritesOf(CapturedParameters.NameOf(flag)).Where(write => IsSet(write) && MayLeadTo(open, flag, write)).ToArray();
 
         // Private code that is called does what it does for its callers.
         return methods.Any(other => !SymbolEqualityComparer.Default.Equals(other, method) && other.MethodKind != MethodKind.Constructor && !ofDisposal.Contains(other.Name) &&
             !(other.DeclaredAccessibility == Accessibility.Private && called.Contains(other.Name)) &&
-            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sources.SelectMany(source => Writes.In(source, CapturedParameters.NameOf(flag))).Any(write => IsSet(write) && MayLeadTo(open, flag, write)) &&
+            CalledMembers.Reached([other], type, context.CancellationToken).ToArray() is var sources && sets.Any(write => sources.Any(source => source.Contains(write.Node))) &&
             (sources.Any(source => Mentions(source, member)) ? IsLeftUndone(type, other, flag, member, set) : !IsHelperOfWhoHas(type, other, member)));
     }
 

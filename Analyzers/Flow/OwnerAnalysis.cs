@@ -95,20 +95,26 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
     /// <summary>An override, or a member that hides another, does what the member it replaces does for the fields of the base: <c>base.Dispose()</c>, or the same itself.</summary>
     private IEnumerable<Finding> CheckInherited(INamedTypeSymbol type, ISymbol[] inherited)
     {
-        foreach (var member in DisposingMembers(type).Where(m => SymbolEqualityComparer.Default.Equals(m.ContainingType, type)))
+        foreach (var member in DisposingMembers(type))
         {
-            if ((member.OverriddenMethod ?? DisposingMembers(type.BaseType!).FirstOrDefault(hidden => IsNamed(member, hidden.Name))) is not { IsAbstract: false, DeclaringSyntaxReferences.Length: > 0 } replaced ||
+            var isOwn = SymbolEqualityComparer.Default.Equals(member.ContainingType, type);
+            var replaced = !isOwn ? member : member.OverriddenMethod ?? DisposingMembers(type.BaseType!).FirstOrDefault(hidden => IsNamed(member, hidden.Name));
+            if ((isOwn ? member : HookOf(member)) is not { } changed || replaced is not { IsAbstract: false, DeclaringSyntaxReferences.Length: > 0 } ||
                 ResultOf(type.BaseType!, replaced, inherited) is not { } before || ResultOf(type, member, inherited) is not { } now)
             {
                 continue;
             }
 
             foreach (var field in inherited.Where(f => before[f] == Discharge.Always && now[f] != Discharge.Always))
-                yield return NotDischarged(field, type, member.Locations[0], $"on every path of `{MemberNames.LastPart(member.Name)}`");
+                yield return NotDischarged(field, type, changed.Locations[0], $"on every path of `{MemberNames.LastPart(changed.Name)}`");
         }
 
         foreach (var finding in CheckLeft(type, inherited))
             yield return finding;
+
+        // What an inherited disposal calls: `protected override void OnClose()`.
+        IMethodSymbol? HookOf(IMethodSymbol disposal) => CalledMembers.From([disposal], type, context.CancellationToken)
+            .SelectMany(name => type.GetMembers(name)).OfType<IMethodSymbol>().FirstOrDefault(own => own.OverriddenMethod is { IsAbstract: false });
     }
 
     /// <param name="where">Completes the sentence: <c>on every path of `Dispose`</c>.</param>

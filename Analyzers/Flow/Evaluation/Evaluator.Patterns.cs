@@ -87,7 +87,7 @@ internal sealed partial class Evaluator
         foreach (var subpattern in recursive.PropertySubpatterns)
         {
             // A marked property is read, and makes its copy, only where everything before it matched; so runs the code of one that is followed, or of a `Lazy`.
-            if (subpattern.Member is IPropertyReferenceOperation { Property: { } read } && (Contracts.For(read).Tracks is not null || IsReadThrough(read, value) || read is { Name: "Value", ContainingType.Name: "Lazy" }))
+            if (subpattern.Member is IPropertyReferenceOperation { Property: { } read } && (Contracts.For(read).Tracks is not null || ActsBy(Contracts.For(read.GetMethod)) || IsReadThrough(read, value) || read is { Name: "Value", ContainingType.Name: "Lazy" }))
             {
                 if (!Choose(result) || S.IsDead)
                     return Value.False;
@@ -104,6 +104,8 @@ internal sealed partial class Evaluator
     {
         switch (subpattern.Member)
         {
+            case IPropertyReferenceOperation { Property.GetMethod: { } getter } property when ActsBy(Contracts.For(getter)):
+                return CallByContract(getter, property, value, [], property.Property.Type);
             case IPropertyReferenceOperation property when Contracts.For(property.Property).Tracks is { } tracks:
                 return Acquire(property.Property.Type, tracks, property, property.Property, place: subpattern.Syntax);
             case IPropertyReferenceOperation property:

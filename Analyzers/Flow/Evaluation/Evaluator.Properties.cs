@@ -92,7 +92,8 @@ internal sealed partial class Evaluator
     private bool StoreByContract(IPropertyReferenceOperation indexer, Value value, IOperation at)
     {
         if (Contracts.For(indexer.Property).Owns is not { } owns)
-            return ActsBy(Contracts.For(indexer.Property.SetMethod)) && SetByContract(indexer.Property, EvaluateEach(indexer.Arguments.Select(argument => argument.Value).Prepend(indexer.Instance!))[0], value, at);
+            return ActsBy(Contracts.For(indexer.Property.SetMethod)) && EvaluateEach(indexer.Arguments.Select(argument => argument.Value).Prepend(indexer.Instance!)) is var parts &&
+                   SetByContract(indexer.Property, parts[0], value, at, [.. indexer.Arguments.Select((index, i) => new Passed(index.Parameter?.Ordinal ?? 0, parts[i + 1], index))]);
         if (indexer.Property.SetMethod is { } setter && IsOwnSetter(setter) && HasBody(setter))
             return false;
         Evaluate(indexer.Instance);
@@ -116,11 +117,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>Calls a setter that is marked, or whose value is; false of any other.</summary>
-    private bool SetByContract(IPropertySymbol property, Value? instance, Value value, IOperation at)
+    private bool SetByContract(IPropertySymbol property, Value? instance, Value value, IOperation at, params Passed[] indexes)
     {
         if (property.SetMethod is not { } setter || !ActsBy(Contracts.For(setter)))
             return false;
-        CallByContract(setter, at, instance, [new Passed(setter.Parameters.Length - 1, value, at is IAssignmentOperation { Value: var passed } ? passed : at)], setter.ReturnType);
+        CallByContract(setter, at, instance, [.. indexes, new Passed(setter.Parameters.Length - 1, value, at is IAssignmentOperation { Value: var passed } ? passed : at)], setter.ReturnType);
         return true;
     }
 
@@ -163,10 +164,10 @@ internal sealed partial class Evaluator
         AssignMember(instance, property, property.Type, value, at);
     }
 
-    /// <summary>To its own type an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
+    /// <summary>To its own type, and to those that derive from it, an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
         property.BackingField is not null && property is { IsVirtual: false, IsOverride: false } && (property.SetMethod is not { } setter || !HasBody(setter)) &&
-        new[] { Frame.Root, Frame }.Any(code => SymbolEqualityComparer.Default.Equals(code.Owner.ContainingType?.OriginalDefinition, property.ContainingType.OriginalDefinition));
+        new[] { Frame.Root, Frame }.Any(code => code.Owner.ContainingType is { } type && IsOwn(property, type));
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>

@@ -35,8 +35,18 @@ internal sealed partial class Evaluator
         var place = parameter.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) ?? frame.Graph.OriginalOperation.Syntax;
         var identifier = place is ParameterSyntax { Identifier: var token } ? token.GetLocation() : place.GetLocation();
         return Make(
-            Context.Shapes.OfMarked(parameter.Type),
+            Context.Shapes.OfMarked(CastTypeOf(parameter, frame) ?? parameter.Type),
             new Source(SiteKind.OwnedParameter, place, identifier, string.Empty, owned, parameter), "owned", isMany: false);
+    }
+
+    /// <summary><c>var lease = (Lease)state;</c>: the one type that the body casts a parameter to, and does not ask for, is what that is.</summary>
+    private ITypeSymbol? CastTypeOf(IParameterSymbol parameter, Frame frame)
+    {
+        if (parameter.Type is not ({ SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.Interface }))
+            return null;
+        var uses = Locals.NamesIn(frame.Graph.OriginalOperation.Syntax, parameter.Name).Select(name => name.Parent as CastExpressionSyntax).ToArray();
+        return uses is [{ } first, ..] && uses.All(cast => cast?.Type.IsEquivalentTo(first.Type) == true) && !PathCondition.Of(first).Any() &&
+               Context.Graphs.ModelOf(first.SyntaxTree).GetTypeInfo(first.Type, Context.CancellationToken).Type is { } cast && Context.Shapes.Of(cast).HasCopies ? cast : null;
     }
 
     /// <summary>The state in which a root begins: owned parameters are copies to be discharged, the others are somebody else's.</summary>
@@ -319,17 +329,26 @@ internal sealed partial class Evaluator
         foreach (var kept in S.Variables.Where(variable => !variable.Key.Equals(Variable.Result(frame))).SelectMany(variable => ReadsIn(variable.Value)).ToArray())
             NoteReadTooLate(kept, (SyntaxNode)kept.Data!);
         NoteHandlers(frame);
+        foreach (var output in frame.Method is { } member && !IsPrivate(member) ? member.Parameters.Where(parameter => parameter.RefKind == RefKind.Out) : [])
+        {
+            if (ReleasedWithin(S.Get(Variable.Of(output))) is { } left && !IsRefused(frame) && Writes.In(frame.Graph.OriginalOperation.Syntax, output.Name).LastOrDefault().Node is { } written)
+                Verdict.Note(Verdict.Of(left.Site).UsedAfterRelease, written.GetLocation(), S.Path, MemoryPortion.All, string.Empty);
+        }
+
         if (frame.Method is not { } method || S.LeftAt is not { } returned || S.Get(Variable.Result(frame)) is not { } result)
             return;
         foreach (var running in ReadsIn(result))
             NoteReadTooLate(running, returned);
         if (IsPrivate(method))
             return;
-        if (ReleasedIn(result) is { } copy)
+        if (ReleasedWithin(result) is { } copy)
             Verdict.Note(Verdict.Of(copy.Site).UsedAfterRelease, returned.GetLocation(), S.Path, MemoryPortion.All, string.Empty);
         else if (frame.Graph.Blocks.Select(block => block.BranchValue).FirstOrDefault(value => value?.Syntax == returned) is { } at)
             NoteRunLater(result, at);
     }
+
+    /// <summary>The member answers that nothing comes out.</summary>
+    private bool IsRefused(Frame frame) => S.Get(Variable.Result(frame)) is { } answer && frame.Method!.ReturnType.SpecialType == SpecialType.System_Boolean && Assumptions.Decide(S, answer) != true;
 
     /// <summary>The exits of a root, once its <c>out</c> parameters have handed over.</summary>
     public List<State> HandOutOutputs(Frame frame, IEnumerable<State> exits)

@@ -53,7 +53,7 @@ internal sealed partial class Evaluator
         var contract = Contracts.For(member);
         if (contract.Bytes is { } bytes && (instance is not null))
             return BytesOf(instance, bytes, member, at);
-        if (IsVolatile(member) && !IsAsBefore(instance, member))
+        if (IsVolatile(member) && contract.Owns is null && !Context.Shapes.Of(type).HasCopies && !IsAsBefore(instance, member))
             return ReadFilledFlag(instance, member, at) ?? ReadSettling(instance, member, at) ?? Unknown(at);
         if (member is { IsStatic: true, Name: "Empty" } && IsImmutable(member.ContainingType) && IsSystem(member.ContainingType))
             return MakeContainer(at.Syntax, Array.Empty<Value>());

@@ -57,12 +57,8 @@ internal abstract class Value : IEquatable<Value>
     /// <summary>Calls <paramref name="visit"/> for the value and everything inside it.</summary>
     public virtual void Visit(Action<Value> visit) => visit(this);
 
-    public bool Contains(Func<Value, bool> predicate)
-    {
-        var found = false;
-        Visit(part => found |= predicate(part));
-        return found;
-    }
+    /// <summary>The value, or something inside it, is such a one.</summary>
+    public virtual bool Contains(Func<Value, bool> predicate) => predicate(this);
 
     protected static int Combine(int left, int right) => unchecked((left * 16777619) ^ right);
 }
@@ -352,6 +348,19 @@ internal sealed class TermValue : Value
         visit(this);
         foreach (var argument in Arguments)
             argument.Visit(visit);
+    }
+
+    public override bool Contains(Func<Value, bool> predicate)
+    {
+        if (predicate(this))
+            return true;
+        foreach (var argument in Arguments)
+        {
+            if (argument.Contains(predicate))
+                return true;
+        }
+
+        return false;
     }
 
     public override string ToString() => $"{Kind}({Data}; {string.Join(", ", Arguments)})";

@@ -325,7 +325,7 @@ internal sealed partial class Evaluator
                     Release(argument.Value, at);
             }
 
-            if (part.Owns is { } owns && Holds(owns))
+            if (part.Owns is { } owns && Holds(owns) && !KeepInBase(method, receiver, argument, at))
                 Move(Enumerated(argument.Value, at), owns.Portion, location);
             if (part.Reports is null && !part.Releases && part.Owns is null && !part.Shares)
                 Use(argument.Value, argument.Operation);

@@ -34,7 +34,9 @@ internal sealed partial class Evaluator
         callee is { Call: { } call, Body.IsIterator: false } and ({ Method.IsAsync: true } or { StartsApart: true }) && !IsAwaitedAtOnce(call);
 
     /// <summary>Who looks at the end of the callee's task, beside the code that calls it or further out.</summary>
-    private static TaskWatch WatchOf(Frame callee) => !GoesOnAsTask(callee) ? TaskWatch.None : callee.Watch ??= callee.Caller!.PlacesLeadingTo(callee.Call!.Syntax).Max(TaskWatches.Of);
+    private static TaskWatch WatchOf(Frame callee) => !GoesOnAsTask(callee) ? TaskWatch.None : callee.Watch ??= WatchOf(callee.Caller!, callee.Call!);
+
+    private static TaskWatch WatchOf(Frame starter, IOperation start) => starter.PlacesLeadingTo(start.Syntax).Max(TaskWatches.Of);
 
     /// <summary>What the call gives whose body was left by the exception; null where that leaves the call.</summary>
     private Value? AsFault(Frame callee, State state, Thrown thrown)
@@ -63,8 +65,8 @@ internal sealed partial class Evaluator
         callee.Method is { IsAsync: true, ReturnsVoid: false } ? FailedTask(thrown, callee.Call!) : Fault(thrown, callee.Call!);
 
     /// <summary>Where the ways on which a task fails are paths of their own, it succeeds on the others.</summary>
-    private static Value AsSuccess(Value? task, Frame callee) =>
-        task is TermValue { Kind: TermKind.Task, Data: null } known ? new TermValue(TermKind.Task, null, known.Arguments.Add(new TermValue(TermKind.Success, callee.Call!.Syntax.SpanStart))) : task ?? Value.Null;
+    private static Value AsSuccess(Value? task, IOperation start) =>
+        task is TermValue { Kind: TermKind.Task, Data: null } known ? new TermValue(TermKind.Task, null, known.Arguments.Add(new TermValue(TermKind.Success, start.Syntax.SpanStart))) : task ?? Value.Null;
 
     /// <summary><c>await Task.WhenAll(query)</c> starts all tasks of the query first.</summary>
     private static bool IsAwaitedAtOnce(IOperation call) => call is not IInvocationOperation { TargetMethod.Name: "WhenAll" or "WhenAny" } && call.Parent switch

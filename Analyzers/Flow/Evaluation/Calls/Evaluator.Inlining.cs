@@ -40,11 +40,11 @@ internal sealed partial class Evaluator
         type is { TypeKind: TypeKind.Struct, IsReadOnly: true, DeclaringSyntaxReferences.IsEmpty: false } && !Context.Shapes.Of(type).HasCopies &&
         FieldsOf(type).Where(field => !field.IsStatic).ToArray() is { Length: > 0 } fields && fields.All(field => IsNumeric(field.Type));
 
-    private static bool IsOwn(IMethodSymbol method, INamedTypeSymbol owner)
+    private static bool IsOwn(ISymbol member, INamedTypeSymbol owner)
     {
         for (var type = owner; type is not null; type = type.BaseType)
         {
-            if (SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, method.ContainingType.OriginalDefinition))
+            if (SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, member.ContainingType.OriginalDefinition))
                 return true;
         }
 
@@ -243,7 +243,7 @@ internal sealed partial class Evaluator
             left.ForEach(LoosenElements);
         var failed = LeaveThrown(frame, result, before, arguments);
         if (WatchOf(frame) != TaskWatch.None || (Context.Options.AllExceptions && isWorker))
-            left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)), frame)));
+            left.ForEach(state => state.Set(Variable.Result(frame), AsSuccess(state.Get(Variable.Result(frame)), frame.Call!)));
         foreach (var state in Merged(left, MaximumExits, frame, "left").Concat(Merged(failed, MaximumExits, frame, "failed")))
         {
             var value = state.Get(Variable.Result(frame)) ?? Unknown(frame.Call!);

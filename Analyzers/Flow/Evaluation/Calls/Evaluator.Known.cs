@@ -214,7 +214,10 @@ internal sealed partial class Evaluator
                     return null;
                 if (result is not TermValue { Kind: TermKind.Task })
                     Depart(result);
-                return AsStarted(method.Name == "Run" ? AsTask(result) : new TermValue(TermKind.Task, null, result), call);
+                var started = method.Name == "Run" ? AsTask(result) : new TermValue(TermKind.Task, null, result);
+                return AsStarted(values.Length == 1 && result is not TermValue { Kind: TermKind.Task or TermKind.Fault } && WatchOf(Frame, call) != TaskWatch.None ? AsSuccess(started, call) : started, call);
+            case "WaitAny" when values.Length == 1 && S.Object<ContainerObject>(values[0]) is { Acquires: null } && ReadsIn(values[0]).Count == 0:
+                return Unknown(call);
             case "ContinueWith" when receiver is not null && values.Length > 0:
                 return Continue(call, receiver, values);
             case "Start" or "RunSynchronously":

@@ -19,6 +19,7 @@ internal sealed partial class Evaluator
         {
             foreach (var passed in argument.Operation is IArgumentOperation { Parameter.IsParams: true, Value.IsImplicit: true } && S.Object<ContainerObject>(argument.Value) is { IsExact: true } listed ? listed.AllItems : [argument.Value])
                 Use(passed, argument.Operation);
+            UseWithin(argument);
             NoteRunLater(argument.Value, argument.Operation, method);
             if (IsSystem(method.ContainingType) && TypeShapes.SequenceElement(method.ContainingType) is not null)
                 LeaveToCallers(receiver, argument.Value);

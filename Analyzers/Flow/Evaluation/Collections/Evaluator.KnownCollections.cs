@@ -57,6 +57,9 @@ internal sealed partial class Evaluator
             values = values.Skip(1).Prepend(ByParts(values[0], call)).ToArray();
         if (HoldsKeys(target, method.ContainingType) && KnownByCopies(call, method, container, values) is { } byCopies)
             return byCopies;
+        // What is sent somebody else will look at.
+        if (method.Name is "WriteAsync" or "TryWrite" or "SetResult" or "TrySetResult" or "Post" or "SendAsync" && container.Owner is null && ReleasedWithin(values.FirstOrDefault()) is { } sent)
+            Use(new ReferenceValue(sent.Id), call);
         Value Result(Value value) => isAwaited ? new TermValue(TermKind.Task, null, value) : value;
         switch (method.Name)
         {
@@ -194,6 +197,10 @@ internal sealed partial class Evaluator
                 return IndexFound(call, target, values[values.Length - 1]);
             case "IndexOf" or "LastIndexOf" when values.Length > 0 && values[0].Equals(Value.Null):
                 return IndexFound(call, target, Value.Null);
+            case "IndexOf" when values is [var sought] && container.Items.Contains(sought) && CopiesIn(sought) is [{ IsMany: false }]:
+                var position = new TermValue(TermKind.KeyOf, null, sought);
+                S.Learn(position, S.FactOf(position) with { Minimum = 0 });
+                return position;
             case "Exists" or "TrueForAll" when values.Length > 0 && IsClosure(values[values.Length - 1]):
                 return OneByOne(call, target, values[values.Length - 1]);
             case "ConvertAll" when values.Length == 1 && values[0] is TermValue { Kind: TermKind.Closure }:

@@ -34,7 +34,7 @@ internal sealed partial class Evaluator
             NoteReportedCount(number);
             NoteConstant(value, at);
             NoteTotalOfCall(number);
-            if (value is UnknownValue or TermValue && _parameterOrigins.TryGetValue(value, out var parameter))
+            if (value is UnknownValue or TermValue && _parameterOrigins.TryGetValue(value is TermValue { Kind: TermKind.Member, Data: ISymbol size, Arguments: [var measured] } && Contracts.For(size).Bytes is not null ? measured : value, out var parameter))
                 NoteBorrowedReport(parameter, at);
             if (value.Contains(v => v is TermValue { Kind: TermKind.Member, Data: ISymbol member } && Contracts.For(member).Bytes is not null))
                 NoteOthersAmount(at, -1);

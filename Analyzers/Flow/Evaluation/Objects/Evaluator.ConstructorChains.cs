@@ -1,5 +1,6 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -27,6 +28,24 @@ internal sealed partial class Evaluator
     private bool MayReportItself(IMethodSymbol constructor) =>
         SyntaxOf(constructor, Context.CancellationToken) is ConstructorDeclarationSyntax { Initializer: null } && constructor.ContainingType.BaseType?.InstanceConstructors.All(inherited => Contracts.For(inherited).Tracks is null) != false &&
         Context.Graphs.Of(constructor, Context.CancellationToken)?.Callees.Any(callee => Contracts.For(callee).Reports) == true;
+
+    /// <summary><c>: base(cache.Take())</c>: what that stores in an owned field is lost with the object, where its constructor throws after that. False of any other call.</summary>
+    private bool KeepInBase(IMethodSymbol called, Value? receiver, Passed argument, IOperation at)
+    {
+        if (called.MethodKind != MethodKind.Constructor || !Value.This.Equals(receiver) || SyntaxOf(called, Context.CancellationToken) is not { } source)
+            return false;
+        var parameter = called.Parameters[argument.Ordinal];
+        var owned = Contracts.For(called).Parameter(parameter.Ordinal).Owns;
+        if (OwnedFieldsOf(called.ContainingType).Select(Storing).FirstOrDefault(field => Contracts.For(field).Owns?.Portion == owned?.Portion &&
+                Writes.In(source, field.Name).Any(write => MemberNames.WrittenIn(write.Value) == parameter.Name)) is not { } keeping)
+        {
+            return false;
+        }
+
+        S.Set(Variable.Of(receiver, keeping), Value.Null);
+        AssignMember(receiver, keeping, keeping.HeldType(), Enumerated(argument.Value, at), at);
+        return true;
+    }
 
     private static Variable ThisOf(Frame frame) => new(frame, "this");
 

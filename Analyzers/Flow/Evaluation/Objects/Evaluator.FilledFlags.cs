@@ -21,7 +21,7 @@ internal sealed partial class Evaluator
             return Array.Empty<(ISymbol, FilledFlag)>();
         if (!_filled.TryGetValue(member, out var filled))
         {
-            filled = FieldsOf(member.ContainingType).Select(Storing).Where(field => Contracts.For(field).Owns is not null).SelectMany(field => Contracts.FillFields.FlagsOf(field).Select(flag => (Owned: field, Flag: flag)))
+            filled = FieldsOf(member.ContainingType).Select(Storing).Where(field => Contracts.For(field).Owns is not null).SelectMany(field => Contracts.FillFields.FlagsOf(field, Context.Graphs.ModelOf).Select(flag => (Owned: field, Flag: flag)))
                 .Where(found => SymbolEqualityComparer.Default.Equals(Storing(found.Flag.Field), member)).ToArray();
             _filled.Add(member, filled);
         }
@@ -98,7 +98,7 @@ internal sealed partial class Evaluator
         if (flag.SetTo is { } constant)
             return Constant(constant);
         var set = new UnknownValue(Ids.Of(null, flag.Field, "set"));
-        S.Learn(set, flag.Field.Type.IsReferenceType ? Fact.Nothing with { IsNull = false } : Fact.Nothing.Excluding(Value.Zero) with { Minimum = IsNumeric(flag.Field.Type) ? 1 : long.MinValue });
+        S.Learn(set, flag.Field.Type.IsReferenceType || FlagWrites.IsNullable(flag.Field.Type) ? Fact.Nothing with { IsNull = false } : Fact.Nothing.Excluding(Value.Zero) with { Minimum = IsNumeric(flag.Field.Type) ? 1 : long.MinValue });
         return set;
     }
 

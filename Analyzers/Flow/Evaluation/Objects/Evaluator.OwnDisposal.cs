@@ -18,7 +18,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>An owner's own disposal is its release, <c>catch { Dispose(); throw; }</c>, and does not fail either.</summary>
-    private bool DisposesOwner(IMethodSymbol method, Value? receiver) => Value.This.Equals(receiver) && IsDisposal(method) && !Frame.Root.FollowsDisposal && OwnedFieldsOf(method.ContainingType).Any();
+    private bool DisposesOwner(IMethodSymbol method, Value? receiver) => Value.This.Equals(receiver) && IsDisposal(method) && !Frame.Root.FollowsDisposal && OwnedFieldsOf(TypeDisposedBy(method, receiver)).Any();
+
+    /// <summary>A disposal that the object has inherited comes to what it overrides, and so to its own fields.</summary>
+    private INamedTypeSymbol TypeDisposedBy(IMethodSymbol disposal, Value? receiver) =>
+        Value.This.Equals(receiver) && disposal.Parameters.IsEmpty && Frame.Root.Owner.ContainingType is { } own && IsOwn(disposal, own) ? own : disposal.ContainingType;
 
     /// <summary>The one copy in an owned member after a disposal that releases it by name; null where that is not known of it.</summary>
     private CopyObject? AsReleasedBy(IMethodSymbol disposal, ISymbol owned, CopyObject copy) =>

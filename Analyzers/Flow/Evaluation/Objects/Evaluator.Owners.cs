@@ -63,7 +63,7 @@ internal sealed partial class Evaluator
         var reports = contract.ReportsReceiver is { When: null, Portion: MemoryPortion.All };
         if (!reports && !(contract == MemberContract.None && IsDisposal(method)))
             return;
-        foreach (var field in OwnedFieldsOf(method.ContainingType))
+        foreach (var field in OwnedFieldsOf(call.Instance?.Syntax is BaseExpressionSyntax || reports ? method.ContainingType : TypeDisposedBy(method, owner)))
             DischargeMember(owner, Storing(field), field, reports, call, disposal: method);
     }
 

@@ -111,6 +111,25 @@ internal sealed partial class Evaluator
             NoteMeanwhile(copy);
     }
 
+    /// <summary>Code elsewhere is given a message or collection for the sake of the copies in it: <c>applier.Apply(leases)</c>.</summary>
+    private void UseWithin(Passed argument)
+    {
+        if (argument.Operation is IArgumentOperation { Parameter: { } parameter } && Context.Shapes.Of(parameter.OriginalDefinition.Type).HasCopies && !IsSystem(parameter.ContainingType) &&
+            ReleasedWithin(argument.Value) is { } copy)
+        {
+            Use(new ReferenceValue(copy.Id), argument.Operation);
+        }
+    }
+
+    /// <summary>A released copy that the value is, or surely has among its parts or elements.</summary>
+    private CopyObject? ReleasedWithin(Value? value) => ReleasedIn(value) ?? value switch
+    {
+        TermValue { Kind: TermKind.Tuple or TermKind.Task } parts => parts.Arguments.Select(ReleasedWithin).FirstOrDefault(copy => copy is not null),
+        ReferenceValue when S.Object<ContainerObject>(value) is { IsEmpty: not true } all && (all.IsExact || all.AllItems.All(item => ReleasedIn(item) is not null)) =>
+            all.AllItems.Select(ReleasedIn).FirstOrDefault(copy => copy is not null),
+        _ => null,
+    };
+
     /// <summary>
     /// The copy that the value is, or is a view of, as a span, a slice or a query that is not run yet. Entries that were taken out of it stay, and so do their indexes.
     /// </summary>
