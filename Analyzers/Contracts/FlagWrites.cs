@@ -102,7 +102,7 @@ internal static class FlagWrites
         MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" or "TotalBytes" } size when MemberNames.WrittenIn(size.Expression) == measured => true,
         BaseObjectCreationExpressionSyntax or InvocationExpressionSyntax when type.IsReferenceType => true,
         _ when IsNullable(type) => modelOf(value.SyntaxTree).GetTypeInfo(value).Type is { IsValueType: true } given && !IsNullable(given),
-        _ => type.IsReferenceType && modelOf(value.SyntaxTree).GetSymbolInfo(value).Symbol is IParameterSymbol { NullableAnnotation: NullableAnnotation.NotAnnotated },
+        _ => type.IsReferenceType && value.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is null && modelOf(value.SyntaxTree).GetSymbolInfo(value).Symbol is IParameterSymbol { NullableAnnotation: NullableAnnotation.NotAnnotated },
     };
 
     /// <summary>It begins as null, though it is a value.</summary>

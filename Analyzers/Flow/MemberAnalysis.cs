@@ -98,6 +98,7 @@ internal sealed class MemberAnalysis(AnalysisContext context)
                     FollowSamples(evaluator, frame, entries, verdict);
                 if (verdict.LosesContents && frame.Method is { } callee && (_runInPlace.Contains(callee) || callee is { MethodKind: MethodKind.PropertySet, DeclaredAccessibility: Accessibility.Private } || callers.AreAllFollowed(callee)))
                     verdict.ForgetLostContents(callers.GoesOnAlone(callee), new MarkedCallees(context).LostBy(callee));
+                ForgetImpossible(frame, verdict);
                 var found = new FindingWriter(context, frame).Write(verdict).ToImmutableArray();
                 _lost.Note(frame, verdict, found);
                 if (verdict.IsLeftToCallers)
@@ -131,6 +132,19 @@ internal sealed class MemberAnalysis(AnalysisContext context)
         }
 
         return new Evaluator(context, new Verdict(), new Identities());
+    }
+
+    /// <summary>A member by itself begins with any flags and full fields. What it does wrong in no stage that its object can be in, it does not do.</summary>
+    private void ForgetImpossible(Frame frame, Verdict verdict)
+    {
+        if (frame.Method is not { } method)
+            return;
+        if (verdict.LosesContents && NeverShows(record => record.Losses.Count > 0))
+            verdict.ForgetLostContents(goesOnAlone: false);
+        foreach (var (_, record) in verdict.Records.Where(seen => seen.Site.Kind == SiteKind.OwnedField && seen.Record.ReleasedUnreported.Count > 0 && NeverShows(record => record.ReleasedUnreported.Count > 0)))
+            record.ReleasedUnreported.Clear();
+
+        bool NeverShows(Func<SiteRecord, bool> fault) => Life.Of(context, method.ContainingType)?.NeverShows(method, fault) == true;
     }
 
     /// <summary>Follows some paths of the root once more, each by itself: a fault that they show is added to what the joined paths have shown.</summary>

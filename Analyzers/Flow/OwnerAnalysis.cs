@@ -180,13 +180,18 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         var frame = new Frame(method, method, body, null, null) { FollowsDisposal = true, OwnerType = type };
         try
         {
-            var isFlagged = method.Name == "Dispose" && method.Parameters.Length == 1 && method.Parameters[0].Type.SpecialType == SpecialType.System_Boolean;
-            var entry = evaluator.Enter(frame, isFlagged ? Value.True : null);
+            var entry = evaluator.EnterDisposing(frame);
             var first = entry.Clone();
-            JudgeAll(entry, owned);
+            var isPlain = JudgeAll(entry, owned);
             var doubtful = owned.Where(member => results[member] == Discharge.Sometimes).ToArray();
             if (doubtful.Length > 0 && (new FirstDisposal(context, type, method, identities).Begin(first) | SettingsOf(type).Begin(first)))
                 JudgeAll(first, doubtful);
+            foreach (var member in half is null && !isPlain && Evaluator.IsDisposal(method) ? owned : [])
+            {
+                if (Life.Of(context, type)?.Discharges(method, member) is { } isDischarged)
+                    results[member] = isDischarged ? Discharge.Always : results[member] == Discharge.Never ? Discharge.Never : Discharge.Sometimes;
+            }
+
             return results;
         }
         catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
@@ -194,7 +199,8 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
             return null;
         }
 
-        void JudgeAll(State begin, ISymbol[] members)
+        // True where every way discharges every field.
+        bool JudgeAll(State begin, ISymbol[] members)
         {
             var result = evaluator.Run(frame, new[] { begin });
             var normal = result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false });
@@ -206,6 +212,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
                 : normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit || context.Options.AllExceptions).Select(exit => exit.State)).ToList();
             foreach (var member in members)
                 results[member] = Judge(type, method, member, exits);
+            return exits.All(exit => members.All(member => IsDischarged(exit, member)));
         }
     }
 

@@ -43,6 +43,9 @@ internal sealed partial class Evaluator
 
     private Value ReadCancelled(Value instance, INamedTypeSymbol type, IOperation at)
     {
+        if (instance is TermValue { Kind: TermKind.Default })
+            return Value.False;
+
         // A token is cancelled where its source is.
         if (instance is TermValue { Kind: TermKind.Member, Data: IPropertySymbol { Name: "Token", ContainingType: { Name: "CancellationTokenSource" } source }, Arguments: [var owner] })
             (instance, type) = (owner, source);

@@ -180,7 +180,7 @@ internal sealed partial class Evaluator
                 return;
             }
 
-            states = Merged(outcomes.Select(r => r.State).Distinct().ToList(), BoundFor(walk.Frame), walk.Frame, block.Ordinal);
+            states = outcomes is [var only] ? [only.State] : Merged(outcomes.Select(r => r.State).Distinct().ToList(), BoundFor(walk.Frame), walk.Frame, block.Ordinal);
             FlushThrows(block);
             if (states.Count == 0)
                 return;

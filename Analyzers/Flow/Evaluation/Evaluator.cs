@@ -48,7 +48,6 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
     private List<(State State, Value Value)> EvaluateAll(IEnumerable<State> states, IOperation operation, bool byReference = false)
     {
         var results = new List<(State, Value)>();
-        var seen = new HashSet<(State, Value)>();
         var (outerChoices, outerState) = (_choices, S);
         foreach (var state in states)
         {
@@ -59,14 +58,14 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 Spend();
                 S = state.Clone();
                 var value = byReference && AliasOf(operation, isEvaluated: false) is { } place ? place : Evaluate(operation);
-                if (!S.IsDead && seen.Add((S, value)))
+                if (!S.IsDead)
                     results.Add((S, value));
             }
             while (_choices.Next());
         }
 
         (_choices, S) = (outerChoices, outerState);
-        return results;
+        return results.Count > 1 ? [.. results.Distinct()] : results;
     }
 
     /// <summary>Runs an evaluation of our own, with all its outcomes, from the current state.</summary>

@@ -174,6 +174,9 @@ internal sealed class Liveness
                 case IFlowCaptureOperation capture:
                     written.Add(capture.Id);
                     break;
+                case IPatternOperation when ((current as IDeclarationPatternOperation)?.DeclaredSymbol ?? (current as IRecursivePatternOperation)?.DeclaredSymbol) is { } declared:
+                    written.Add(declared);
+                    break;
                 case IFieldReferenceOperation field:
                     reads.Add(field.Field.OriginalDefinition);
                     break;

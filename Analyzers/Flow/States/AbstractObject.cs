@@ -250,7 +250,7 @@ internal sealed record ContainerObject(
     public bool IsSummarized => this is { Acquires: null, IsExact: false } && Keyed.All(k => k.Key is not ConstantValue);
 
     /// <summary>What is in the collection: in an array that is filled again, up to where it is filled.</summary>
-    public System.Collections.Generic.IEnumerable<Value> Present => Items.Concat(Keyed.Select(k => k.Item));
+    public System.Collections.Generic.IEnumerable<Value> Present => Keyed.Length == 0 ? Items : Items.Concat(Keyed.Select(k => k.Item));
 
     public System.Collections.Generic.IEnumerable<Value> AllItems => Beyond.Length == 0 ? Present : Present.Concat(Beyond);
 

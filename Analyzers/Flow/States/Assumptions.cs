@@ -205,6 +205,12 @@ internal static partial class Assumptions
             return task[0] is ReferenceValue result && later[0] is ReferenceValue awaited && AreMadeApart(state, result, awaited) ? false : null;
         if (left is ReferenceValue one && right is ReferenceValue other && AreApart(state.Object(one.Id), state.Object(other.Id)))
             return false;
+        if (left is TermValue { Kind: TermKind.Tuple } row && right is TermValue { Kind: TermKind.Tuple } another &&
+            row.Arguments.Zip(another.Arguments, (a, b) => a is ReferenceValue held && b is ReferenceValue compared && AreMadeApart(state, held, compared) && AreApart(state.Object(held.Id), state.Object(compared.Id))).Contains(true))
+        {
+            return false;
+        }
+
         if (SingletonIn(left) is { } first && SingletonIn(right) is { } second && Evaluator.IsComparedByReference(first) && Evaluator.IsComparedByReference(second))
             return false;
         var (a, b) = (Bounds(state, left), Bounds(state, right));

@@ -117,8 +117,14 @@ internal sealed class State : IEquatable<State>
 
     public void Forget(Func<Value, bool> about)
     {
-        foreach (var key in _facts.Keys.Where(about).ToArray())
-            _facts.Remove(key);
+        List<Value>? gone = null;
+        foreach (var fact in _facts)
+        {
+            if (about(fact.Key))
+                (gone ??= []).Add(fact.Key);
+        }
+
+        gone?.ForEach(key => _facts.Remove(key));
     }
 
     /// <summary>A variable or an object has a value with such a part.</summary>
@@ -217,15 +223,16 @@ internal sealed class State : IEquatable<State>
                     halves = Rewritten(halves);
                 var filled = container.Filled?.Rewrite(map);
                 var beyond = RewriteAll(container.Beyond.Items, map);
+                var absent = RewriteAll(container.Absent.Items, map);
                 var count = container.Count?.Rewrite(map);
                 var keysFrom = container.KeysFrom?.Rewrite(map);
                 return items == container.Items.Items && keyed == container.Keyed.Items && segments.Equals(container.Segments) && halves.Equals(container.Halves) &&
-                       ReferenceEquals(filled, container.Filled) && beyond == container.Beyond.Items && ReferenceEquals(count, container.Count) && ReferenceEquals(keysFrom, container.KeysFrom)
+                       ReferenceEquals(filled, container.Filled) && beyond == container.Beyond.Items && absent == container.Absent.Items && ReferenceEquals(count, container.Count) && ReferenceEquals(keysFrom, container.KeysFrom)
                     ? container
                     : container with
                     {
                         Items = container.IsExact ? items : items.Distinct().ToImmutableArray(), Keyed = keyed, Segments = segments, Halves = halves, Filled = filled,
-                        Beyond = beyond, Count = count, KeysFrom = keysFrom,
+                        Beyond = beyond, Absent = absent, Count = count, KeysFrom = keysFrom,
                     };
 
                 EquatableArray<Segment> Rewritten(EquatableArray<Segment> parts) =>

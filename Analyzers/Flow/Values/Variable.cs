@@ -12,6 +12,13 @@ internal readonly record struct Variable(object Owner, object? Member)
     private static readonly object s_static = new();
     private static readonly object s_result = new();
 
+    // States look their variables up all the time, and the hash of a symbol takes its whole name.
+    private readonly int _hash = unchecked((StableHash.Of(Owner) * 397) ^ StableHash.Of(Member));
+
+    public object Owner { get; } = Owner;
+
+    public object? Member { get; } = Member;
+
     public static Variable Of(ISymbol local) => new(local, null);
 
     /// <summary>The member of an object is the same whether its type's own code names it or code that says what the type's parameters are.</summary>
@@ -28,10 +35,9 @@ internal readonly record struct Variable(object Owner, object? Member)
     public Value? Instance => Owner as Value;
 
     public bool Equals(Variable other) =>
-        OwnerEquals(Owner, other.Owner) && OwnerEquals(Member, other.Member);
+        _hash == other._hash && OwnerEquals(Owner, other.Owner) && OwnerEquals(Member, other.Member);
 
-    public override int GetHashCode() =>
-        unchecked((StableHash.Of(Owner) * 397) ^ StableHash.Of(Member));
+    public override int GetHashCode() => _hash;
 
     private static bool OwnerEquals(object? left, object? right) =>
         ReferenceEquals(left, right) ||

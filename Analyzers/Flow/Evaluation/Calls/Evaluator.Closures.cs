@@ -254,7 +254,9 @@ internal sealed partial class Evaluator
 
     /// <summary>An element of a dictionary comes with its key, one of a priority queue with its priority.</summary>
     private Value AsPair(Value value, ITypeSymbol type) =>
-        type is INamedTypeSymbol { IsTupleType: true, TupleElements: [var first, _] } && S.Object<CopyObject>(value) is { } copy && SymbolEqualityComparer.Default.Equals(copy.Site.Type, first.Type)
+        type is INamedTypeSymbol { IsTupleType: true, TupleElements: [var first, var second] } &&
+        (S.Object<CopyObject>(value) is { } copy ? SymbolEqualityComparer.Default.Equals(copy.Site.Type, first.Type)
+            : first.Name == "Element" && second.Name == "Priority" && value is TermValue { Kind: TermKind.Tuple, Data: string[] parts } && !parts.Contains("Item1"))
             ? new TermValue(TermKind.Tuple, new[] { "Item1", "Item2" }, value, new TermValue(TermKind.Member, "priority", value))
             : type is INamedTypeSymbol { MetadataName: "KeyValuePair`2" } && IsCopyKey(value) && IsByCopies(type)
             ? new TermValue(TermKind.Tuple, s_pair, value, new UnknownValue(Ids.Of(null, value, "under copy")))

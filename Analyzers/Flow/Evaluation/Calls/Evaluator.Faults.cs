@@ -138,7 +138,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary><c>task.IsFaulted</c> and the like, of a task whose end is known: where nobody has waited for it, it may not be there yet.</summary>
-    private Value? ReadEnd(Value task, IPropertyReferenceOperation asked) => AskEnd(task) is not { } end ? null
+    private Value? ReadEnd(Value task, IPropertyReferenceOperation asked) => (asked.Property.Name == HasSucceededName && Succeeds(task) && ReadsIn(task).Count > 0) || AskEnd(task) is not { } end ? null
         : ReadCompleted(IsCompletedTask(task) || IsOver(task, asked) || _choices.Either() ? end : TaskStatus.WaitingForActivation, Value.Null, asked.Property.Name) ?? AsThere(Unknown(asked));
 
     private static bool Succeeds(Value task) => IsCompletedTask(task) || (task is TermValue { Kind: TermKind.Task } known && known.Arguments.Any(part => part is TermValue { Kind: TermKind.Success }));

@@ -214,8 +214,9 @@ internal sealed partial class Evaluator
                     return null;
                 if (result is not TermValue { Kind: TermKind.Task })
                     Depart(result);
-                var started = method.Name == "Run" ? AsTask(result) : new TermValue(TermKind.Task, null, result);
-                return AsStarted(values.Length == 1 && result is not TermValue { Kind: TermKind.Task or TermKind.Fault } && WatchOf(Frame, call) != TaskWatch.None ? AsSuccess(started, call) : started, call);
+                var started = AsStarted(method.Name == "Run" ? AsTask(result) : new TermValue(TermKind.Task, null, result), call);
+                var isSureToSucceed = values.Length == 1 && result is not TermValue { Kind: TermKind.Task or TermKind.Fault } && WatchOf(Frame, call) != TaskWatch.None;
+                return isSureToSucceed ? AsSuccess(started, call) : started;
             case "WaitAny" when values.Length == 1 && S.Object<ContainerObject>(values[0]) is { Acquires: null } && ReadsIn(values[0]).Count == 0:
                 return Unknown(call);
             case "ContinueWith" when receiver is not null && values.Length > 0:
@@ -415,6 +416,8 @@ internal sealed partial class Evaluator
                 return free;
             case "IndexOf" or "LastIndexOf" when S.Object<ContainerObject>(values[0]) is not null:
                 return Unknown(call);
+            case "FindAll" when values.Length == 2 && IsAlways(true, values[1], call):
+                return Materialize(call, values[0]);
             case "FindAll" when values.Length == 2 && PassingOf(call, values[0], values[1]) is { } passing:
                 return passing;
             case "FindAll" when values.Length == 2 && S.Object<ContainerObject>(values[0]) is not null && Found(values[0], values[1], call) is { } found:

@@ -43,6 +43,8 @@ internal sealed partial class Evaluator
         foreach (var read in reads)
             state.Set(Running(read), read);
         tidy();
+        if (reads.Count == 0)
+            return;
         foreach (var read in reads.Distinct())
         {
             state.Remove(Running(read));

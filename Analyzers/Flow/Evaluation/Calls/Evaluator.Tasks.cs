@@ -95,10 +95,15 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A delegate in a task is its result where that is what the code asks for; else it is what brings the result.</summary>
-    private Value ResultAs(TermValue task, ITypeSymbol? type) => type is { TypeKind: TypeKind.Delegate } ? task[0] : NumberOf(Arrive(task[0]), type);
+    private Value ResultAs(TermValue task, ITypeSymbol? type) => type is { TypeKind: TypeKind.Delegate } ? task[0] : PutInto(Arrive(task[0]), type);
 
-    /// <summary>The task of a completion source has that for its result; a number is what was put in.</summary>
-    private Value NumberOf(Value result, ITypeSymbol? type) => IsNumeric(type) && S.Object<ContainerObject>(result)?.AllItems.ToArray() is [AmountValue bytes] ? bytes : result;
+    /// <summary>The task of a completion source has that for its result; what is no collection itself is what was put in.</summary>
+    private Value PutInto(Value result, ITypeSymbol? type) => S.Object<ContainerObject>(result)?.AllItems.ToArray() switch
+    {
+        [AmountValue bytes] when IsNumeric(type) => bytes,
+        [var only] when Context.Shapes.Of(type).Kind == ShapeKind.Tuple || (Context.Shapes.Of(type).Kind == ShapeKind.Copy && IsOneCopy(only)) => only,
+        _ => result,
+    };
 
     /// <summary>A task's result is here. What another task in it brings, as the first of several to end, is not here before that is awaited too.</summary>
     private Value Arrive(Value value)

@@ -214,6 +214,8 @@ internal sealed partial class Evaluator
         if (IsInFullArray(container, at) && container.Keyed.Any(k => k.Item.Equals(value) && !MayBeSameKey(k.Key, key)) && IsRepeatable(value, at))
             value = Repeat(value, at);
         var isFilling = IsFilledBy(container, key);
+        if (container.Absent.Contains(key))
+            container = WithoutKey(container, key);
         key = SettledIndex(container, FromStart(container, InRing(new ReferenceValue(container.Id), InGrid(new ReferenceValue(container.Id), AsCompared(container.Id, key)))));
         key = container.Keyed.FirstOrDefault(k => IsSameKey(k.Key, key) || (key is TermValue { Kind: TermKind.KeyOf } own && own[0].Equals(k.Item))).Key ?? key;
         key = SettleSlot(container, key, value, at);

@@ -143,6 +143,8 @@ internal sealed partial class Evaluator
             return next;
         if (!IsAnsweredAnew(method) && (method.Name == "RemoveAt" ? RemovesOne(target, values[0], call) : method.Name == "RemoveRange" && values.Length == 2 && RemovesEnd(target, values, call)))
             return Value.Null;
+        if (method.Name == "RemoveAll" && IsOfEntries(target) && !IsAnsweredAnew(method) && IsAlways(false, values[0], call))
+            return Value.Zero;
         if (method.Name is "RemoveAt" or "RemoveAll" or "RemoveRange" or "RemoveWhere" or "Remove" or "RemoveFirst" or "RemoveLast" or "SetItem" && IsOfEntries(target))
         {
             if (IsAnsweredAnew(method))

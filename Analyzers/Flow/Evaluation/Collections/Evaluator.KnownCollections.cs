@@ -131,6 +131,8 @@ internal sealed partial class Evaluator
             case "AddRange" or "UnionWith" or "SymmetricExceptWith" or "PushRange" or "InsertRange" or "EnqueueRange" when values.Length >= 1:
                 // A queue by priority is told the one of them all behind them.
                 AddAll(target, values[method.Name == "EnqueueRange" ? 0 : values.Length - 1], call);
+                if (method.Name == "EnqueueRange" && values.Length == 1 && S.Object(container.Id) is ContainerObject queue)
+                    S.Put(queue with { Items = queue.Items.Select(pair => pair is TermValue { Kind: TermKind.Tuple, Arguments: [var element, _] } ? element : pair).ToImmutableArray() });
                 return Value.Null;
             case "Dequeue" or "RemoveFirst" or "Take" or "ReadAsync" or "Receive" or "ReceiveAsync" when method.Name != "Take" || values.Length == 0 || method.Parameters.All(p => p.Type.Name == "CancellationToken"):
                 return TakeItem(container, call, fromEnd: false) is { } first ? Result(first) : Dead();
@@ -153,6 +155,8 @@ internal sealed partial class Evaluator
                 return ItemOrNull(container, values[0], call);
             case "GetValueAtIndex" or "GetValue" when values.Length == 1:
                 return ElementAt(target, values[0], call);
+            case "GetAt" when values.Length == 1:
+                return AsPair(ElementAt(target, values[0], call), method.ReturnType);
             case "GetKeyAtIndex" when values.Length == 1:
                 return new TermValue(TermKind.KeyOf, null, ElementAt(target, values[0], call));
             case "Remove" or "TryRemove" or "RemoveAt":

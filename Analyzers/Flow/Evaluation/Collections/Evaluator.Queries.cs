@@ -102,6 +102,8 @@ internal sealed partial class Evaluator
                 return allBut;
             case "Where" or "TakeWhile" or "SkipWhile" when values.Length == 2 && PassingOf(call, source, values[1]) is { } asked:
                 return asked;
+            case "TakeWhile" when values.Length == 2 && IsAlways(true, values[1], call):
+                return source;
             case "Where" when values.Length == 2 && DropsNothing(source, values[1], call, out var settlesEach):
                 if (settlesEach && S.Object<ContainerObject>(Underlying(source)) is { } all)
                 {
@@ -168,7 +170,7 @@ internal sealed partial class Evaluator
             case "Sum" or "SumAsync":
                 var sum = Sum(source, values.Length > 1 ? values[1] : null, call);
                 return method.Name == "SumAsync" && sum is not null ? new TermValue(TermKind.Task, null, sum) : sum;
-            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1]) || (IsProjected(source) && !Context.Shapes.Of(call.Type).HasCopies)) && !IsFew(source):
+            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1]) || !IsOneExpression(values[1]) || (IsProjected(source) && !Context.Shapes.Of(call.Type).HasCopies)) && !IsFew(source):
                 // The first number, or copy, is what the others are added to.
                 return Accumulate(source, call, Value.Null, (sum, element) => sum is ConstantValue { IsNull: true } ? element : InvokeClosure(values[1], new[] { sum, element }, call) ?? Unknown(call));
             case "Aggregate" when values.Length == 2 && IsClosure(values[1]):
@@ -302,6 +304,10 @@ internal sealed partial class Evaluator
         bool IsUnchanged(State after) => after.Copies.Count() == S.Copies.Count() && S.Copies.All(copy => copy.Equals(after.Object(copy.Id))) &&
             S.Variables.All(variable => variable.Value.Equals(after.Get(variable.Key)));
     }
+
+    /// <summary>The predicate says so whatever it is asked of: an argument has switched it off, <c>entry => upTo is null || entry.Index &lt;= upTo</c>.</summary>
+    private bool IsAlways(bool answer, Value predicate, IOperation at) =>
+        IsOneExpression(predicate) && Told(predicate, new UnknownValue(Ids.Of(Frame, at.Syntax, "whichever")), at) == answer;
 
     /// <summary>The summand may make copies, at which those that the sum counts already become others.</summary>
     private Value Plus(Value sum, Func<Value> summand)

@@ -102,6 +102,10 @@ internal sealed partial class Evaluator
                            member is not IPropertySymbol { SetMethod: null or { IsInitOnly: true }, BackingField: not null }
             ? new UnknownValue(Ids.Of(null, value, "before"))
             : null);
+
+        // Where an owner's own members are all followed, what is left is inherited, and knows nothing of its fields.
+        if (Frame.Root.FollowsDisposal && Value.This.Equals(receiver))
+            return;
         foreach (var variable in S.Variables.ToArray())
         {
             if (variable.Key.Member is ISymbol { Field.IsReadOnly: false } && receiver.Equals(variable.Key.Instance) && variable.Value is ConstantValue { IsNull: false } or UnknownValue)

@@ -25,9 +25,19 @@ internal sealed partial class Evaluator
                 ComeFirst(state, repeat.Id);
         }
 
-        var gone = state.Objects.Values.Where(o => !reachable.Contains(o.Id)).ToArray();
-        foreach (var copy in gone.OfType<CopyObject>())
-            Judge(state, copy, at, thrown, id => !reachable.Contains(id));
+        var gone = new List<AbstractObject>();
+        foreach (var item in state.Objects.Values)
+        {
+            if (!reachable.Contains(item.Id))
+                gone.Add(item);
+        }
+
+        foreach (var item in gone)
+        {
+            if (item is CopyObject copy)
+                Judge(state, copy, at, thrown, id => !reachable.Contains(id));
+        }
+
         foreach (var item in gone)
             state.RemoveObject(item.Id);
 
@@ -38,13 +48,14 @@ internal sealed partial class Evaluator
                 : null);
         }
 
-        state.Forget(key => key.Contains(part => part switch
+        Func<Value, bool> isGone = part => part switch
         {
             ReferenceValue reference => !reachable.Contains(reference.Id),
             AmountValue amount => amount.Terms.Any(t => !reachable.Contains(t.Copy)),
             UnknownValue => !unknowns.Contains(part),
             _ => false,
-        }));
+        };
+        state.Forget(key => key.Contains(isGone));
     }
 
     /// <summary>
@@ -106,15 +117,17 @@ internal sealed partial class Evaluator
         for (var again = true; again;)
         {
             again = false;
-            foreach (var id in computedFrom.Where(id => throughMeasures && !reachable.Contains(id) && !IsSettled(state, id)).ToArray())
+            foreach (var id in computedFrom.Count == 0 || !throughMeasures ? [] : computedFrom.Where(id => !reachable.Contains(id) && !IsSettled(state, id)).ToArray())
             {
                 MarkObject(id);
                 again = true;
             }
 
             // What a loop goes through beside its own collection.
-            foreach (var other in state.Objects.Values.OfType<IterationObject>().Where(i => i.Beside != 0 && reachable.Contains(i.Beside) && !reachable.Contains(i.Id)).ToArray())
+            foreach (var item in state.Objects.Values)
             {
+                if (item is not IterationObject { Beside: not 0 } other || !reachable.Contains(other.Beside) || reachable.Contains(other.Id))
+                    continue;
                 MarkObject(other.Id);
                 again = true;
             }
@@ -130,7 +143,7 @@ internal sealed partial class Evaluator
         }
 
         computedFrom.ExceptWith(reachable);
-        return (reachable, unknowns, pending.Select(p => p.Key).ToList(), hasKeys, computedFrom);
+        return (reachable, unknowns, pending.ConvertAll(static member => member.Key), hasKeys, computedFrom);
 
         void Mark(Value value)
         {

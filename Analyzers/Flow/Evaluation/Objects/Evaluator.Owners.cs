@@ -243,7 +243,11 @@ internal sealed partial class Evaluator
 
     /// <summary>A flag of the object is set, which may tell its disposal what was done already.</summary>
     private bool IsFlagged(Value? owner) => owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member &&
-        (owner.Equals(v.Key.Instance) ? TellsDisposal(member, v.Value) : v.Key.Equals(FlaggedBefore(member)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, member)) is null));
+        (owner.Equals(v.Key.Instance) ? TellsDisposal(member, v.Value) : v.Key.Equals(FlaggedBefore(member)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, member)) is null)) && !IsFlaggedInVain(owner);
+
+    /// <summary>The disposal does it again all the same.</summary>
+    private bool IsFlaggedInVain(Value owner) =>
+        Value.This.Equals(owner) && Frame.Root is { FollowsDisposal: false, Method: { } member } && S.Copies.Any(copy => copy.IsDoneInPlace) && Life.Of(Context, member.ContainingType)?.IsDoneAgain(member) == true;
 
     private bool TellsDisposal(ISymbol member, Value value) => member switch
     {
