@@ -152,7 +152,10 @@ internal sealed class MemoryContracts
     /// </summary>
     public bool MayBeMarked(ISymbol definition) =>
         definition is IMethodSymbol { MethodKind: MethodKind.LocalFunction or MethodKind.LambdaMethod }
-        || (MemberNames.KeyOf(definition) is { } name && (_names.Contains(name) || _annotations.MayName(name)));
+        || (MemberNames.KeyOf(definition) is { } name && MayBeMarked(name));
+
+    /// <summary>Some marked member has the name.</summary>
+    public bool MayBeMarked(string name) => _names.Contains(name) || _annotations.MayName(name);
 
     private static bool IsVocabularyVisible(Compilation compilation) => compilation.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace)
         .OfType<INamespaceSymbol>()

@@ -34,5 +34,5 @@ internal sealed partial class Evaluator
         _ => false,
     };
 
-    private bool IsAsked(string name) => Declarations.FilesAround(Frame.Owner).Any(file => Context.Graphs.AskedForNull(file, Context.Contracts).Contains(name));
+    private bool IsAsked(string name) => Declarations.FilesAround(Frame.Owner).Any(file => Context.Graphs.IsAskedForNull(file, name, Context.Contracts));
 }

@@ -26,7 +26,7 @@ internal sealed class Graphs(Compilation compilation)
     private readonly ConcurrentDictionary<ControlFlowGraph, HashSet<CaptureId>> _targets = new();
     private readonly ConcurrentDictionary<ISymbol, bool> _setInMembers = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<ISymbol, bool> _statistics = new(SymbolEqualityComparer.Default);
-    private readonly ConcurrentDictionary<SyntaxTree, HashSet<string>> _askedForNull = new();
+    private readonly ConcurrentDictionary<(SyntaxTree File, string Name), bool> _askedForNull = new();
     private readonly ConcurrentDictionary<SyntaxTree, bool> _asksForTypes = new();
     private readonly ConcurrentDictionary<ISymbol, HashSet<string>> _namesReached = new(SymbolEqualityComparer.Default);
     private readonly ConcurrentDictionary<IMethodSymbol, HashSet<string>> _disposed = new(SymbolEqualityComparer.Default);
@@ -179,8 +179,9 @@ internal sealed class Graphs(Compilation compilation)
             .SelectMany(type => type.GetSyntax().DescendantNodes())
             .Any(node => WrittenBy(node) is { } target && MemberNames.WrittenIn(target) == CapturedParameters.NameOf(set) && node.FirstAncestorOrSelf<SyntaxNode>(static outer => outer is ConstructorDeclarationSyntax or InitializerExpressionSyntax) is null));
 
-    /// <summary>The names of what the file's code asks whether it is null.</summary>
-    public HashSet<string> AskedForNull(SyntaxTree tree, MemoryContracts contracts) => _askedForNull.GetOrAdd(tree, file => NullTests.In(file.GetRoot(), contracts.MayMatter));
+    /// <summary>The file's code asks whether something of the name is null.</summary>
+    public bool IsAskedForNull(SyntaxTree tree, string name, MemoryContracts contracts) =>
+        _askedForNull.TryGetValue((tree, name), out var isAsked) ? isAsked : _askedForNull.GetOrAdd((tree, name), NullTests.Ask(tree.GetRoot(), name, contracts.MayMatter));
 
     /// <summary>Some code of the file asks of what type a value is.</summary>
     public bool AsksForTypes(SyntaxTree tree) => _asksForTypes.GetOrAdd(tree, static file => TypeTests.IsIn(file.GetRoot()));

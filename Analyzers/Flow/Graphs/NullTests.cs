@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -10,15 +11,15 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>What code asks whether it is null, or does only where it is not: <c>options?.Live</c>, <c>options is { Live: true }</c>, the end of <c>using (lease)</c>.</summary>
 internal static class NullTests
 {
-    /// <summary>The names of the variables and members that are asked.</summary>
+    /// <summary>A variable or member of the name is asked.</summary>
     /// <param name="code">A whole file.</param>
     /// <param name="matters">Whether a method has to do with copies; of the others only private ones are ever followed.</param>
-    public static HashSet<string> In(SyntaxNode code, Func<SyntaxNode, bool> matters) => new(code.DescendantNodes(node => !IsOpen(node) || matters(node)).Select(node => node switch
+    public static bool Ask(SyntaxNode code, string name, Func<SyntaxNode, bool> matters) => Identifiers.In(code, name).Select(token => token.Parent!).Any(node => node switch
     {
-        ExpressionSyntax value when IsAsked(value) => NameOf(value),
-        VariableDeclaratorSyntax variable when IsDisposed(variable) => variable.Identifier.ValueText,
-        _ => null,
-    }).OfType<string>());
+        IdentifierNameSyntax value => IsAsked(value) || (value.Parent is MemberAccessExpressionSyntax access && access.Name == value && IsAsked(access)),
+        VariableDeclaratorSyntax variable => IsDisposed(variable),
+        _ => false,
+    } && !node.Ancestors().Any(outer => IsOpen(outer) && !matters(outer)));
 
     private static bool IsOpen(SyntaxNode node) =>
         node is MethodDeclarationSyntax method && method.Modifiers.Any(m => m.Kind() is SyntaxKind.PublicKeyword or SyntaxKind.InternalKeyword or SyntaxKind.ProtectedKeyword);

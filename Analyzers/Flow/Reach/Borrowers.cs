@@ -53,5 +53,5 @@ internal sealed class Borrowers(SemanticModel model, MemoryContracts contracts, 
 
     /// <summary>Something in the member may have the name: a local, a parameter, a range variable.</summary>
     private static bool IsDeclaredIn(MemberDeclarationSyntax member, string name) =>
-        member.DescendantTokens().Any(t => t.IsKind(SyntaxKind.IdentifierToken) && t.ValueText == name && t.Parent is not IdentifierNameSyntax);
+        Identifiers.In(member, name).Any(token => token.Parent is not IdentifierNameSyntax);
 }

@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Rules.Contracts;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT3002ContractChanged)
 {
+    private static readonly string[] s_ofEveryObject = [nameof(ToString), nameof(Equals), nameof(GetHashCode)];
+
     private protected override void Register(RuleContext context)
     {
         if (context.Contracts is not { } contracts)
@@ -19,6 +21,8 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             symbol =>
             {
                 var type = (INamedTypeSymbol)symbol.Symbol;
+                if (type.AllInterfaces.IsEmpty && type.BaseType?.SpecialType != SpecialType.None && !s_ofEveryObject.Any(contracts.MayBeMarked))
+                    return;
                 foreach (var member in type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty))
                 {
                     if (Check(contracts, member) is { } changed)
