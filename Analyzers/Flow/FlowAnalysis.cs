@@ -47,7 +47,7 @@ internal static class FlowAnalysis
         }
 
         findings.AddRange(Guarded(members.JudgeLeft));
-        findings.AddRange(Guarded(() => [.. new OwnerAnalysis(context).Analyze(group)]));
+        findings.AddRange(Guarded(() => [.. new OwnerAnalysis(context).Analyze(group, findings)]));
         findings.AddRange(Guarded(() => [.. group.Files.SelectMany(new PrimaryConstructorAnalysis(context).Analyze)]));
         return findings.Where(f => !members.IsDropped(f, findings) && !findings.Any(other => IsShownWithin(f, other)))
             .GroupBy(f => (f.Kind, f.Location))

@@ -21,7 +21,8 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         Always,
     }
 
-    public IEnumerable<Finding> Analyze(FileGroup group)
+    /// <param name="known">What its members show by themselves.</param>
+    public IEnumerable<Finding> Analyze(FileGroup group, IReadOnlyCollection<Finding> known)
     {
         // A type need not mention what its base owns to forget it.
         var types = group.Files.SelectMany(file => file.Types
@@ -31,13 +32,22 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         {
             var owned = OwnedMembers(type);
             var inherited = BaseTypes(type).SelectMany(OwnedMembers).ToArray();
-            var findings = (owned.Length == 0 ? Enumerable.Empty<Finding>() : Check(type, owned)).Concat(inherited.Length == 0 ? Enumerable.Empty<Finding>() : CheckInherited(type, inherited)).ToArray();
+            var findings = (owned.Length == 0 ? Enumerable.Empty<Finding>() : Check(type, owned).Concat(Repeated(type, known))).Concat(inherited.Length == 0 ? Enumerable.Empty<Finding>() : CheckInherited(type, inherited)).ToArray();
             if (findings.Length == 0 || type.DeclaringSyntaxReferences.Any(part => context.Graphs.HasErrors(part.GetSyntax(context.CancellationToken), context.CancellationToken)))
                 continue;
             foreach (var finding in findings)
                 yield return finding;
         }
     }
+
+    /// <summary>What the disposal does a second time after members that are right by themselves: one has set a flag that it does not ask, or taken one back too early.</summary>
+    private IEnumerable<Finding> Repeated(INamedTypeSymbol type, IReadOnlyCollection<Finding> known) =>
+        known.Any(finding => IsRepeat(finding) && Declarations.Of(type).Any(part => part.SyntaxTree == finding.Location.SourceTree && part.Span.Contains(finding.Location.SourceSpan))) ||
+        Life.OfFlagged(context, type)?.Repeating() is not var (call, verdict)
+            ? []
+            : new FindingWriter(context, call).Write(verdict).Where(IsRepeat);
+
+    private static bool IsRepeat(Finding finding) => finding.Kind is FindingKind.ReportedTwice or FindingKind.ReleasedTwice;
 
     private ISymbol[] OwnedMembers(INamedTypeSymbol type) =>
         type.GetMembers().Where(m => !m.IsStatic && !m.IsAbstract && IsOwned(m) && (!m.IsImplicitlyDeclared || IsUsedParameter(m))).ToArray();

@@ -157,6 +157,8 @@ internal sealed partial class Evaluator
 
         if ((IsPicked(left, right) ?? IsPicked(right, left)) is { } isPicked)
             return isPicked;
+        if ((SizeAbove(left, right) ?? SizeAbove(right, left)) is { } size)
+            return Equality(size, Value.Zero);
         if (right.Equals(Value.Zero) && left is TermValue { Kind: TermKind.Subtract } difference && difference[1] is not ConstantValue)
             return Equality(difference[0], difference[1]);
         if (right is ConstantValue { Content: long to } && Assumptions.IsPlain(left) && Value.StepsFrom(left) is { Distance: not 0 } steps)
@@ -166,6 +168,10 @@ internal sealed partial class Evaluator
         var ordered = Assumptions.EqualTerm(left, right);
         return ordered.IsTooDeep ? ordered[0] : Simplify(ordered);
     }
+
+    /// <summary>Of <c>first + batch.Count</c> and <c>first</c> that count; null of any other two.</summary>
+    private Value? SizeAbove(Value end, Value first) =>
+        end is TermValue { Kind: TermKind.Add } sum && sum.Arguments.Contains(first) && sum[sum[0].Equals(first) ? 1 : 0] is TermValue { Kind: TermKind.Size } size && S.Object<CopyObject>(size[0]) is not null ? size : null;
 
     /// <summary>Tuples are equal where each of their elements is; null where it is not known which these are.</summary>
     private Value? TupleEquality(Value left, Value right)
@@ -193,6 +199,8 @@ internal sealed partial class Evaluator
 
         if ((left.Equals(Value.Zero) || right.Equals(Value.Zero)) && (SignedBy(left) ?? SignedBy(right)) is { } signed)
             return left.Equals(Value.Zero) ? LessThan(left, signed, at) : LessThan(signed, right, at);
+        if (SizeAbove(right, left) is { } size)
+            return LessThan(Value.Zero, size, at);
         if ((LessWithoutSign(left, right, at) ?? IsFarFromZero(left, right, at)) is { } restated)
             return restated;
         var term = new TermValue(TermKind.Less, null, AsKey(left, right), AsKey(right, left));
@@ -290,8 +298,14 @@ internal sealed partial class Evaluator
         var copies = MentionedCopies(left).Concat(MentionedCopies(right))
             .Select(id => S.Object(id) is CopyObject { Whole: not 0 and var whole } ? whole : id)
             .Distinct().OrderBy(id => id).Select(id => (Value)new ReferenceValue(id)).ToImmutableArray();
-        return Anew(new TermValue(TermKind.Derived, Ids.Of(Frame, at.Syntax, "estimate"), copies));
+        return (at.Syntax.Increment is { IsUp: true } ? SummedCounts(left, right, at) : null) ?? Anew(new TermValue(TermKind.Derived, Ids.Of(Frame, at.Syntax, "estimate"), copies));
     }
+
+    /// <summary>How many entries several copies have together; null where the numbers are others.</summary>
+    private Value? SummedCounts(Value left, Value right, IOperation at) =>
+        new[] { left, right }.All(count => count is TermValue { Data: EntriesOfAll } || (count is TermValue { Kind: TermKind.Size } size && S.Object<CopyObject>(size[0]) is { Whole: 0 }))
+            ? Anew(new TermValue(TermKind.Derived, new EntriesOfAll(Ids.Of(Frame, at.Syntax, "estimate")), [.. MentionedCopies(left).Union(MentionedCopies(right)).OrderBy(id => id).Select(id => (Value)new ReferenceValue(id))]))
+            : null;
 
     private bool IsOfEntry(Value value) => value.Contains(part => part switch
     {

@@ -20,7 +20,16 @@ internal sealed partial class Evaluator
 
     private bool IsRunningTotal(MemberAccessExpressionSyntax total, SyntaxNode number) =>
         SymbolOf(total) is { IsStatic: false, ContainingType.IsReferenceType: true } and (IFieldSymbol or IPropertySymbol) and var member && Contracts.For(member) == MemberContract.None &&
-        (IsLasting(total.Expression, Frame) || IsOfCaller(total, number)) && IsRaisedOnly(member);
+        (IsLasting(HolderOf(total.Expression), Frame) || IsOfCaller(total, number)) && IsRaisedOnly(member);
+
+    /// <summary>The collection that an object was found in, <c>var peer = peers[id];</c>, <c>foreach (var peer in peers)</c>: it lasts as long. Any other object itself.</summary>
+    private ExpressionSyntax HolderOf(ExpressionSyntax owner) => (owner.Meant, SymbolOf(owner) is ILocalSymbol local ? SyntaxOf(local, Context.CancellationToken) : null) switch
+    {
+        (ElementAccessExpressionSyntax element, _) => element.Expression,
+        (_, ForEachStatementSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Values" } values }) => values.Expression,
+        (_, ForEachStatementSyntax loop) => loop.Expression,
+        _ => owner,
+    };
 
     /// <summary>The object is the same one in each call.</summary>
     private bool IsLasting(ExpressionSyntax owner, Frame frame) => SymbolOf(owner) switch
@@ -59,7 +68,7 @@ internal sealed partial class Evaluator
     private bool IsOfCaller(MemberAccessExpressionSyntax total, SyntaxNode number)
     {
         if (Frame is not { Caller: null, Method: { DeclaredAccessibility: not Accessibility.Private, MethodKind: MethodKind.Ordinary } method } ||
-            SymbolOf(total.Expression) is not IParameterSymbol parameter || !SymbolEqualityComparer.Default.Equals(parameter.ContainingSymbol, method) || SyntaxOf(method, Context.CancellationToken) is not { } body)
+            SymbolOf(HolderOf(total.Expression)) is not IParameterSymbol parameter || !SymbolEqualityComparer.Default.Equals(parameter.ContainingSymbol, method) || SyntaxOf(method, Context.CancellationToken) is not { } body)
         {
             return false;
         }

@@ -71,7 +71,8 @@ internal static class SlotWrites
         slots.Parent is ElementAccessExpressionSyntax slot && IsWrittenByCounter(slot, within);
 
     private static bool IsWrittenByCounter(ElementAccessExpressionSyntax slot, SyntaxNode within) =>
-        slot is { ArgumentList.Arguments: [{ Expression: var index }], Parent: AssignmentExpressionSyntax write } && write.Left == slot && IsCounted(index, write.Ancestors().TakeWhile(n => n != within.Parent).Where(IsRepeated).ToArray());
+        slot is { ArgumentList.Arguments: [{ Expression: var index }], Parent: { } write } &&
+        (write is ArgumentSyntax { RefKindKeyword.RawKind: (int)SyntaxKind.OutKeyword } || (write as AssignmentExpressionSyntax)?.Left == slot) && IsCounted(index, write.Ancestors().TakeWhile(n => n != within.Parent).Where(IsRepeated).ToArray());
 
     /// <summary><c>foreach (ref var slot in slots.AsSpan()) slot = …</c></summary>
     private static bool IsFilledByReference(IdentifierNameSyntax slots) =>

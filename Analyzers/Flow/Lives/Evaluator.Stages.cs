@@ -14,8 +14,8 @@ internal sealed partial class Evaluator
     public State EnterAt(Frame frame, LifeParts parts, Stage stage)
     {
         EnterDisposing(frame);
-        foreach (var (flag, value) in parts.Flags.Zip(stage.Flags, (flag, value) => (flag, value)).Where(known => known.value is ConstantValue))
-            S.Set(Variable.Of(Value.This, flag), value);
+        foreach (var (flag, value) in parts.Flags.Zip(stage.Flags, (flag, value) => (flag, value)).Where(known => !known.value.Equals(Stage.Unknown)))
+            S.Set(Variable.Of(Value.This, flag), value is ConstantValue ? value : AsThere(new UnknownValue(Ids.Of(null, flag, "set"))));
         foreach (var (owned, content) in parts.Owned.Zip(stage.Fields, (owned, content) => (owned, content)))
         {
             var held = OwnedContent(Value.This, owned, owned.HeldType(), Contracts.For(owned).Owns!.Value, frame.Graph.OriginalOperation);
@@ -38,9 +38,10 @@ internal sealed partial class Evaluator
 
         Value SettingOf(ISymbol flag) => (S.Get(Variable.Of(Value.This, flag)) ?? AsFound(Value.This, flag)) switch
         {
+            var there when LifeParts.IsThereOrNot(flag) => Assumptions.DecideNull(S, there) is { } isNull ? isNull ? Value.Null : Stage.Something : Stage.Unknown,
             ConstantValue constant => constant,
-            var truth when flag.HeldType().SpecialType == SpecialType.System_Boolean => Assumptions.Decide(S, truth) is { } known ? Value.Boolean(known) : Value.This,
-            var number => S.FactOf(number).Exactly ?? (Value)Value.This,
+            var truth when flag.HeldType().SpecialType == SpecialType.System_Boolean => Assumptions.Decide(S, truth) is { } known ? Value.Boolean(known) : Stage.Unknown,
+            var number => S.FactOf(number).Exactly ?? Stage.Unknown,
         };
 
         Content? ContentOf(ISymbol owned)

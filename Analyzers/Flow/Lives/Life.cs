@@ -26,32 +26,51 @@ internal sealed class Life
     private readonly INamedTypeSymbol _type;
     private readonly LifeParts _parts;
 
-    /// <summary>How many calls after its construction the object is in each stage, at the earliest.</summary>
-    private readonly Dictionary<Stage, int> _depths = [];
+    private readonly HashSet<Stage> _stages = [];
     private readonly List<Step> _steps = [];
+
+    /// <summary>
+    /// The stages that surely come about: no call fills a field but the first, and none does anything twice. Another history, <c>Close(); Set(next);</c>, may be a misuse that nobody writes.
+    /// </summary>
+    private readonly HashSet<Stage> _usual = [];
 
     private Life(AnalysisContext context, INamedTypeSymbol type, LifeParts parts) =>
         (_context, _type, _parts) = (context with { Options = context.Options with { MaxWork = context.Options.MaxWork / ShareOfWork } }, type, parts);
 
-    /// <summary>One call: the stages in which it returns, and what it showed.</summary>
-    private sealed record Step(IMethodSymbol Member, Stage From, ImmutableArray<Stage> Exits, ImmutableArray<Stage> Failures, Verdict Verdict);
+    /// <summary>One call: the stages in which it returns, those in which it throws, and what it showed.</summary>
+    private sealed record Step(Frame Call, Stage From, ImmutableArray<Stage> Exits, ImmutableArray<Stage> Failures, Verdict Verdict)
+    {
+        public bool Fills => Verdict.Records.Any(seen => seen.Site.Kind != SiteKind.OwnedField);
+
+        public bool Repeats => Shows(record => record.ReportedTwice.Count + record.ReleasedTwice.Count > 0);
+
+        public bool Shows(Func<SiteRecord, bool> fault) => Verdict.Records.Any(seen => seen.Site.Kind == SiteKind.OwnedField && fault(seen.Record));
+    }
+
+    /// <summary>In whichever stage the object is disposed, nothing is left to do.</summary>
+    private bool EndsWell => _parts.Steps.Where(Ends).ToArray() is { Length: > 0 } disposals && disposals.All(disposal => _parts.Owned.All(owned => Discharges(disposal, owned) == true));
+
+    /// <summary>Whatever is called in whichever order, each copy is discharged once.</summary>
+    public bool DischargesOnce => EndsWell && !_steps.Exists(step => step.Repeats);
 
     /// <summary>Null where the stages are not all known, or tell no more than the contracts of the fields.</summary>
     public static Life? Of(AnalysisContext context, INamedTypeSymbol? type) => type is null ? null :
         s_known.GetValue(context.Graphs, static _ => new()).GetOrAdd((type, context.Options), _ => LifeParts.Of(context, type) is { } parts && new Life(context, type, parts) is var life && life.Explore() ? life : null);
 
+    /// <summary>The same, of a type that has flags; most have none, and cost nothing.</summary>
+    public static Life? OfFlagged(AnalysisContext context, INamedTypeSymbol type) => LifeParts.Of(context, type) is { Flags.IsEmpty: false } ? Of(context, type) : null;
+
     /// <summary>In no stage does the member show such a fault in what an owned field held, and none is left in which the disposal misses something.</summary>
     public bool NeverShows(IMethodSymbol member, Func<SiteRecord, bool> fault) =>
-        !member.IsAsync && _parts.Steps.Where(Ends).ToArray() is { Length: > 0 } disposals && disposals.All(disposal => _parts.Owned.All(owned => Discharges(disposal, owned) == true)) &&
-        StepsOf(member) is { Length: > 0 } steps && !steps.Any(step => step.Verdict.Records.Any(seen => seen.Site.Kind == SiteKind.OwnedField && fault(seen.Record)));
+        !member.IsAsync && EndsWell && StepsOf(member) is { Length: > 0 } steps && !steps.Any(step => step.Shows(fault));
 
-    /// <summary>Whether the disposal leaves nothing to do of the field: in every stage, or surely not in one that a single call leads to; else null.</summary>
+    /// <summary>Whether the disposal leaves nothing to do of the field: in every stage, or surely not in a usual one; else null.</summary>
     public bool? Discharges(IMethodSymbol disposal, ISymbol owned)
     {
         var field = _parts.Owned.IndexOf(owned, 0, SymbolEqualityComparer.Default);
         if (field < 0 || StepsOf(disposal) is not { Length: > 0 } steps)
             return null;
-        if (steps.Any(step => _depths[step.From] <= 1 && !step.From.Flags.Contains(Value.This) && step.Exits.Length > 0 && step.Exits.All(IsOwed)))
+        if (steps.Any(step => IsUsual(step.From) && step.Exits.Length > 0 && step.Exits.All(IsOwed)))
             return false;
         return steps.Any(step => step.Exits.Concat(step.Failures).Any(IsOwed) || step.Verdict.LosesContents) ? null : true;
 
@@ -59,13 +78,25 @@ internal sealed class Life
     }
 
     /// <summary>What the member has done to a field that it leaves as it is, the disposal surely does again, whatever flags the member has set.</summary>
-    public bool IsDoneAgain(IMethodSymbol member) => StepsOf(member).Any(step => _depths[step.From] <= 1 && step.Exits.Any(after => Enumerable.Range(0, _parts.Owned.Length).Any(field =>
-        after.Fields[field] != default && (DutiesOf(step.From, field) & ~DutiesOf(after, field)) is not 0 and var done &&
-        _parts.Steps.Where(Ends).Any(disposal => disposal.Parameters.IsEmpty && Try(disposal, after with { Fields = step.From.Fields }) is { Exits.Length: > 0 } again && again.Exits.All(end => (done & ~DutiesOf(end, field)) != 0)))));
+    public bool IsDoneAgain(IMethodSymbol member) =>
+        StepsOf(member).Any(step => _usual.Contains(step.From) && step.Exits.Any(after => _parts.Steps.Where(Ends).Any(disposal => SurelyRepeats(disposal, after, step.From.Fields))));
+
+    /// <summary>Where the disposal surely does again what was done before: a call of it that shows so.</summary>
+    public (Frame Call, Verdict Verdict)? Repeating() =>
+        _steps.Find(step => Ends(step.Call.Method!) && step.Repeats && IsUsual(step.From) && SurelyRepeats(step.Call.Method!, step.From, _parts.Owned.Select(Owning).ToImmutableArray())) is { } found ? (found.Call, found.Verdict) : null;
+
+    /// <param name="before">What was to do once; with that in the fields, each way through the disposal does something that the stage has behind it.</param>
+    private bool SurelyRepeats(IMethodSymbol disposal, Stage stage, EquatableArray<Content> before) => Enumerable.Range(0, before.Length).Any(field =>
+        stage.Fields[field] != default && (DutiesOf(stage with { Fields = before }, field) & ~DutiesOf(stage, field)) is not 0 and var done &&
+        Try(disposal, stage with { Fields = before }) is { Exits.Length: > 0 } again && again.Exits.All(end => (done & ~DutiesOf(end, field)) != 0));
+
+    private bool IsUsual(Stage stage) => _usual.Contains(stage) && !stage.Flags.Contains(Stage.Unknown);
+
+    private Content Owning(ISymbol owned) => Content.Owning(_context.Contracts.For(owned).Owns!.Value.Portion);
 
     private static bool Ends(IMethodSymbol member) => Evaluator.IsDisposal(member) && member.Name != "Close";
 
-    private Step[] StepsOf(IMethodSymbol member) => [.. _steps.Where(step => SymbolEqualityComparer.Default.Equals(step.Member, member))];
+    private Step[] StepsOf(IMethodSymbol member) => [.. _steps.Where(step => SymbolEqualityComparer.Default.Equals(step.Call.Method, member))];
 
     /// <summary>What was reported as a number and given back so needs no other release.</summary>
     private int DutiesOf(Stage stage, int field) => stage.Fields[field] is var content &&
@@ -86,7 +117,8 @@ internal sealed class Life
             var hasBody = constructor.DeclaringSyntaxReferences is [var source] && source.GetSyntax(_context.CancellationToken) is ConstructorDeclarationSyntax;
             if ((hasBody ? Try(constructor, declared)?.Exits : [declared]) is not { } made)
                 return false;
-            Add(made, depth: 0);
+            _usual.UnionWith(made);
+            Add(made);
         }
 
         while (pending.Count > 0)
@@ -94,34 +126,44 @@ internal sealed class Life
             var stage = pending.Dequeue();
             foreach (var member in _parts.Steps)
             {
-                if (_depths.Count > MaximumStages || Try(member, stage) is not { } step)
+                if (_stages.Count > MaximumStages || Try(member, stage) is not { } step)
                     return false;
                 _steps.Add(step);
-                if (Ends(member))
-                    continue;
-                Add(step.Exits, _depths[stage] + 1);
-                Add(step.Failures, _depths[stage] + 2);
+                if (!Ends(member))
+                    Add(step.Exits.AddRange(step.Failures));
             }
         }
 
-        // A field that nothing ever fills stands for one that is filled somehow.
-        return Enumerable.Range(0, _parts.Owned.Length).All(field => _depths.Keys.Any(stage => DutiesOf(stage, field) != 0)) &&
-               (!_parts.Flags.IsEmpty || _depths.Keys.Any(stage => stage.Fields.Any(content => content is { Dangling: PortionStates.ReportedAsNumber, Release: ReleaseStates.Owned })));
+        FindUsual();
 
-        void Add(ImmutableArray<Stage> stages, int depth)
+        // A field that nothing ever fills stands for one that is filled somehow.
+        return Enumerable.Range(0, _parts.Owned.Length).All(field => _stages.Any(stage => DutiesOf(stage, field) != 0)) &&
+               (!_parts.Flags.IsEmpty || _stages.Any(stage => stage.Fields.Any(content => content is { Dangling: PortionStates.ReportedAsNumber, Release: ReleaseStates.Owned })));
+
+        void Add(ImmutableArray<Stage> stages)
         {
-            foreach (var stage in stages.Where(stage => !_depths.ContainsKey(stage)))
-            {
-                _depths.Add(stage, depth);
+            foreach (var stage in stages.Where(_stages.Add))
                 pending.Enqueue(stage);
-            }
+        }
+    }
+
+    private void FindUsual()
+    {
+        var calls = _steps.Where(step => !Ends(step.Call.Method!) && !step.Repeats).ToArray();
+        for (var isFirst = true; ; isFirst = false)
+        {
+            var next = calls.Where(step => _usual.Contains(step.From) && (isFirst || !step.Fills)).SelectMany(step => _context.Options.AllExceptions ? step.Exits : step.Exits.AddRange(step.Failures)).Except(_usual).ToArray();
+            if (next.Length == 0)
+                return;
+            _usual.UnionWith(next);
         }
     }
 
     private Value FirstValueOf(ISymbol flag) => Evaluator.InitializerOf(flag, _context.CancellationToken) switch
     {
-        null => flag.HeldType().SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero,
-        var first => FlagWrites.ConstantIn(first, _context.Graphs.ModelOf) is { } constant ? Evaluator.Constant(constant) : Value.This,
+        null => LifeParts.IsThereOrNot(flag) ? Value.Null : flag.HeldType().SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero,
+        var first when LifeParts.IsThereOrNot(flag) => first is BaseObjectCreationExpressionSyntax ? Stage.Something : Stage.Unknown,
+        var first => FlagWrites.ConstantIn(first, _context.Graphs.ModelOf) is { } constant ? Evaluator.Constant(constant) : Stage.Unknown,
     };
 
     private Content FirstContentOf(ISymbol owned) => Evaluator.InitializerOf(owned, _context.CancellationToken) switch
@@ -130,7 +172,7 @@ internal sealed class Life
         CollectionExpressionSyntax { Elements.Count: 0 } => default,
         BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 }, Initializer: null } when _context.Shapes.OfOwned(owned.HeldType()).Kind == ShapeKind.Collection => default,
         { } first when FlagWrites.IsDefault(first, null) => default,
-        _ => Content.Owning(_context.Contracts.For(owned).Owns!.Value.Portion),
+        _ => Owning(owned),
     };
 
     /// <summary>Null where the member cannot be followed path by path, or leaves copies in one field that differ in what is owed.</summary>
@@ -147,7 +189,7 @@ internal sealed class Life
             var exits = evaluator.HandOutOutputs(frame, result.Normal).Select(exit => evaluator.StageOf(exit, _parts)).Distinct().ToArray();
             var failures = result.Thrown.Where(exit => exit.Thrown.IsExplicit || _context.Options.AllExceptions).Select(exit => evaluator.StageOf(exit.State, _parts)).Distinct().ToArray();
             evaluator.JudgeTakenOut(frame, result);
-            return evaluator.HasBlurred || exits.Contains(null) || failures.Contains(null) ? null : new Step(member, from, [.. exits!], [.. failures!], verdict);
+            return evaluator.HasBlurred || exits.Contains(null) || failures.Contains(null) ? null : new Step(frame, from, [.. exits!], [.. failures!], verdict);
         }
         catch (Exception stopped) when (stopped is WorkExceededException or InsufficientExecutionStackException)
         {

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using System.Threading;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
@@ -11,46 +12,76 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>What the <see cref="Life"/> of an owner is made of, told by the declaration of its type.</summary>
-/// <param name="Flags">Its private truth values, states and numbers that are set and not counted.</param>
+/// <param name="Flags">Its own truth values, states and numbers that are set and not counted, and what it asks whether it is null.</param>
 /// <param name="Owned">Its owned fields.</param>
 /// <param name="Steps">The members that others can call.</param>
 internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<ISymbol> Owned, ImmutableArray<IMethodSymbol> Steps)
 {
     private const int MaximumFlags = 6;
 
-    /// <summary>Null where something else than a call of one of its members may change an owned field: a derived type, a lambda, a callback.</summary>
+    /// <summary>Null where something else than a call of one of its members may change an owned field: other code, a lambda, a callback.</summary>
     public static LifeParts? Of(AnalysisContext context, INamedTypeSymbol type)
     {
-        var stores = type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).Select(field => field.AssociatedSymbol ?? field).ToArray();
-        var owned = stores.Where(store => context.Contracts.For(store).Owns is not null).ToImmutableArray();
-        if (type.TypeKind != TypeKind.Class || owned.IsEmpty || !owned.All(store => IsOwnAffair(store) && context.Shapes.OfOwned(store.HeldType()).Innermost.Kind is ShapeKind.Copy or ShapeKind.Tuple))
+        var types = CalledMembers.SourceTypes(type).ToArray();
+        var owned = StoresOf(type).Where(store => context.Contracts.For(store).Owns is not null).ToImmutableArray();
+        if (type.TypeKind != TypeKind.Class || owned.IsEmpty ||
+            !owned.All(store => IsOwnAffair(store) && context.Shapes.OfOwned(store.HeldType()).Innermost.Kind is ShapeKind.Copy or ShapeKind.Tuple && !UsesOf(store).Any(IsBeyondCalls)))
+        {
             return null;
-        var flags = stores.Where(store => IsOwnAffair(store) && IsFlag(store)).ToImmutableArray();
-        var methods = type.GetMembers().OfType<IMethodSymbol>().Where(method => method is { IsStatic: false, IsImplicitlyDeclared: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }).ToArray();
-        var names = new HashSet<string>(owned.Concat(flags).Select(CapturedParameters.NameOf));
-        var touching = methods.Where(method => CalledMembers.NamesIn([method], type, context.CancellationToken).Overlaps(names) || Evaluator.IsPrivate(method) && method.AssociatedSymbol is not null).ToArray();
-        var passed = touching.Where(method => method.MethodKind == MethodKind.Ordinary).Select(method => method.Name).ToImmutableHashSet();
-        var isRunElsewhere = Declarations.Of(type).Any(part => names.Concat(passed).SelectMany(name => Locals.NamesIn(part, name)).Any(use => IsBeyondCalls(use, part)));
-        return isRunElsewhere || flags.Length > MaximumFlags
-            ? null
-            : new LifeParts(flags, owned, [.. methods.Where(method => method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty)
-                .Where(method => touching.Contains(method, SymbolEqualityComparer.Default) || method.AssociatedSymbol is null && NamesProperty(method))]);
+        }
 
-        bool IsBeyondCalls(IdentifierNameSyntax use, TypeDeclarationSyntax part) => IsOfOther(use)
-            ? names.Contains(use.Identifier.ValueText)
-            : use.FirstAncestorOrSelf<TypeDeclarationSyntax>() != part || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null ||
-              (passed.Contains(use.Identifier.ValueText) && use.Qualified.Parent is not InvocationExpressionSyntax);
+        var flags = types.SelectMany(StoresOf).Where(store => IsOwnAffair(store) && context.Contracts.For(store).Owns is null && IsFlag(store)).ToImmutableArray();
+        var methods = types.SelectMany(part => part.GetMembers()).OfType<IMethodSymbol>()
+            .Where(method => method is { IsStatic: false, IsAbstract: false, IsImplicitlyDeclared: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }).ToArray();
+        var touching = Touching(methods, [.. owned.Concat(flags).Select(CapturedParameters.NameOf)], type, context.CancellationToken);
+        var isCalledBack = touching.Where(method => method.MethodKind == MethodKind.Ordinary).SelectMany(UsesOf)
+            .Any(use => !IsOfOther(use) && (IsBeyondCalls(use) || use.Qualified.Parent is not InvocationExpressionSyntax));
+        return isCalledBack || flags.Length > MaximumFlags ? null : new LifeParts(flags, owned, [.. touching.Where(IsCalledByOthers)]);
 
-        bool NamesProperty(IMethodSymbol method) => CalledMembers.NamesIn([method], type, context.CancellationToken).Overlaps(touching.Select(accessor => accessor.AssociatedSymbol?.Name).OfType<string>());
+        IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol member) =>
+            types.SelectMany(Declarations.Of).SelectMany(part => Identifiers.In(part, CapturedParameters.NameOf(member))).Select(token => token.Parent).OfType<IdentifierNameSyntax>();
 
-        bool IsFlag(ISymbol store) =>
-            store.HeldType() is { SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32 } or { TypeKind: TypeKind.Enum } && !store.IsImplicitlyDeclared && !context.Graphs.IsStatistic(store) &&
-            Writes.Of(type, store.Name, context.CancellationToken).Where(write => write.Kind != WriteKind.Declared).ToArray() is { Length: > 0 } writes &&
-            writes.All(write => write.Node.IsKind(SyntaxKind.SimpleAssignmentExpression) || write.Node is ArgumentSyntax argument && IsExchanged(argument));
+        bool IsBeyondCalls(IdentifierNameSyntax use) => IsOfOther(use) || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null ||
+            !types.SelectMany(Declarations.Of).Contains(use.FirstAncestorOrSelf<TypeDeclarationSyntax>());
 
-        static bool IsExchanged(ArgumentSyntax argument) =>
-            FlagWrites.Exchanged(argument) is not null || argument.Parent?.Parent is InvocationExpressionSyntax call && CalledMembers.NameOf(call.Expression) == nameof(System.Threading.Volatile.Read);
+        // What a base keeps for those that derive from it, this type calls.
+        bool IsCalledByOthers(IMethodSymbol method) => SymbolEqualityComparer.Default.Equals(method.ContainingType, type)
+            ? method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty
+            : method.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal && !methods.Any(other => SymbolEqualityComparer.Default.Equals(other.OverriddenMethod, method));
+
+        bool IsFlag(ISymbol store) => store is { IsImplicitlyDeclared: false, Field.IsReadOnly: false } &&
+            (store.HeldType() is { SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32 } or { TypeKind: TypeKind.Enum } ? !context.Graphs.IsStatistic(store) : IsThereOrNot(store) && IsAskedForNull(store)) &&
+            types.SelectMany(part => Writes.Of(part, store.Name, context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).ToArray() is { Length: > 0 } writes &&
+            writes.All(write => IsSetting(write) && (!write.IsInitial || SymbolEqualityComparer.Default.Equals(store.ContainingType, type))) && !UsesOf(store).Any(use => Writes.IsTarget(use) ? IsBeyondCalls(use) : IsOfOther(use) && Writes.IsTarget((ExpressionSyntax)use.Parent!));
+
+        bool IsAskedForNull(ISymbol store) => !context.Shapes.Of(store.HeldType()).HasCopies && Declarations.FilesAround(store).Any(file => context.Graphs.IsAskedForNull(file, store.Name, context.Contracts));
     }
+
+    /// <summary>Of such a flag a stage knows only whether it is null.</summary>
+    public static bool IsThereOrNot(ISymbol flag) => flag.HeldType() is var type && (type.IsReferenceType || FlagWrites.IsNullable(type));
+
+    private static IEnumerable<ISymbol> StoresOf(INamedTypeSymbol type) => type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).Select(field => field.AssociatedSymbol ?? field);
+
+    /// <summary>The members that come to one of the names, through what they call or through a property.</summary>
+    private static IMethodSymbol[] Touching(IMethodSymbol[] methods, HashSet<string> names, INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        var reached = methods.Select(method => (Method: method, Names: CalledMembers.NamesIn([method], type, cancellationToken))).ToArray();
+        int known;
+        do
+        {
+            known = names.Count;
+            names.UnionWith(reached.Where(one => one.Names.Overlaps(names)).Select(one => one.Method.AssociatedSymbol?.Name).OfType<string>().ToArray());
+        }
+        while (names.Count > known);
+
+        return [.. reached.Where(one => one.Names.Overlaps(names)).Select(one => one.Method)];
+    }
+
+    private static bool IsSetting(Write write) => write.Node switch
+    {
+        ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument => FlagWrites.Exchanged(argument) is not null || CalledMembers.NameOf(call.Expression) == nameof(Volatile.Read),
+        var node => node.Kind() is SyntaxKind.SimpleAssignmentExpression or SyntaxKind.CoalesceAssignmentExpression,
+    };
 
     /// <summary><c>other._closed</c>, <c>lease?.Dispose</c>, <c>new Page { _closed = true }</c>.</summary>
     private static bool IsOfOther(IdentifierNameSyntax name) => name.Parent switch
@@ -60,7 +91,6 @@ internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<I
         var parent => parent is MemberBindingExpressionSyntax,
     };
 
-    private static bool IsOwnAffair(ISymbol store) => store is IPropertySymbol property
-        ? property.Field is not null && (property.SetMethod?.DeclaredAccessibility ?? Accessibility.Private) == Accessibility.Private
-        : store.DeclaredAccessibility == Accessibility.Private;
+    private static bool IsOwnAffair(ISymbol store) => store.Field is not null &&
+        (store is IPropertySymbol property ? property.SetMethod?.DeclaredAccessibility ?? Accessibility.Private : store.DeclaredAccessibility) is Accessibility.Private or Accessibility.Protected;
 }

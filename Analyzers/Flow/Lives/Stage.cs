@@ -3,9 +3,16 @@ using MemTrace.Analyzers.Contracts;
 namespace MemTrace.Analyzers.Flow;
 
 /// <summary>What an owner is between two calls.</summary>
-/// <param name="Flags">The constant in each of its flags; <see cref="Value.This"/> where that is not known.</param>
+/// <param name="Flags">The constant in each of its flags, <see cref="Something"/> or <see cref="Unknown"/>.</param>
 /// <param name="Fields">What is left to do with each of its owned fields.</param>
-internal sealed record Stage(EquatableArray<Value> Flags, EquatableArray<Content> Fields);
+internal sealed record Stage(EquatableArray<Value> Flags, EquatableArray<Content> Fields)
+{
+    /// <summary>A flag that is not null.</summary>
+    public static readonly Value Something = new UnknownValue(-1);
+
+    /// <summary>A flag that may be anything.</summary>
+    public static readonly Value Unknown = new UnknownValue(-2);
+}
 
 /// <summary>What has become of the copies in an owned field; the default where there are none.</summary>
 internal readonly record struct Content(PortionStates Dangling, PortionStates NonDangling, ReleaseStates Release)

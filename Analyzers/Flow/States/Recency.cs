@@ -60,6 +60,7 @@ internal static class Recency
     private static void FoldMembers(State state, int from, int into, System.Func<Value, bool>? remembers)
     {
         var alike = AlikeIn(state, from, into);
+        Blur(state, state.MembersOf(from).Concat(state.MembersOf(into)).Where(member => !alike.ContainsKey(new Variable(new ReferenceValue(into), member.Key.Member))).Select(member => member.Value));
         foreach (var member in state.MembersOf(from).OrderBy(m => m.Value is ReferenceValue ? 0 : 1).ToArray())
         {
             var variable = new Variable(new ReferenceValue(into), member.Key.Member);
@@ -83,6 +84,16 @@ internal static class Recency
         {
             state.Set(member.Key, member.Value);
             state.Remove(new Variable(new ReferenceValue(from), member.Key.Member));
+        }
+    }
+
+    /// <summary>Which of many objects has the size of which copy, <c>stat.Bytes = batch.TotalBytes;</c>, is not known: of these copies only what holds on all paths is said.</summary>
+    private static void Blur(State state, IEnumerable<Value> members)
+    {
+        foreach (var id in members.OfType<AmountValue>().SelectMany(size => size.Terms).Select(term => term.Copy).Distinct().ToArray())
+        {
+            if (state.Object(id) is CopyObject { Whole: 0, IsPending: true } copy)
+                state.Put(copy with { IsImprecise = true });
         }
     }
 

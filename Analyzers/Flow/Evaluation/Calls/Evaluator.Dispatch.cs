@@ -56,6 +56,9 @@ internal sealed partial class Evaluator
     private IMethodSymbol? DisposalOf(ITypeSymbol? type, IMethodSymbol disposal) =>
         type is { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } && disposal.ContainingType.Name is "IDisposable" or "IAsyncDisposable"
             ? type.SelfAndBases().SelectMany(t => t.GetMembers(disposal.Name)).OfType<IMethodSymbol>().FirstOrDefault(hiding => hiding.Parameters.IsEmpty && Contracts.For(hiding) != MemberContract.None)
+            // `if (lease is IAsyncDisposable later) await later.DisposeAsync();`: a derived type's other way to do the same.
+            : disposal.ContainingType.Name == "IAsyncDisposable"
+            ? type?.SelfAndBases().SelectMany(t => t.GetMembers(nameof(System.IDisposable.Dispose))).OfType<IMethodSymbol>().FirstOrDefault(same => same.Parameters.IsEmpty && Contracts.For(same).ReleasesReceiver)
             : null;
 
     /// <summary>

@@ -251,7 +251,7 @@ internal sealed partial class Evaluator
     private Value? WhenAll(IInvocationOperation call, Value[] values)
     {
         IEnumerable<Value> tasks = values;
-        var isExact = true;
+        var (isExact, length) = (true, (Value?)null);
         if (values.Length == 1 && values[0] is not TermValue { Kind: TermKind.Task })
         {
             // Enumerating may follow calls, after which the state is another.
@@ -260,6 +260,7 @@ internal sealed partial class Evaluator
                 return null;
             tasks = container.AllItems;
             isExact = container.IsExact;
+            length = isExact ? null : container.Length ?? container.Count ?? (values[0] is TermValue { Kind: TermKind.Projection } query && !IsPartial(query) && !IsFiltered(query) ? SizeOfUnknown(call, Underlying(query)) : null);
         }
 
         if (tasks.FirstOrDefault(task => FaultIn(task) is not null) is { } failed)
@@ -272,7 +273,10 @@ internal sealed partial class Evaluator
                 S.Put(current with { IsInTask = true });
         }
 
-        return WithReads(new TermValue(TermKind.Task, null, MakeContainer(call.Syntax, results, isExact, "when all")), reads);
+        var gathered = MakeContainer(call.Syntax, results, isExact, "when all");
+        if (length is not null)
+            S.Put((ContainerObject)S.Object(gathered.Id)! with { Length = length });
+        return WithReads(new TermValue(TermKind.Task, null, gathered), reads);
     }
 
     /// <summary>Invokes a delegate once for every element, as a loop would.</summary>

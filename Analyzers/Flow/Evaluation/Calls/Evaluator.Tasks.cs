@@ -39,8 +39,8 @@ internal sealed partial class Evaluator
         LetOthersSet(await);
 
         // What a call here starts throws as the call does; private code that has been followed to its end does not fail.
-        if (AwaitedBy(await) is ILocalReferenceOperation or IParameterReferenceOperation or { Stored: not null } &&
-            (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0))
+        if (AwaitedBy(await) is ILocalReferenceOperation or IParameterReferenceOperation or IMemberReferenceOperation or IArrayElementReferenceOperation &&
+            (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
         {
             MayFail(task, await);
         }
@@ -53,6 +53,9 @@ internal sealed partial class Evaluator
             return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
     }
+
+    /// <summary>The task of a completion source that was given its result here, and is failed by nobody.</summary>
+    private bool IsSureResult(Value task) => task is TermValue { Kind: TermKind.Task } known && S.Object<ContainerObject>(known[0]) is { IsExact: true, Owner: null, Items.Length: 1 } && CopiesIn(task).TrueForAll(copy => !copy.IsInTask && !copy.IsBorrowed);
 
     /// <summary>Who waits for a task that fails has no copy from it.</summary>
     private void MayFail(Value task, IOperation at)
@@ -140,6 +143,8 @@ internal sealed partial class Evaluator
         }
         else if (options.HasFlag(TaskContinuationOptions.NotOnFaulted))
         {
+            if (Assumptions.IsPlain(task) && !Choose(hasSucceeded))
+                return new TermValue(TermKind.Task, null, Unknown(call));
             if (Assumptions.Assume(S.Clone(), hasSucceeded, outcome: true).FirstOrDefault() is not { } succeeded)
                 return new TermValue(TermKind.Task, null, Unknown(call));
             S = succeeded;

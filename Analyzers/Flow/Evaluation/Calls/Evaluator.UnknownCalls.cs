@@ -12,7 +12,8 @@ internal sealed partial class Evaluator
     private Value CallUnknown(
         IOperation at, IMethodSymbol method, Value? receiver, Passed[] arguments, ImmutableArray<IArgumentOperation> operations)
     {
-        Use(receiver, at);
+        if (!at.IsImplicit || !IsDisposal(method))
+            Use(receiver, at);
         PassOnRunning(method, receiver, arguments, at);
         var question = Question.Of(at);
         foreach (var argument in arguments)

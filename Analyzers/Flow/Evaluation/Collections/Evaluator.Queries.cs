@@ -262,10 +262,10 @@ internal sealed partial class Evaluator
 
                 // `ToDictionary(region => region, …)`
                 var key = Unknown(call, "key");
-                var isByElement = key.Equals(InvokeClosure(values[1], new[] { key }, call));
+                var made = InvokeClosure(values[1], new[] { key }, call);
                 var filled = Materialize(call, projection);
-                if (isByElement && S.Object<ContainerObject>(filled) is { } byKey)
-                    S.Put(byKey with { KeysFrom = new TermValue(TermKind.KeyOf, null, source, AnyElement) });
+                if (made?.Contains(key.Equals) == true && S.Object<ContainerObject>(filled) is { } byKey)
+                    S.Put(byKey with { KeysFrom = new TermValue(TermKind.KeyOf, null, source, made.Rewrite(part => part.Equals(key) ? AnyElement : null)) });
                 return filled;
             case "Sum" when values.Length == 2:
                 return Accumulate(source, call, AmountValue.Empty, (sum, element) => Plus(sum, () => InvokeClosure(values[1], new[] { element }, call) ?? Unknown(call)), takesUnknown: true);
@@ -451,7 +451,7 @@ internal sealed partial class Evaluator
                 ConstantValue or UnknownValue when Underlying(source) is ReferenceValue counted && S.Object(counted.Id) is CopyObject =>
                     new TermValue(TermKind.Derived, Ids.Of(Frame, at.Syntax, "counted"), counted),
                 // What an element that is settled adds takes nothing from the others' sum.
-                var other => other is TermValue && sum is not AmountValue ? other : sum,
+                var other => SummedCounts(sum, other, at) ?? (other is TermValue && sum is not AmountValue ? other : sum),
             };
         });
     }

@@ -241,13 +241,15 @@ internal sealed partial class Evaluator
             Verdict.Note(record.ReleasedTwice, release.Place, release.Path, MemoryPortion.All, "stays");
     }
 
-    /// <summary>A flag of the object is set, which may tell its disposal what was done already.</summary>
-    private bool IsFlagged(Value? owner) => owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member &&
-        (owner.Equals(v.Key.Instance) ? TellsDisposal(member, v.Value) : v.Key.Equals(FlaggedBefore(member)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, member)) is null)) && !IsFlaggedInVain(owner);
+    /// <summary>A flag of the object is set, which may tell its disposal what was done already; its stages, where they are known, say whether it does.</summary>
+    private bool IsFlagged(Value? owner)
+    {
+        var life = Value.This.Equals(owner) && !Frame.Root.FollowsDisposal && S.Copies.Any(copy => copy.IsDoneInPlace) ? Life.Of(Context, Frame.Root.Method?.ContainingType) : null;
+        return life?.DischargesOnce == true || (owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member && Tells(v.Key, member, v.Value)) && life?.IsDoneAgain(Frame.Root.Method!) != true);
 
-    /// <summary>The disposal does it again all the same.</summary>
-    private bool IsFlaggedInVain(Value owner) =>
-        Value.This.Equals(owner) && Frame.Root is { FollowsDisposal: false, Method: { } member } && S.Copies.Any(copy => copy.IsDoneInPlace) && Life.Of(Context, member.ContainingType)?.IsDoneAgain(member) == true;
+        bool Tells(Variable place, ISymbol flag, Value value) =>
+            owner.Equals(place.Instance) ? TellsDisposal(flag, value) : place.Equals(FlaggedBefore(flag)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, flag)) is null;
+    }
 
     private bool TellsDisposal(ISymbol member, Value value) => member switch
     {
