@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Corpus;
 
-/// <summary>The few programs that take two fifths of the corpus' time. Their tests bear a trait, by which a run may leave them out.</summary>
+/// <summary>The few programs that take three fifths of the corpus' time. Their tests bear a trait, by which a run may leave them out.</summary>
 internal static class SlowCases
 {
     /// <summary>Their display names.</summary>

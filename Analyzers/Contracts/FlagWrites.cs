@@ -82,7 +82,7 @@ internal static class FlagWrites
     public static object? ConstantIn(ExpressionSyntax value, Func<SyntaxTree, SemanticModel> modelOf) => value switch
     {
         LiteralExpressionSyntax { RawKind: not (int)SyntaxKind.DefaultLiteralExpression } literal => literal.Token.Value,
-        IdentifierNameSyntax or MemberAccessExpressionSyntax or CastExpressionSyntax or ParenthesizedExpressionSyntax => modelOf(value.SyntaxTree).GetConstantValue(value).Value,
+        IdentifierNameSyntax or MemberAccessExpressionSyntax or CastExpressionSyntax or ParenthesizedExpressionSyntax or PrefixUnaryExpressionSyntax => modelOf(value.SyntaxTree).GetConstantValue(value).Value,
         _ => null,
     };
 

@@ -14,6 +14,8 @@ internal sealed partial class Evaluator
     public State EnterAt(Frame frame, LifeParts parts, Stage stage)
     {
         EnterDisposing(frame);
+        foreach (var passed in frame.Method!.Parameters.Where(parameter => parameter.NullableAnnotation == NullableAnnotation.NotAnnotated).Select(parameter => S.Get(Variable.Of(parameter))).OfType<UnknownValue>().ToArray())
+            AsThere(passed);
         foreach (var (flag, value) in parts.Flags.Zip(stage.Flags, (flag, value) => (flag, value)).Where(known => !known.value.Equals(Stage.Unknown)))
             S.Set(Variable.Of(Value.This, flag), value is ConstantValue ? value : AsThere(new UnknownValue(Ids.Of(null, flag, "set"))));
         foreach (var (owned, content) in parts.Owned.Zip(stage.Fields, (owned, content) => (owned, content)))
@@ -29,12 +31,15 @@ internal sealed partial class Evaluator
         return S;
     }
 
-    /// <summary>Null where a field holds something that is not followed, or copies that differ in what is owed.</summary>
+    /// <summary>Null where a field holds something that is not followed, copies that differ in what is owed, or one that stands elsewhere too.</summary>
     public Stage? StageOf(State exit, LifeParts parts)
     {
         S = exit;
         var contents = parts.Owned.Select(ContentOf).ToArray();
-        return contents.Contains(null) ? null : new Stage(parts.Flags.Select(SettingOf).ToImmutableArray(), contents.Select(content => content!.Value).ToImmutableArray());
+        var copies = parts.Owned.Select(owned => S.Get(Variable.Of(Value.This, owned))).SelectMany(OccurrencesIn).ToArray();
+        return contents.Contains(null) || copies.Any(copy => copy.RepeatOf != 0) || copies.Distinct().Count() < copies.Length
+            ? null
+            : new Stage(parts.Flags.Select(SettingOf).ToImmutableArray(), contents.Select(content => content!.Value).ToImmutableArray());
 
         Value SettingOf(ISymbol flag) => (S.Get(Variable.Of(Value.This, flag)) ?? AsFound(Value.This, flag)) switch
         {
@@ -48,10 +53,10 @@ internal sealed partial class Evaluator
         {
             if (S.Get(Variable.Of(Value.This, owned)) is not { } held || held is UnknownValue or TermValue { Kind: not TermKind.Tuple })
                 return null;
-            var copies = CopiesIn(held);
-            var found = copies.Select(copy => copy.IsBorrowed ? Content.Owning(Contracts.For(owned).Owns!.Value.Portion) : Content.Of(copy))
-                .Where(content => content.Dangling != PortionStates.None || content.NonDangling != PortionStates.None || (content.Release != ReleaseStates.None && copies[0].Site.HasReleaseHalf)).Distinct().ToArray();
-            return copies.Exists(copy => copy.IsImprecise) || found.Length > 1 ? null : found.FirstOrDefault();
+            var all = CopiesIn(held);
+            var found = all.Select(copy => copy.IsBorrowed ? Content.Owning(Contracts.For(owned).Owns!.Value.Portion) : Content.Of(copy))
+                .Where(content => content.Dangling != PortionStates.None || content.NonDangling != PortionStates.None || (content.Release != ReleaseStates.None && all[0].Site.HasReleaseHalf)).Distinct().ToArray();
+            return all.Exists(copy => copy.IsImprecise) || found.Length > 1 ? null : found.FirstOrDefault();
         }
     }
 

@@ -162,7 +162,9 @@ internal sealed class Life
     private Value FirstValueOf(ISymbol flag) => Evaluator.InitializerOf(flag, _context.CancellationToken) switch
     {
         null => LifeParts.IsThereOrNot(flag) ? Value.Null : flag.HeldType().SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero,
-        var first when LifeParts.IsThereOrNot(flag) => first is BaseObjectCreationExpressionSyntax ? Stage.Something : Stage.Unknown,
+        var first when LifeParts.IsThereOrNot(flag) => FlagWrites.IsDefault(first, null) && first is not LiteralExpressionSyntax { Token.Value: not null } ? Value.Null
+            : first is BaseObjectCreationExpressionSyntax || _context.Graphs.ModelOf(first.SyntaxTree).GetTypeInfo(first, _context.CancellationToken).Nullability.FlowState == NullableFlowState.NotNull ? Stage.Something
+            : Stage.Unknown,
         var first => FlagWrites.ConstantIn(first, _context.Graphs.ModelOf) is { } constant ? Evaluator.Constant(constant) : Stage.Unknown,
     };
 

@@ -33,8 +33,9 @@ internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<I
         var flags = types.SelectMany(StoresOf).Where(store => IsOwnAffair(store) && context.Contracts.For(store).Owns is null && IsFlag(store)).ToImmutableArray();
         var methods = types.SelectMany(part => part.GetMembers()).OfType<IMethodSymbol>()
             .Where(method => method is { IsStatic: false, IsAbstract: false, IsImplicitlyDeclared: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }).ToArray();
-        var touching = Touching(methods, [.. owned.Concat(flags).Select(CapturedParameters.NameOf)], type, context.CancellationToken);
-        var isCalledBack = touching.Where(method => method.MethodKind == MethodKind.Ordinary).SelectMany(UsesOf)
+        var touching = Touching(methods, [.. owned.Concat(flags).Select(CapturedParameters.NameOf)], type, context.CancellationToken)
+            .Union<IMethodSymbol>(methods.Where(Evaluator.IsDisposal), SymbolEqualityComparer.Default).ToArray();
+        var isCalledBack = touching.Where(method => method.MethodKind == MethodKind.Ordinary && !IsCalledByOthers(method)).SelectMany(UsesOf)
             .Any(use => !IsOfOther(use) && (IsBeyondCalls(use) || use.Qualified.Parent is not InvocationExpressionSyntax));
         return isCalledBack || flags.Length > MaximumFlags ? null : new LifeParts(flags, owned, [.. touching.Where(IsCalledByOthers)]);
 
@@ -44,17 +45,30 @@ internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<I
         bool IsBeyondCalls(IdentifierNameSyntax use) => IsOfOther(use) || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null ||
             !types.SelectMany(Declarations.Of).Contains(use.FirstAncestorOrSelf<TypeDeclarationSyntax>());
 
-        // What a base keeps for those that derive from it, this type calls.
+        // What a base keeps for those that derive from it, this type calls; so do its own members a hook.
         bool IsCalledByOthers(IMethodSymbol method) => SymbolEqualityComparer.Default.Equals(method.ContainingType, type)
-            ? method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty
+            ? method.DeclaredAccessibility switch
+            {
+                Accessibility.Private => !method.ExplicitInterfaceImplementations.IsEmpty,
+                Accessibility.Protected => Evaluator.IsDisposal(method) || UsesOf(method).All(IsOfOther),
+                _ => true,
+            }
             : method.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal && !methods.Any(other => SymbolEqualityComparer.Default.Equals(other.OverriddenMethod, method));
 
-        bool IsFlag(ISymbol store) => store is { IsImplicitlyDeclared: false, Field.IsReadOnly: false } &&
-            (store.HeldType() is { SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32 } or { TypeKind: TypeKind.Enum } ? !context.Graphs.IsStatistic(store) : IsThereOrNot(store) && IsAskedForNull(store)) &&
-            types.SelectMany(part => Writes.Of(part, store.Name, context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).ToArray() is { Length: > 0 } writes &&
-            writes.All(write => IsSetting(write) && (!write.IsInitial || SymbolEqualityComparer.Default.Equals(store.ContainingType, type))) && !UsesOf(store).Any(use => Writes.IsTarget(use) ? IsBeyondCalls(use) : IsOfOther(use) && Writes.IsTarget((ExpressionSyntax)use.Parent!));
+        bool IsFlag(ISymbol store)
+        {
+            var writes = types.SelectMany(part => Writes.Of(part, store.Name, context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).ToArray();
+            var isSet = !store.IsImplicitlyDeclared && writes.Length > 0 && writes.All(write => IsSetting(write) && (!write.IsInitial || SymbolEqualityComparer.Default.Equals(store.ContainingType, type)));
+            var held = store.HeldType();
+            return isSet && (IsThereOrNot(store)
+                       ? !context.Shapes.Of(held).HasCopies && (held.IsValueType || writes.Any(write => write.Kind == WriteKind.ByReference) || IsAskedForNull(store))
+                       : held is { SpecialType: SpecialType.System_Boolean } or { TypeKind: TypeKind.Enum } || (NumericTypes.IsNumeric(held) && writes.Any(IsOfConstant) && !context.Graphs.IsStatistic(store))) &&
+                   !UsesOf(store).Any(use => Writes.IsTarget(use) ? IsBeyondCalls(use) : IsOfOther(use) && Writes.IsTarget((ExpressionSyntax)use.Parent!));
+        }
 
-        bool IsAskedForNull(ISymbol store) => !context.Shapes.Of(store.HeldType()).HasCopies && Declarations.FilesAround(store).Any(file => context.Graphs.IsAskedForNull(file, store.Name, context.Contracts));
+        bool IsOfConstant(Write write) => (write.Node is ArgumentSyntax exchanged ? FlagWrites.Exchanged(exchanged) : write.Value) is { } value && FlagWrites.ConstantIn(value, context.Graphs.ModelOf) is not null;
+
+        bool IsAskedForNull(ISymbol store) => Declarations.FilesAround(store).Any(file => context.Graphs.IsAskedForNull(file, store.Name, context.Contracts));
     }
 
     /// <summary>Of such a flag a stage knows only whether it is null.</summary>
@@ -80,7 +94,7 @@ internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<I
     private static bool IsSetting(Write write) => write.Node switch
     {
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument => FlagWrites.Exchanged(argument) is not null || CalledMembers.NameOf(call.Expression) == nameof(Volatile.Read),
-        var node => node.Kind() is SyntaxKind.SimpleAssignmentExpression or SyntaxKind.CoalesceAssignmentExpression,
+        var node => node.Kind() is SyntaxKind.SimpleAssignmentExpression or SyntaxKind.CoalesceAssignmentExpression or SyntaxKind.OrAssignmentExpression or SyntaxKind.AndAssignmentExpression,
     };
 
     /// <summary><c>other._closed</c>, <c>lease?.Dispose</c>, <c>new Page { _closed = true }</c>.</summary>

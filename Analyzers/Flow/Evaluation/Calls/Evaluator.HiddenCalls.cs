@@ -14,7 +14,7 @@ internal sealed partial class Evaluator
 {
     private bool MayFailUnseen(IInvocationOperation call, Value? receiver) => AnyCallMayFail && call.TargetMethod.Name switch
     {
-        "MoveNext" or "MoveNextAsync" => call.Syntax.Parent is CommonForEachStatementSyntax loop && receiver is TermValue { Kind: TermKind.Enumerator } steps && IsMadeByOthers(steps[0], loop.Expression),
+        "MoveNext" or "MoveNextAsync" => call.Syntax.Ancestors().FirstOrDefault(outer => outer is not ParenthesizedExpressionSyntax) is CommonForEachStatementSyntax loop && receiver is TermValue { Kind: TermKind.Enumerator } steps && IsMadeByOthers(steps[0], loop.Expression),
         "Dispose" or "DisposeAsync" => S.Unwinding is null && IsWritten(call.Instance),
         _ => false,
     };
@@ -41,9 +41,9 @@ internal sealed partial class Evaluator
     /// <summary>Each element is made as it is asked for, by code that is not here. What a property returns is there already, as <c>map.Keys</c> is.</summary>
     private bool IsMadeByOthers(Value source, ExpressionSyntax sequence)
     {
-        if (!(Underlying(source) is UnknownValue || IsAcquiring(Underlying(source))))
-            return false;
         var model = Context.Graphs.ModelOf(sequence.SyntaxTree);
+        if (!(Underlying(source) is UnknownValue || IsAcquiring(Underlying(source))))
+            return Underlying(source) is TermValue { Kind: TermKind.Member } && model.GetTypeInfo(sequence, Context.CancellationToken).Type?.Name == "IAsyncEnumerable";
         while (sequence is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: { } queried } } && model.GetSymbolInfo(sequence, Context.CancellationToken).Symbol is { ContainingType.Name: "Enumerable" })
             sequence = queried;
         return model.GetTypeInfo(sequence, Context.CancellationToken).Type?.Name is "IEnumerable" or "IAsyncEnumerable" or "IQueryable" or "ConfiguredCancelableAsyncEnumerable";

@@ -38,8 +38,8 @@ internal sealed partial class Evaluator
         LetStarterGoOn();
         LetOthersSet(await);
 
-        // What a call here starts throws as the call does; private code that has been followed to its end does not fail.
-        if (AwaitedBy(await) is ILocalReferenceOperation or IParameterReferenceOperation or IMemberReferenceOperation or IArrayElementReferenceOperation &&
+        // What a call of unknown code starts throws as the call does; private code that has been followed to its end does not fail, but a task that it only passes on may.
+        if ((AwaitedBy(await) is not IInvocationOperation { TargetMethod: var called } || (IsInlined(called) && !called.IsAsync)) &&
             (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
         {
             MayFail(task, await);
@@ -143,7 +143,7 @@ internal sealed partial class Evaluator
         }
         else if (options.HasFlag(TaskContinuationOptions.NotOnFaulted))
         {
-            if (Assumptions.IsPlain(task) && !Choose(hasSucceeded))
+            if (Assumptions.IsPlain(task) && Choose(Is(TaskStatus.Faulted)))
                 return new TermValue(TermKind.Task, null, Unknown(call));
             if (Assumptions.Assume(S.Clone(), hasSucceeded, outcome: true).FirstOrDefault() is not { } succeeded)
                 return new TermValue(TermKind.Task, null, Unknown(call));

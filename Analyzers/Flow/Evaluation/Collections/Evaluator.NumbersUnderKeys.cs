@@ -9,6 +9,7 @@ namespace MemTrace.Analyzers.Flow;
 
 /// <summary>
 /// Sizes in a collection of numbers that was there before, <c>_sizes[name] = batch.TotalBytes; trace.Add(_sizes[name]);</c>: the last one that was put there is known until another is.
+/// So is an answer or a delegate, until the collection may have changed.
 /// </summary>
 internal sealed partial class Evaluator
 {
@@ -18,7 +19,7 @@ internal sealed partial class Evaluator
             return;
         foreach (var other in S.Variables.Keys.Where(place => place.Member is Value && collection.Equals(place.Instance)).ToArray())
             S.Remove(other);
-        if (value is AmountValue && keys is [var key])
+        if (value is AmountValue or ConstantValue { Content: bool } or TermValue { Kind: TermKind.Closure } && keys is [var key])
             S.Set(new Variable(collection, key), value);
     }
 

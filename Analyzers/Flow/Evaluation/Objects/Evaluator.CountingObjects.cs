@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
-    /// <summary>The numbers of such an object begin with zero, with what the declaration says, or with what the record's parameters were passed.</summary>
+    /// <summary>The numbers and flags of such an object begin with zero, with what the declaration says, or with what the record's parameters were passed.</summary>
     private void BeginCounting(IMethodSymbol constructor, Value instance, Passed[] arguments, SyntaxNode creation)
     {
         var isPositional = SyntaxOf(constructor, Context.CancellationToken) is RecordDeclarationSyntax { ParameterList: not null };
@@ -21,7 +21,7 @@ internal sealed partial class Evaluator
             return;
         }
 
-        foreach (var field in FieldsOf(type).Where(field => IsNumeric(field.Type) && Contracts.For(Storing(field)) == MemberContract.None))
+        foreach (var field in FieldsOf(type).Where(field => (IsNumeric(field.Type) || IsFlag(field.Type)) && Contracts.For(Storing(field)) == MemberContract.None))
         {
             var passed = isPositional ? arguments.Where(argument => SymbolEqualityComparer.Default.Equals(PropertyOf(constructor.Parameters[argument.Ordinal]), Storing(field))).Select(argument => argument.Value).FirstOrDefault() : null;
             if ((passed ?? BeginningOf(field)) is { } value)

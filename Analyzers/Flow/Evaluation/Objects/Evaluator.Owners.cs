@@ -245,7 +245,11 @@ internal sealed partial class Evaluator
     private bool IsFlagged(Value? owner)
     {
         var life = Value.This.Equals(owner) && !Frame.Root.FollowsDisposal && S.Copies.Any(copy => copy.IsDoneInPlace) ? Life.Of(Context, Frame.Root.Method?.ContainingType) : null;
-        return life?.DischargesOnce == true || (owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member && Tells(v.Key, member, v.Value)) && life?.IsDoneAgain(Frame.Root.Method!) != true);
+        return (life?.DischargesOnce == true && S.Variables.All(IsOfLife)) || (owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member && Tells(v.Key, member, v.Value)) && life?.IsDoneAgain(Frame.Root.Method!) != true);
+
+        // The stages say nothing of what a base or another object owns.
+        bool IsOfLife(KeyValuePair<Variable, Value> held) => held.Key.Member is not ISymbol field || Contracts.For(field).Owns is null ||
+            (Value.This.Equals(held.Key.Instance) && SymbolEqualityComparer.Default.Equals(field.ContainingType, Frame.Root.Owner.ContainingType));
 
         bool Tells(Variable place, ISymbol flag, Value value) =>
             owner.Equals(place.Instance) ? TellsDisposal(flag, value) : place.Equals(FlaggedBefore(flag)) && Value.This.Equals(owner) && S.Get(Variable.Of(owner, flag)) is null;
@@ -272,6 +276,10 @@ internal sealed partial class Evaluator
     {
         if (Contracts.For(member).Owns is not null || now is TermValue { Kind: TermKind.Member })
             return false;
+
+        // `last = --_holders == 0; if (last) …`
+        if (now is TermValue { Kind: TermKind.Subtract } lowered && lowered[0].Equals(AsFound(Value.This, member)) && Assumptions.Bounds(S, now).Maximum <= 0)
+            return true;
         for (var node = S.Path; node is not null; node = node.Previous)
         {
             if (node.Kind == PathNodeKind.Branch && node.Syntax.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == member.Name))
