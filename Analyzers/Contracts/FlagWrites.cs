@@ -45,12 +45,12 @@ internal static class FlagWrites
         {
             var (isSet, constant) = (!IsBeginning(value), ConstantIn(value, modelOf));
             writes.Add(new FlagWrite(at, isSet, constant));
-            return !isSet || constant is not null || IsSomething(value, flag.Type, measured, modelOf);
+            return !isSet || (constant is not null && SignOf(constant) >= 0) || IsSomething(value, flag.Type, measured, modelOf);
         }
 
         // Zero is something to a nullable number.
         bool IsBeginning(ExpressionSyntax value) => ConstantIn(value, modelOf) is { } constant
-            ? constant is false or 0 or 0L or 0U or (byte)0 && !IsNullable(flag.Type)
+            ? SignOf(constant) == 0 && !IsNullable(flag.Type)
             : IsDefault(value, flag.Type);
 
         bool AddStep(SyntaxNode at, bool isRaised)
@@ -109,5 +109,8 @@ internal static class FlagWrites
     public static bool IsNullable(ITypeSymbol type) => type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T;
 
     private static bool IsFirst(ITypeSymbol enumeration, string name) =>
-        enumeration.GetMembers(name).OfType<IFieldSymbol>().FirstOrDefault() is { HasConstantValue: true } member && Convert.ToDecimal(member.ConstantValue, System.Globalization.CultureInfo.InvariantCulture) == 0;
+        enumeration.GetMembers(name).OfType<IFieldSymbol>().FirstOrDefault() is { HasConstantValue: true } member && SignOf(member.ConstantValue) == 0;
+
+    /// <summary>Of a number or a truth value; a text is something.</summary>
+    private static int SignOf(object? constant) => constant is string or char ? 1 : Convert.ToDouble(constant, System.Globalization.CultureInfo.InvariantCulture).CompareTo(0);
 }

@@ -20,12 +20,13 @@ internal sealed class Life
     private const int MaximumStages = 32;
     private const int ShareOfWork = 16;
 
-    private static readonly ConditionalWeakTable<Graphs, ConcurrentDictionary<(ISymbol, FlowOptions), Life?>> s_known = new();
+    // By context: one that was cancelled must not stop those after it.
+    private static readonly ConditionalWeakTable<Graphs, ConcurrentDictionary<(ISymbol, AnalysisContext), Life?>> s_known = new();
 
     private readonly AnalysisContext _context;
     private readonly INamedTypeSymbol _type;
     private readonly LifeParts _parts;
-
+    private readonly IMethodSymbol[] _members;
     private readonly HashSet<Stage> _stages = [];
     private readonly List<Step> _steps = [];
 
@@ -34,8 +35,8 @@ internal sealed class Life
     /// </summary>
     private readonly HashSet<Stage> _usual = [];
 
-    private Life(AnalysisContext context, INamedTypeSymbol type, LifeParts parts) =>
-        (_context, _type, _parts) = (context with { Options = context.Options with { MaxWork = context.Options.MaxWork / ShareOfWork } }, type, parts);
+    private Life(AnalysisContext context, INamedTypeSymbol type, LifeParts parts, IMethodSymbol[] members) =>
+        (_context, _type, _parts, _members) = (context with { Options = context.Options with { MaxWork = context.Options.MaxWork / ShareOfWork } }, type, parts, members);
 
     /// <summary>One call: the stages in which it returns, those in which it throws, and what it showed.</summary>
     private sealed record Step(Frame Call, Stage From, ImmutableArray<Stage> Exits, ImmutableArray<Stage> Failures, Verdict Verdict)
@@ -48,17 +49,17 @@ internal sealed class Life
     }
 
     /// <summary>In whichever stage the object is disposed, nothing is left to do.</summary>
-    private bool EndsWell => _parts.Steps.Where(Ends).ToArray() is { Length: > 0 } disposals && disposals.All(disposal => _parts.Owned.All(owned => Discharges(disposal, owned) == true));
+    private bool EndsWell => _members.Where(Ends).ToArray() is { Length: > 0 } disposals && disposals.All(disposal => _parts.Owned.All(owned => Discharges(disposal, owned) == true));
 
     /// <summary>Whatever is called in whichever order, each copy is discharged once.</summary>
     public bool DischargesOnce => EndsWell && !_steps.Exists(step => step.Repeats);
 
     /// <summary>Null where the stages are not all known, or tell no more than the contracts of the fields.</summary>
     public static Life? Of(AnalysisContext context, INamedTypeSymbol? type) => type is null ? null :
-        s_known.GetValue(context.Graphs, static _ => new()).GetOrAdd((type, context.Options), _ => LifeParts.Of(context, type) is { } parts && new Life(context, type, parts) is var life && life.Explore() ? life : null);
+        s_known.GetValue(context.Graphs, static _ => new()).GetOrAdd((type, context), _ => Find(context, type));
 
     /// <summary>The same, of a type that has flags; most have none, and cost nothing.</summary>
-    public static Life? OfFlagged(AnalysisContext context, INamedTypeSymbol type) => LifeParts.Of(context, type) is { Flags.IsEmpty: false } ? Of(context, type) : null;
+    public static Life? OfFlagged(AnalysisContext context, INamedTypeSymbol type) => new LifeParts(context, type).Flags.IsEmpty ? null : Of(context, type);
 
     /// <summary>In no stage does the member show such a fault in what an owned field held, and none is left in which the disposal misses something.</summary>
     public bool NeverShows(IMethodSymbol member, Func<SiteRecord, bool> fault) =>
@@ -74,12 +75,12 @@ internal sealed class Life
             return false;
         return steps.Any(step => step.Exits.Concat(step.Failures).Any(IsOwed) || step.Verdict.LosesContents) ? null : true;
 
-        bool IsOwed(Stage stage) => DutiesOf(stage, field) != 0;
+        bool IsOwed(Stage stage) => DutiesOf(stage, field) != Duties.None;
     }
 
     /// <summary>What the member has done to a field that it leaves as it is, the disposal surely does again, whatever flags the member has set.</summary>
     public bool IsDoneAgain(IMethodSymbol member) =>
-        StepsOf(member).Any(step => _usual.Contains(step.From) && step.Exits.Any(after => _parts.Steps.Where(Ends).Any(disposal => SurelyRepeats(disposal, after, step.From.Fields))));
+        StepsOf(member).Any(step => _usual.Contains(step.From) && step.Exits.Any(after => _members.Where(Ends).Any(disposal => SurelyRepeats(disposal, after, step.From.Fields))));
 
     /// <summary>Where the disposal surely does again what was done before: a call of it that shows so.</summary>
     public (Frame Call, Verdict Verdict)? Repeating() =>
@@ -87,8 +88,8 @@ internal sealed class Life
 
     /// <param name="before">What was to do once; with that in the fields, each way through the disposal does something that the stage has behind it.</param>
     private bool SurelyRepeats(IMethodSymbol disposal, Stage stage, EquatableArray<Content> before) => Enumerable.Range(0, before.Length).Any(field =>
-        stage.Fields[field] != default && (DutiesOf(stage with { Fields = before }, field) & ~DutiesOf(stage, field)) is not 0 and var done &&
-        Try(disposal, stage with { Fields = before }) is { Exits.Length: > 0 } again && again.Exits.All(end => (done & ~DutiesOf(end, field)) != 0));
+        stage.Fields[field] != default && (DutiesOf(stage with { Fields = before }, field) & ~DutiesOf(stage, field)) is not Duties.None and var done &&
+        Try(disposal, stage with { Fields = before }) is { Exits.Length: > 0 } again && again.Exits.All(end => (done & ~DutiesOf(end, field)) != Duties.None));
 
     private bool IsUsual(Stage stage) => _usual.Contains(stage) && !stage.Flags.Contains(Stage.Unknown);
 
@@ -99,14 +100,21 @@ internal sealed class Life
     private Step[] StepsOf(IMethodSymbol member) => [.. _steps.Where(step => SymbolEqualityComparer.Default.Equals(step.Call.Method, member))];
 
     /// <summary>What was reported as a number and given back so needs no other release.</summary>
-    private int DutiesOf(Stage stage, int field) => stage.Fields[field] is var content &&
+    private Duties DutiesOf(Stage stage, int field) => stage.Fields[field] is var content &&
         _context.Contracts.HasReleaseHalf(CopyTypeOf(field)) && !(content.Release.HasFlag(ReleaseStates.AsNumber) && (content.Dangling | content.NonDangling) == PortionStates.ReportedAsNumber)
         ? content.Duties
-        : content.Duties & 3;
+        : content.Duties & ~Duties.Release;
 
     private ITypeSymbol? CopyTypeOf(int field) => _context.Shapes.OfOwned(_parts.Owned[field].HeldType()).Innermost is var shape && shape.Kind == ShapeKind.Tuple
         ? shape.Parts.FirstOrDefault(part => part.Shape.HasCopies).Shape?.Type
         : shape.Type;
+
+    private static Life? Find(AnalysisContext context, INamedTypeSymbol type)
+    {
+        var parts = new LifeParts(context, type);
+        var life = parts.FindSteps() is { } members ? new Life(context, type, parts, members) : null;
+        return life?.Explore() == true ? life : null;
+    }
 
     private bool Explore()
     {
@@ -124,7 +132,7 @@ internal sealed class Life
         while (pending.Count > 0)
         {
             var stage = pending.Dequeue();
-            foreach (var member in _parts.Steps)
+            foreach (var member in _members)
             {
                 if (_stages.Count > MaximumStages || Try(member, stage) is not { } step)
                     return false;
@@ -137,7 +145,7 @@ internal sealed class Life
         FindUsual();
 
         // A field that nothing ever fills stands for one that is filled somehow.
-        return Enumerable.Range(0, _parts.Owned.Length).All(field => _stages.Any(stage => DutiesOf(stage, field) != 0)) &&
+        return Enumerable.Range(0, _parts.Owned.Length).All(field => _stages.Any(stage => DutiesOf(stage, field) != Duties.None)) &&
                (!_parts.Flags.IsEmpty || _stages.Any(stage => stage.Fields.Any(content => content is { Dangling: PortionStates.ReportedAsNumber, Release: ReleaseStates.Owned })));
 
         void Add(ImmutableArray<Stage> stages)

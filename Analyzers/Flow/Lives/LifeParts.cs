@@ -11,75 +11,91 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
-/// <summary>What the <see cref="Life"/> of an owner is made of, told by the declaration of its type.</summary>
-/// <param name="Flags">Its own truth values, states and numbers that are set and not counted, and what it asks whether it is null.</param>
-/// <param name="Owned">Its owned fields.</param>
-/// <param name="Steps">The members that others can call.</param>
-internal sealed record LifeParts(ImmutableArray<ISymbol> Flags, ImmutableArray<ISymbol> Owned, ImmutableArray<IMethodSymbol> Steps)
+/// <summary>What the <see cref="Life"/> of an owner is made of, told by the declaration of its type and of the bases whose source is there.</summary>
+internal sealed class LifeParts
 {
     private const int MaximumFlags = 6;
 
-    /// <summary>Null where something else than a call of one of its members may change an owned field: other code, a lambda, a callback.</summary>
-    public static LifeParts? Of(AnalysisContext context, INamedTypeSymbol type)
+    private readonly AnalysisContext _context;
+    private readonly INamedTypeSymbol _type;
+    private readonly INamedTypeSymbol[] _types;
+    private readonly TypeDeclarationSyntax[] _declarations;
+
+    public LifeParts(AnalysisContext context, INamedTypeSymbol type)
     {
-        var types = CalledMembers.SourceTypes(type).ToArray();
-        var owned = StoresOf(type).Where(store => context.Contracts.For(store).Owns is not null).ToImmutableArray();
-        if (type.TypeKind != TypeKind.Class || owned.IsEmpty ||
-            !owned.All(store => IsOwnAffair(store) && context.Shapes.OfOwned(store.HeldType()).Innermost.Kind is ShapeKind.Copy or ShapeKind.Tuple && !UsesOf(store).Any(IsBeyondCalls)))
-        {
-            return null;
-        }
-
-        var flags = types.SelectMany(StoresOf).Where(store => IsOwnAffair(store) && context.Contracts.For(store).Owns is null && IsFlag(store)).ToImmutableArray();
-        var methods = types.SelectMany(part => part.GetMembers()).OfType<IMethodSymbol>()
-            .Where(method => method is { IsStatic: false, IsAbstract: false, IsImplicitlyDeclared: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }).ToArray();
-        var touching = Touching(methods, [.. owned.Concat(flags).Select(CapturedParameters.NameOf)], type, context.CancellationToken)
-            .Union<IMethodSymbol>(methods.Where(Evaluator.IsDisposal), SymbolEqualityComparer.Default).ToArray();
-        var isCalledBack = touching.Where(method => method.MethodKind == MethodKind.Ordinary && !IsCalledByOthers(method)).SelectMany(UsesOf)
-            .Any(use => !IsOfOther(use) && (IsBeyondCalls(use) || use.Qualified.Parent is not InvocationExpressionSyntax));
-        return isCalledBack || flags.Length > MaximumFlags ? null : new LifeParts(flags, owned, [.. touching.Where(IsCalledByOthers)]);
-
-        IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol member) =>
-            types.SelectMany(Declarations.Of).SelectMany(part => Identifiers.In(part, CapturedParameters.NameOf(member))).Select(token => token.Parent).OfType<IdentifierNameSyntax>();
-
-        bool IsBeyondCalls(IdentifierNameSyntax use) => IsOfOther(use) || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null ||
-            !types.SelectMany(Declarations.Of).Contains(use.FirstAncestorOrSelf<TypeDeclarationSyntax>());
-
-        // What a base keeps for those that derive from it, this type calls; so do its own members a hook.
-        bool IsCalledByOthers(IMethodSymbol method) => SymbolEqualityComparer.Default.Equals(method.ContainingType, type)
-            ? method.DeclaredAccessibility switch
-            {
-                Accessibility.Private => !method.ExplicitInterfaceImplementations.IsEmpty,
-                Accessibility.Protected => Evaluator.IsDisposal(method) || UsesOf(method).All(IsOfOther),
-                _ => true,
-            }
-            : method.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal && !methods.Any(other => SymbolEqualityComparer.Default.Equals(other.OverriddenMethod, method));
-
-        bool IsFlag(ISymbol store)
-        {
-            var writes = types.SelectMany(part => Writes.Of(part, store.Name, context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).ToArray();
-            var isSet = !store.IsImplicitlyDeclared && writes.Length > 0 && writes.All(write => IsSetting(write) && (!write.IsInitial || SymbolEqualityComparer.Default.Equals(store.ContainingType, type)));
-            var held = store.HeldType();
-            return isSet && (IsThereOrNot(store)
-                       ? !context.Shapes.Of(held).HasCopies && (held.IsValueType || writes.Any(write => write.Kind == WriteKind.ByReference) || IsAskedForNull(store))
-                       : held is { SpecialType: SpecialType.System_Boolean } or { TypeKind: TypeKind.Enum } || (NumericTypes.IsNumeric(held) && writes.Any(IsOfConstant) && !context.Graphs.IsStatistic(store))) &&
-                   !UsesOf(store).Any(use => Writes.IsTarget(use) ? IsBeyondCalls(use) : IsOfOther(use) && Writes.IsTarget((ExpressionSyntax)use.Parent!));
-        }
-
-        bool IsOfConstant(Write write) => (write.Node is ArgumentSyntax exchanged ? FlagWrites.Exchanged(exchanged) : write.Value) is { } value && FlagWrites.ConstantIn(value, context.Graphs.ModelOf) is not null;
-
-        bool IsAskedForNull(ISymbol store) => Declarations.FilesAround(store).Any(file => context.Graphs.IsAskedForNull(file, store.Name, context.Contracts));
+        (_context, _type, _types) = (context, type, [.. CalledMembers.SourceTypes(type)]);
+        _declarations = [.. _types.SelectMany(Declarations.Of)];
+        Owned = [.. StoresOf(type).Where(store => context.Contracts.For(store).Owns is not null)];
+        Flags = Owned.IsEmpty ? [] : [.. _types.SelectMany(StoresOf).Where(store => IsOwnAffair(store) && context.Contracts.For(store).Owns is null && IsFlag(store))];
     }
+
+    /// <summary>The owned fields that the type itself declares.</summary>
+    public ImmutableArray<ISymbol> Owned { get; }
+
+    /// <summary>Its truth values, states and numbers that are set and not counted, and what it asks whether it is null.</summary>
+    public ImmutableArray<ISymbol> Flags { get; }
 
     /// <summary>Of such a flag a stage knows only whether it is null.</summary>
     public static bool IsThereOrNot(ISymbol flag) => flag.HeldType() is var type && (type.IsReferenceType || FlagWrites.IsNullable(type));
 
+    /// <summary>The members that others can call and that may change a stage. Null where something else may change an owned field too: other code, a lambda, a callback.</summary>
+    public IMethodSymbol[]? FindSteps()
+    {
+        if (_type.TypeKind != TypeKind.Class || Owned.IsEmpty || Flags.Length > MaximumFlags || !Owned.All(IsChangedByCallsAlone))
+            return null;
+        var methods = _types.SelectMany(part => part.GetMembers()).OfType<IMethodSymbol>()
+            .Where(method => method is { IsStatic: false, IsAbstract: false, IsImplicitlyDeclared: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }).ToArray();
+        var touching = Touching(methods).Union<IMethodSymbol>(methods.Where(Evaluator.IsDisposal), SymbolEqualityComparer.Default).ToLookup(method => IsCalledByOthers(method, methods));
+        var isCalledBack = touching[false].Where(method => method.MethodKind == MethodKind.Ordinary).SelectMany(UsesOf)
+            .Any(use => !IsOfOther(use) && (IsBeyondCalls(use) || use.Qualified.Parent is not InvocationExpressionSyntax));
+        return isCalledBack ? null : [.. touching[true]];
+    }
+
+    private bool IsChangedByCallsAlone(ISymbol owned) =>
+        IsOwnAffair(owned) && _context.Shapes.OfOwned(owned.HeldType()).Innermost.Kind is ShapeKind.Copy or ShapeKind.Tuple && !UsesOf(owned).Any(IsBeyondCalls);
+
+    private IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol member) =>
+        _declarations.SelectMany(part => Identifiers.In(part, CapturedParameters.NameOf(member))).Select(token => token.Parent).OfType<IdentifierNameSyntax>();
+
+    private bool IsBeyondCalls(IdentifierNameSyntax use) =>
+        IsOfOther(use) || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null || !_declarations.Contains(use.FirstAncestorOrSelf<TypeDeclarationSyntax>());
+
+    /// <summary>What a base keeps for those that derive from it, this type calls; so do its own members a hook.</summary>
+    private bool IsCalledByOthers(IMethodSymbol method, IMethodSymbol[] all) => SymbolEqualityComparer.Default.Equals(method.ContainingType, _type)
+        ? method.DeclaredAccessibility switch
+        {
+            Accessibility.Private => !method.ExplicitInterfaceImplementations.IsEmpty,
+            Accessibility.Protected => Evaluator.IsDisposal(method) || UsesOf(method).All(IsOfOther),
+            _ => true,
+        }
+        : method.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal && !all.Any(other => SymbolEqualityComparer.Default.Equals(other.OverriddenMethod, method));
+
+    /// <summary>The constructors of a base are not run: what they set is no flag.</summary>
+    private bool IsFlag(ISymbol store)
+    {
+        var writes = _types.SelectMany(part => Writes.Of(part, store.Name, _context.CancellationToken)).Where(write => write.Kind != WriteKind.Declared).ToArray();
+        return !store.IsImplicitlyDeclared && writes.Length > 0 && writes.All(write => IsSetting(write) && (!write.IsInitial || SymbolEqualityComparer.Default.Equals(store.ContainingType, _type))) &&
+               HasFewValues(store, writes) && !UsesOf(store).Any(use => Writes.IsTarget(use) ? IsBeyondCalls(use) : IsOfOther(use) && Writes.IsTarget((ExpressionSyntax)use.Parent!));
+    }
+
+    private bool HasFewValues(ISymbol store, Write[] writes) => store.HeldType() switch
+    {
+        { SpecialType: SpecialType.System_Boolean } or { TypeKind: TypeKind.Enum } => true,
+        var held when IsThereOrNot(store) => !_context.Shapes.Of(held).HasCopies && (held.IsValueType || writes.Any(write => write.Kind == WriteKind.ByReference) ||
+            Declarations.FilesAround(store).Any(file => _context.Graphs.IsAskedForNull(file, store.Name, _context.Contracts))),
+        var held => NumericTypes.IsNumeric(held) && writes.Any(IsOfConstant) && !_context.Graphs.IsStatistic(store),
+    };
+
+    private bool IsOfConstant(Write write) =>
+        (write.Node is ArgumentSyntax exchanged ? FlagWrites.Exchanged(exchanged) : write.Value) is { } value && FlagWrites.ConstantIn(value, _context.Graphs.ModelOf) is not null;
+
     private static IEnumerable<ISymbol> StoresOf(INamedTypeSymbol type) => type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).Select(field => field.AssociatedSymbol ?? field);
 
-    /// <summary>The members that come to one of the names, through what they call or through a property.</summary>
-    private static IMethodSymbol[] Touching(IMethodSymbol[] methods, HashSet<string> names, INamedTypeSymbol type, CancellationToken cancellationToken)
+    /// <summary>The members that come to an owned field or a flag, through what they call or through a property.</summary>
+    private IMethodSymbol[] Touching(IMethodSymbol[] methods)
     {
-        var reached = methods.Select(method => (Method: method, Names: CalledMembers.NamesIn([method], type, cancellationToken))).ToArray();
+        var names = new HashSet<string>(Owned.Concat(Flags).Select(CapturedParameters.NameOf));
+        var reached = methods.Select(method => (Method: method, Names: CalledMembers.NamesIn([method], _type, _context.CancellationToken))).ToArray();
         int known;
         do
         {

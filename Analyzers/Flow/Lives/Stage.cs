@@ -25,7 +25,18 @@ internal readonly record struct Content(PortionStates Dangling, PortionStates No
 
     public static Content Of(CopyObject copy) => new(copy.Dangling, copy.NonDangling, copy.Site.HasReleaseHalf ? copy.Release : ReleaseStates.Owned);
 
-    /// <summary>Of the two portions and the release, a bit for each that is the owner's to do.</summary>
-    public int Duties =>
-        (Dangling.HasFlag(PortionStates.Owned) ? 1 : 0) | (NonDangling.HasFlag(PortionStates.Owned) ? 2 : 0) | (Release.HasFlag(ReleaseStates.Owned) ? 4 : 0);
+    public Duties Duties =>
+        (Dangling.HasFlag(PortionStates.Owned) ? Duties.Dangling : Duties.None) |
+        (NonDangling.HasFlag(PortionStates.Owned) ? Duties.NonDangling : Duties.None) |
+        (Release.HasFlag(ReleaseStates.Owned) ? Duties.Release : Duties.None);
+}
+
+/// <summary>What is the owner's to do: to report each portion, and to release.</summary>
+[System.Flags]
+internal enum Duties
+{
+    None = 0,
+    Dangling = 1,
+    NonDangling = 2,
+    Release = 4,
 }

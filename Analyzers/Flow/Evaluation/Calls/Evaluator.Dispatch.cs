@@ -53,13 +53,17 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The interface of a copy says that its disposal releases: <c>interface IView : IDisposable { [ReleasesMemory] new void Dispose(); }</c>. A <c>using</c> names the other one.</summary>
-    private IMethodSymbol? DisposalOf(ITypeSymbol? type, IMethodSymbol disposal) =>
-        type is { TypeKind: TypeKind.Interface or TypeKind.TypeParameter } && disposal.ContainingType.Name is "IDisposable" or "IAsyncDisposable"
-            ? type.SelfAndBases().SelectMany(t => t.GetMembers(disposal.Name)).OfType<IMethodSymbol>().FirstOrDefault(hiding => hiding.Parameters.IsEmpty && Contracts.For(hiding) != MemberContract.None)
-            // `if (lease is IAsyncDisposable later) await later.DisposeAsync();`: a derived type's other way to do the same.
-            : disposal.ContainingType.Name == "IAsyncDisposable"
-            ? type?.SelfAndBases().SelectMany(t => t.GetMembers(nameof(System.IDisposable.Dispose))).OfType<IMethodSymbol>().FirstOrDefault(same => same.Parameters.IsEmpty && Contracts.For(same).ReleasesReceiver)
-            : null;
+    private IMethodSymbol? DisposalOf(ITypeSymbol? type, IMethodSymbol disposal) => (type?.TypeKind, disposal.ContainingType.Name) switch
+    {
+        (TypeKind.Interface or TypeKind.TypeParameter, "IDisposable" or "IAsyncDisposable") => MarkedIn(type!, disposal.Name),
+
+        // `if (lease is IAsyncDisposable later) await later.DisposeAsync();`: a derived type's other way to do the same.
+        (not null, "IAsyncDisposable") => MarkedIn(type!, nameof(System.IDisposable.Dispose)),
+        _ => null,
+    };
+
+    private IMethodSymbol? MarkedIn(ITypeSymbol type, string disposal) =>
+        type.SelfAndBases().SelectMany(t => t.GetMembers(disposal)).OfType<IMethodSymbol>().FirstOrDefault(method => method.Parameters.IsEmpty && Contracts.For(method) != MemberContract.None);
 
     /// <summary>
     /// An object was made here, so that its type is known: what it does for a private base or interface, or one of the framework, is its own. What others may

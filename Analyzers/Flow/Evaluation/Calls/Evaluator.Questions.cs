@@ -97,8 +97,7 @@ internal sealed partial class Evaluator
     /// <summary>The value may have changed, and with it what was found out by asking it, or what it leads to.</summary>
     private void ForgetAnswersOf(Value changed)
     {
-        foreach (var put in S.Variables.Where(element => element is { Key.Member: Value, Value: not AmountValue } && element.Key.Instance?.Contains(changed.Equals) == true).ToArray())
-            S.Remove(put.Key);
+        ForgetPut(changed);
         if (_hasAnswers && changed is not ConstantValue && (S.Facts.Keys.Any(key => key.Contains(IsStale)) || S.Holds(IsStale)))
             S.Rewrite(value => IsStale(value) ? new UnknownValue(Ids.Of(null, value, "before")) : null);
 

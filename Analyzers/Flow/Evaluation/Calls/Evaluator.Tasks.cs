@@ -8,6 +8,7 @@ using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -38,9 +39,8 @@ internal sealed partial class Evaluator
         LetStarterGoOn();
         LetOthersSet(await);
 
-        // What a call of unknown code starts throws as the call does; private code that has been followed to its end does not fail, but a task that it only passes on may.
-        if ((AwaitedBy(await) is not IInvocationOperation { TargetMethod: var called } || (IsInlined(called) && !called.IsAsync)) &&
-            (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
+        // Private code that has been followed to its end does not fail.
+        if (!IsStartedBy(AwaitedBy(await)!) && (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
         {
             MayFail(task, await);
         }
@@ -53,6 +53,16 @@ internal sealed partial class Evaluator
             return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
     }
+
+    /// <summary>A call there starts the task, which throws as the call does. One that is only read, or passed on by private code, throws where it is awaited.</summary>
+    private bool IsStartedBy(IOperation awaited) => awaited switch
+    {
+        IInvocationOperation { TargetMethod: var called } => !IsInlined(called) || called.IsAsync || HasCall(SyntaxOf(called, Context.CancellationToken)),
+        IFlowCaptureReferenceOperation or IConversionOperation => HasCall(awaited.Syntax),
+        _ => false,
+    };
+
+    private static bool HasCall(SyntaxNode? code) => code?.DescendantNodesAndSelf().Any(node => node is InvocationExpressionSyntax) == true;
 
     /// <summary>The task of a completion source that was given its result here, and is failed by nobody.</summary>
     private bool IsSureResult(Value task) => task is TermValue { Kind: TermKind.Task } known && S.Object<ContainerObject>(known[0]) is { IsExact: true, Owner: null, Items.Length: 1 } && CopiesIn(task).TrueForAll(copy => !copy.IsInTask && !copy.IsBorrowed);

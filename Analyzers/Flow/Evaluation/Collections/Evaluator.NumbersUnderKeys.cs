@@ -13,14 +13,27 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>Before that nothing has to be searched for when a collection changes.</summary>
+    private bool _hasPut;
+
     private void PutNumber(Value collection, Value[] keys, Value value)
     {
         if (collection is ConstantValue)
             return;
         foreach (var other in S.Variables.Keys.Where(place => place.Member is Value && collection.Equals(place.Instance)).ToArray())
             S.Remove(other);
-        if (value is AmountValue or ConstantValue { Content: bool } or TermValue { Kind: TermKind.Closure } && keys is [var key])
-            S.Set(new Variable(collection, key), value);
+        if (value is not (AmountValue or ConstantValue { Content: bool } or TermValue { Kind: TermKind.Closure }) || keys is not [var key])
+            return;
+        S.Set(new Variable(collection, key), value);
+        _hasPut = true;
+    }
+
+    private void ForgetPut(Value changed)
+    {
+        if (!_hasPut)
+            return;
+        foreach (var put in S.Variables.Where(element => element is { Key.Member: Value, Value: not AmountValue } && element.Key.Instance?.Contains(changed.Equals) == true).ToArray())
+            S.Remove(put.Key);
     }
 
     private Value? NumberUnder(Value collection, Value key) => S.Get(new Variable(collection, key));
