@@ -40,7 +40,7 @@ internal sealed partial class Evaluator
         LetOthersSet(await);
 
         // Private code that has been followed to its end does not fail.
-        if (!IsStartedBy(AwaitedBy(await)!) && (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
+        if (!IsStartedBy(AwaitedBy(await)!) && !SuppressesThrowing(await.Operation) && (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
         {
             MayFail(task, await);
         }
@@ -161,7 +161,7 @@ internal sealed partial class Evaluator
         }
         else
         {
-            given = outcome is ConstantValue ? task : Completed(task, arguments);
+            given = outcome is ConstantValue ? task : Completed(task);
         }
 
         if (outcome is ConstantValue)
@@ -174,10 +174,9 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>What a continuation is given: a task that ran to its end, or one that failed and has no result.</summary>
-    private Value Completed(Value task, Value[] arguments)
+    private Value Completed(Value task)
     {
-        // A continuation with options says itself when it runs.
-        if (task is not TermValue { Kind: TermKind.Task, Data: null } pending || arguments.Any(a => a is ConstantValue) || CopiesIn(task).Count == 0)
+        if (task is not TermValue { Kind: TermKind.Task, Data: null } pending || CopiesIn(task).Count == 0)
             return task;
         if (_choices.Either())
             return new TermValue(TermKind.Task, TaskStatus.RanToCompletion, pending[0]);

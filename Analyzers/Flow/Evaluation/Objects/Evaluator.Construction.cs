@@ -131,9 +131,15 @@ internal sealed partial class Evaluator
         Frame.Root.Method is { IsInitOnly: true, ContainingType: { } type } && Value.This.Equals(instance) && !HasInitializer(member) &&
         !CalledMembers.NamesIn(CalledMembers.SourceTypes(type).SelectMany(source => source.InstanceConstructors), type, Context.CancellationToken).Contains(member.Name);
 
-    /// <summary>The member is a base's, and no constructor of a base, nor what these call, names it.</summary>
-    private bool IsLeftEmptyByBases(INamedTypeSymbol type, ISymbol member) => !member.DeclaringSyntaxReferences.IsEmpty && type.BaseType is { } parent &&
-        !CalledMembers.NamesIn(CalledMembers.SourceTypes(parent).SelectMany(source => source.InstanceConstructors), type, Context.CancellationToken).Contains(member.Name);
+    /// <summary>The member is a base's, and no constructor of a base that may run, nor what these call, names it.</summary>
+    private bool IsLeftEmptyByBases(INamedTypeSymbol type, ISymbol member)
+    {
+        if (member.DeclaringSyntaxReferences.IsEmpty || type.BaseType is not { } parent)
+            return false;
+        var called = Frame.Root.Body.Callees.FirstOrDefault(callee => callee.MethodKind == MethodKind.Constructor && SymbolEqualityComparer.Default.Equals(callee.ContainingType, parent) && !CallsOwnConstructor(callee));
+        var running = CalledMembers.SourceTypes(parent).SelectMany(source => called is not null && SymbolEqualityComparer.Default.Equals(source, parent) ? [called] : source.InstanceConstructors);
+        return !CalledMembers.NamesIn(running, type, Context.CancellationToken).Contains(member.Name);
+    }
 
     private bool CallsOwnConstructor(IMethodSymbol constructor) =>
         SyntaxOf(constructor, Context.CancellationToken) is ConstructorDeclarationSyntax { Initializer.ThisOrBaseKeyword.RawKind: (int)Microsoft.CodeAnalysis.CSharp.SyntaxKind.ThisKeyword };

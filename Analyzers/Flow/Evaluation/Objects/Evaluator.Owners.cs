@@ -70,7 +70,7 @@ internal sealed partial class Evaluator
     /// <summary>What a member of this very object surely takes out of its owned fields, <c>Flush(); _batch = batch;</c>, is not lost where they are filled again.</summary>
     private void EmptyOwnFields(IMethodSymbol method, Passed[] arguments, IOperation at)
     {
-        if (method is not { IsStatic: false, IsVirtual: false, IsOverride: false, IsAbstract: false, MethodKind: MethodKind.Ordinary, DeclaringSyntaxReferences.IsEmpty: false } || IsPrivate(method))
+        if (method is not { IsStatic: false, IsAbstract: false, MethodKind: MethodKind.Ordinary, DeclaringSyntaxReferences.IsEmpty: false } || IsPrivate(method))
             return;
         var owned = OwnedFieldsOf(method.ContainingType).Where(field => !field.IsStatic).ToImmutableArray();
         if (owned.IsEmpty)
