@@ -53,8 +53,12 @@ internal sealed partial class Evaluator
             var groups = Summarize(container, staysInLoop: true);
 
             // What an earlier run of the loop has done is not what this run has done.
+            // Making room collects, and no variable may lead to the iteration yet, nor to the slice that it is over.
+            var mark = _held;
+            Hold(new TermValue(TermKind.Enumerator, id, source));
             foreach (var done in groups.SelectMany(ObjectsIn).Distinct().SelectMany(item => Ids.AllDone(id, item)).ToArray())
                 Fresh(done);
+            Drop(mark);
             S.Put(iteration with { ToCome = groups.IsEmpty ? groups : ((ContainerObject)S.Object(container.Id)!).Items, HasGroups = !groups.IsEmpty });
         }
     }
