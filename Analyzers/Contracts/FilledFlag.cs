@@ -40,7 +40,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
     private static bool MaySay(IFieldSymbol flag, IFieldSymbol owned) =>
         flag is { IsStatic: false, IsReadOnly: false, IsConst: false } && !SymbolEqualityComparer.Default.Equals(flag, owned) &&
         (flag.AssociatedSymbol is IPropertySymbol { SetMethod: { } setter } ? setter.DeclaredAccessibility : flag.DeclaredAccessibility) == Accessibility.Private &&
-        (flag.Type.SpecialType == SpecialType.System_Boolean || flag.Type.TypeKind == TypeKind.Enum || flag.Type.IsReferenceType || FlagWrites.IsNullable(flag.Type) ||
+        (flag.Type.SpecialType == SpecialType.System_Boolean || flag.Type.TypeKind == TypeKind.Enum || FlagWrites.BeginsAsNull(flag.Type) ||
          NumericTypes.IsNumeric(flag.Type) && owned.Type is not IArrayTypeSymbol);
 
     private static FilledFlag? Of(IFieldSymbol flag, string owned, SyntaxNode[] fills, SyntaxNode[] nodes, PrivateCalls calls, Func<SyntaxTree, SemanticModel> modelOf)
@@ -58,7 +58,7 @@ internal sealed record FilledFlag(IFieldSymbol Field, object? SetTo, bool IsOnly
         var isNumber = NumericTypes.IsNumeric(flag.Type) && !FlagWrites.IsNullable(flag.Type);
         var isFlag = sets.Length > 0 && (!isNumber || nodes.Any(node => IsComparedWithConstant(node, (flag.AssociatedSymbol ?? flag).Name, modelOf))) &&
                      fills.All(fill => calls.Always(fill, place => sets.SelectMany(set => calls.Leading(set.Node)).Any(set => IsAlongWith(set, place)))) &&
-                     (flag.Type.TypeKind == TypeKind.Enum || isNumber || sets.All(IsFilling)) &&
+                     (flag.Type.TypeKind == TypeKind.Enum || isNumber || filling.Length == sets.Length) &&
                      writes.Where(write => !write.IsSet).All(write => IsEmptiedWith(write.Node, flag, owned) && !fills.Any(fill => IsInOtherCase(write.Node, fill, owned)));
         return isFlag ? new FilledFlag(flag, FlagWrites.ConstantOf(sets), flag.Type.SpecialType == SpecialType.System_Boolean || !nodes.Any(node => IsAskedForNull(node, owned)), isState) : null;
 

@@ -32,7 +32,7 @@ internal static class FlagWrites
                 WriteKind.Assigned => write.Node.Kind() is SyntaxKind.SimpleAssignmentExpression or SyntaxKind.CoalesceAssignmentExpression or SyntaxKind.InvocationExpression && Add(write.Node, write.Value!),
                 WriteKind.Raised or WriteKind.Lowered => AddStep(write.Node, write.Kind == WriteKind.Raised),
                 WriteKind.ByReference => AddExchange((ArgumentSyntax)write.Node),
-                WriteKind.Declared => IsBeginning(write.Value!),
+                WriteKind.Declared => IsBeginning(write.Value!, ConstantIn(write.Value!, modelOf)),
                 _ => false,
             };
             if (!isKnown)
@@ -43,13 +43,14 @@ internal static class FlagWrites
 
         bool Add(SyntaxNode at, ExpressionSyntax value)
         {
-            var (isSet, constant) = (!IsBeginning(value), ConstantIn(value, modelOf));
+            var constant = ConstantIn(value, modelOf);
+            var isSet = !IsBeginning(value, constant);
             writes.Add(new FlagWrite(at, isSet, constant));
             return !isSet || (constant is not null && SignOf(constant) >= 0) || IsSomething(value, flag.Type, measured, modelOf);
         }
 
         // Zero is something to a nullable number.
-        bool IsBeginning(ExpressionSyntax value) => ConstantIn(value, modelOf) is { } constant
+        bool IsBeginning(ExpressionSyntax value, object? constant) => constant is not null
             ? SignOf(constant) == 0 && !IsNullable(flag.Type)
             : IsDefault(value, flag.Type);
 
@@ -104,6 +105,8 @@ internal static class FlagWrites
         _ when IsNullable(type) => modelOf(value.SyntaxTree).GetTypeInfo(value).Type is { IsValueType: true } given && !IsNullable(given),
         _ => type.IsReferenceType && value.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is null && modelOf(value.SyntaxTree).GetSymbolInfo(value).Symbol is IParameterSymbol { NullableAnnotation: NullableAnnotation.NotAnnotated },
     };
+
+    public static bool BeginsAsNull(ITypeSymbol type) => type.IsReferenceType || IsNullable(type);
 
     /// <summary>It begins as null, though it is a value.</summary>
     public static bool IsNullable(ITypeSymbol type) => type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T;

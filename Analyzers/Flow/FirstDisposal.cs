@@ -68,7 +68,7 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
             var firsts = writes.Where(IsOfConstructor).OfType<AssignmentExpressionSyntax>().Select(write => write.Right).Append(Evaluator.InitializerOf(member, context.CancellationToken)).ToArray();
             if (firsts.All(first => first is null))
             {
-                state.Set(variable, Default(field.Type));
+                state.Set(variable, DefaultOf(field.Type));
             }
             else if (firsts.OfType<LiteralExpressionSyntax>().FirstOrDefault() is { } literal && firsts.All(first => first is null || first.IsEquivalentTo(literal)))
             {
@@ -122,7 +122,8 @@ internal sealed class FirstDisposal(AnalysisContext context, INamedTypeSymbol ty
         .SelectMany(r => r.GetSyntax(context.CancellationToken).DescendantNodes()).OfType<MemberAccessExpressionSyntax>()
         .Any(access => access.Name.Identifier.ValueText.StartsWith("Cancel", System.StringComparison.Ordinal) && MemberNames.WrittenIn(access.Expression) == source && !IsOfDisposal(access));
 
-    private static Value Default(ITypeSymbol type) => type switch
+    /// <summary>What a flag without an initializer begins as.</summary>
+    public static Value DefaultOf(ITypeSymbol type) => type switch
     {
         { SpecialType: SpecialType.System_Boolean } => Value.False,
         { IsReferenceType: true } or { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } => Value.Null,

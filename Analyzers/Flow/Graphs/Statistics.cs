@@ -18,5 +18,5 @@ internal static class Statistics
         });
 
     private static IEnumerable<IdentifierNameSyntax> MentionsOf(string name, INamedTypeSymbol type) =>
-        type.ContainingType is { } outer ? MentionsOf(name, outer) : Declarations.Of(type).SelectMany(part => Identifiers.In(part, name)).Select(token => token.Parent).OfType<IdentifierNameSyntax>();
+        type.ContainingType is { } outer ? MentionsOf(name, outer) : Declarations.Of(type).SelectMany(part => Identifiers.UsesIn(part, name));
 }

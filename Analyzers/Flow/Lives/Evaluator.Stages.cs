@@ -1,3 +1,4 @@
+using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Symbols;
@@ -61,9 +62,9 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>What the member has taken out of its object's fields, and has in hand at its end, is lost.</summary>
-    public void JudgeTakenOut(Frame frame, BodyResult result)
+    public void JudgeTakenOut(Frame frame, IEnumerable<State> exits)
     {
-        foreach (var exit in HandOutOutputs(frame, result.Normal).Concat(result.Thrown.Select(left => left.State)))
+        foreach (var exit in exits)
         {
             foreach (var copy in exit.Copies.Where(copy => copy.Site.Kind == SiteKind.OwnedField).ToArray())
                 Judge(exit, copy, EndOf(frame), null);

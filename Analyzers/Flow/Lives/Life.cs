@@ -27,8 +27,8 @@ internal sealed class Life
     private readonly INamedTypeSymbol _type;
     private readonly LifeParts _parts;
     private readonly IMethodSymbol[] _members;
-    private readonly HashSet<Stage> _stages = [];
     private readonly List<Step> _steps = [];
+    private readonly ConcurrentDictionary<IMethodSymbol, bool> _isDoneAgain = new(SymbolEqualityComparer.Default);
 
     /// <summary>
     /// The stages that surely come about: no call fills a field but the first, and none does anything twice. Another history, <c>Close(); Set(next);</c>, may be a misuse that nobody writes.
@@ -55,11 +55,10 @@ internal sealed class Life
     public bool DischargesOnce => EndsWell && !_steps.Exists(step => step.Repeats);
 
     /// <summary>Null where the stages are not all known, or tell no more than the contracts of the fields.</summary>
-    public static Life? Of(AnalysisContext context, INamedTypeSymbol? type) => type is null ? null :
-        s_known.GetValue(context.Graphs, static _ => new()).GetOrAdd((type, context), _ => Find(context, type));
+    public static Life? Of(AnalysisContext context, INamedTypeSymbol? type) => type is null ? null : Of(context, type, null);
 
     /// <summary>The same, of a type that has flags; most have none, and cost nothing.</summary>
-    public static Life? OfFlagged(AnalysisContext context, INamedTypeSymbol type) => new LifeParts(context, type).Flags.IsEmpty ? null : Of(context, type);
+    public static Life? OfFlagged(AnalysisContext context, INamedTypeSymbol type) => new LifeParts(context, type) is { Flags.IsEmpty: false } parts ? Of(context, type, parts) : null;
 
     /// <summary>In no stage does the member show such a fault in what an owned field held, and none is left in which the disposal misses something.</summary>
     public bool NeverShows(IMethodSymbol member, Func<SiteRecord, bool> fault) =>
@@ -79,8 +78,8 @@ internal sealed class Life
     }
 
     /// <summary>What the member has done to a field that it leaves as it is, the disposal surely does again, whatever flags the member has set.</summary>
-    public bool IsDoneAgain(IMethodSymbol member) =>
-        StepsOf(member).Any(step => _usual.Contains(step.From) && step.Exits.Any(after => _members.Where(Ends).Any(disposal => SurelyRepeats(disposal, after, step.From.Fields))));
+    public bool IsDoneAgain(IMethodSymbol member) => _isDoneAgain.GetOrAdd(member, _ =>
+        StepsOf(member).Any(step => _usual.Contains(step.From) && step.Exits.Any(after => _members.Where(Ends).Any(disposal => SurelyRepeats(disposal, after, step.From.Fields)))));
 
     /// <summary>Where the disposal surely does again what was done before: a call of it that shows so.</summary>
     public (Frame Call, Verdict Verdict)? Repeating() =>
@@ -109,9 +108,11 @@ internal sealed class Life
         ? shape.Parts.FirstOrDefault(part => part.Shape.HasCopies).Shape?.Type
         : shape.Type;
 
-    private static Life? Find(AnalysisContext context, INamedTypeSymbol type)
+    private static Life? Of(AnalysisContext context, INamedTypeSymbol type, LifeParts? parts) =>
+        s_known.GetValue(context.Graphs, static _ => new()).GetOrAdd((type, context), _ => Find(context, type, parts ?? new LifeParts(context, type)));
+
+    private static Life? Find(AnalysisContext context, INamedTypeSymbol type, LifeParts parts)
     {
-        var parts = new LifeParts(context, type);
         var life = parts.FindSteps() is { } members ? new Life(context, type, parts, members) : null;
         return life?.Explore() == true ? life : null;
     }
@@ -119,6 +120,7 @@ internal sealed class Life
     private bool Explore()
     {
         var declared = new Stage(_parts.Flags.Select(FirstValueOf).ToImmutableArray(), _parts.Owned.Select(FirstContentOf).ToImmutableArray());
+        var known = new HashSet<Stage>();
         var pending = new Queue<Stage>();
         foreach (var constructor in _type.InstanceConstructors)
         {
@@ -134,7 +136,7 @@ internal sealed class Life
             var stage = pending.Dequeue();
             foreach (var member in _members)
             {
-                if (_stages.Count > MaximumStages || Try(member, stage) is not { } step)
+                if (known.Count > MaximumStages || Try(member, stage) is not { } step)
                     return false;
                 _steps.Add(step);
                 if (!Ends(member))
@@ -145,12 +147,12 @@ internal sealed class Life
         FindUsual();
 
         // A field that nothing ever fills stands for one that is filled somehow.
-        return Enumerable.Range(0, _parts.Owned.Length).All(field => _stages.Any(stage => DutiesOf(stage, field) != Duties.None)) &&
-               (!_parts.Flags.IsEmpty || _stages.Any(stage => stage.Fields.Any(content => content is { Dangling: PortionStates.ReportedAsNumber, Release: ReleaseStates.Owned })));
+        return Enumerable.Range(0, _parts.Owned.Length).All(field => known.Any(stage => DutiesOf(stage, field) != Duties.None)) &&
+               (!_parts.Flags.IsEmpty || known.Any(stage => stage.Fields.Any(content => content is { Dangling: PortionStates.ReportedAsNumber, Release: ReleaseStates.Owned })));
 
         void Add(ImmutableArray<Stage> stages)
         {
-            foreach (var stage in stages.Where(_stages.Add))
+            foreach (var stage in stages.Where(known.Add))
                 pending.Enqueue(stage);
         }
     }
@@ -169,7 +171,7 @@ internal sealed class Life
 
     private Value FirstValueOf(ISymbol flag) => Evaluator.InitializerOf(flag, _context.CancellationToken) switch
     {
-        null => LifeParts.IsThereOrNot(flag) ? Value.Null : flag.HeldType().SpecialType == SpecialType.System_Boolean ? Value.False : Value.Zero,
+        null => FirstDisposal.DefaultOf(flag.HeldType()),
         var first when LifeParts.IsThereOrNot(flag) => FlagWrites.IsDefault(first, null) && first is not LiteralExpressionSyntax { Token.Value: not null } ? Value.Null
             : first is BaseObjectCreationExpressionSyntax || _context.Graphs.ModelOf(first.SyntaxTree).GetTypeInfo(first, _context.CancellationToken).Nullability.FlowState == NullableFlowState.NotNull ? Stage.Something
             : Stage.Unknown,
@@ -196,9 +198,10 @@ internal sealed class Life
         try
         {
             var result = evaluator.Run(frame, [evaluator.EnterAt(frame, _parts, from)]);
-            var exits = evaluator.HandOutOutputs(frame, result.Normal).Select(exit => evaluator.StageOf(exit, _parts)).Distinct().ToArray();
+            var returned = evaluator.HandOutOutputs(frame, result.Normal);
+            var exits = returned.Select(exit => evaluator.StageOf(exit, _parts)).Distinct().ToArray();
             var failures = result.Thrown.Where(exit => exit.Thrown.IsExplicit || _context.Options.AllExceptions).Select(exit => evaluator.StageOf(exit.State, _parts)).Distinct().ToArray();
-            evaluator.JudgeTakenOut(frame, result);
+            evaluator.JudgeTakenOut(frame, returned.Concat(result.Thrown.Select(exit => exit.State)));
             return evaluator.HasBlurred || exits.Contains(null) || failures.Contains(null) ? null : new Step(frame, from, [.. exits!], [.. failures!], verdict);
         }
         catch (Exception stopped) when (stopped is WorkExceededException or InsufficientExecutionStackException)

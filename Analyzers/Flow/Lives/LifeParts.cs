@@ -36,7 +36,7 @@ internal sealed class LifeParts
     public ImmutableArray<ISymbol> Flags { get; }
 
     /// <summary>Of such a flag a stage knows only whether it is null.</summary>
-    public static bool IsThereOrNot(ISymbol flag) => flag.HeldType() is var type && (type.IsReferenceType || FlagWrites.IsNullable(type));
+    public static bool IsThereOrNot(ISymbol flag) => FlagWrites.BeginsAsNull(flag.HeldType());
 
     /// <summary>The members that others can call and that may change a stage. Null where something else may change an owned field too: other code, a lambda, a callback.</summary>
     public IMethodSymbol[]? FindSteps()
@@ -55,7 +55,7 @@ internal sealed class LifeParts
         IsOwnAffair(owned) && _context.Shapes.OfOwned(owned.HeldType()).Innermost.Kind is ShapeKind.Copy or ShapeKind.Tuple && !UsesOf(owned).Any(IsBeyondCalls);
 
     private IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol member) =>
-        _declarations.SelectMany(part => Identifiers.In(part, CapturedParameters.NameOf(member))).Select(token => token.Parent).OfType<IdentifierNameSyntax>();
+        _declarations.SelectMany(part => Identifiers.UsesIn(part, CapturedParameters.NameOf(member)));
 
     private bool IsBeyondCalls(IdentifierNameSyntax use) =>
         IsOfOther(use) || use.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not null || !_declarations.Contains(use.FirstAncestorOrSelf<TypeDeclarationSyntax>());

@@ -98,7 +98,7 @@ internal sealed partial class Evaluator
         if (flag.SetTo is { } constant)
             return Constant(constant);
         var set = new UnknownValue(Ids.Of(null, flag.Field, "set"));
-        S.Learn(set, flag.Field.Type.IsReferenceType || FlagWrites.IsNullable(flag.Field.Type) ? Fact.Nothing with { IsNull = false } : Fact.Nothing.Excluding(Value.Zero) with { Minimum = IsNumeric(flag.Field.Type) ? 1 : long.MinValue });
+        S.Learn(set, FlagWrites.BeginsAsNull(flag.Field.Type) ? Fact.Nothing with { IsNull = false } : Fact.Nothing.Excluding(Value.Zero) with { Minimum = IsNumeric(flag.Field.Type) ? 1 : long.MinValue });
         return set;
     }
 
