@@ -22,30 +22,19 @@ internal sealed class EmptyingMembers(AnalysisContext context)
     public Emptied EmptiedBy(IMethodSymbol method, ImmutableArray<IFieldSymbol> owned)
     {
         var known = s_known.GetValue(context.Graphs, _ => new ConcurrentDictionary<ISymbol, Emptied>(SymbolEqualityComparer.Default));
-        return known.TryGetValue(method, out var emptied) ? emptied : known.GetOrAdd(method, Find(method, owned));
+        return known.TryGetValue(method, out var emptied) ? emptied : known.GetOrAdd(method, OwnerRun.Of(context, method.ContainingType, method)?.Ask(run => Find(run, owned)) ?? s_nothing);
     }
 
-    private Emptied Find(IMethodSymbol method, ImmutableArray<IFieldSymbol> owned)
+    private static Emptied Find(OwnerRun run, ImmutableArray<IFieldSymbol> owned)
     {
-        if (context.Graphs.Of(method, context.CancellationToken) is not { IsIterator: false } body)
+        var entry = run.Enter();
+        var keys = run.Frame.Method!.Parameters.Where(parameter => parameter.RefKind == RefKind.None).Select(parameter => (Parameter: parameter, Value: entry.Get(Variable.Of(parameter)))).Where(key => key.Value is UnknownValue).ToArray();
+        var exits = run.From(entry).Normal;
+        if (exits.Count == 0)
             return s_nothing;
-        var evaluator = new Evaluator(context, new Verdict(), new Identities());
-        var frame = new Frame(method, method, body, null, null) { FollowsDisposal = true, OwnerType = method.ContainingType };
-        try
-        {
-            var entry = evaluator.Enter(frame);
-            var keys = method.Parameters.Where(parameter => parameter.RefKind == RefKind.None).Select(parameter => (Parameter: parameter, Value: entry.Get(Variable.Of(parameter)))).Where(key => key.Value is UnknownValue).ToArray();
-            var exits = evaluator.Run(frame, new[] { entry }).Normal;
-            if (exits.Count == 0)
-                return s_nothing;
-            var fields = owned.Where(field => exits.All(exit => evaluator.OwesNothing(exit, field))).ToImmutableArray();
-            var places = owned.Except(fields, SymbolEqualityComparer.Default).OfType<IFieldSymbol>().SelectMany(field => keys.Where(key => exits.All(exit => evaluator.HasNothingUnder(exit, field, key.Value!))).Select(key => (field, key.Parameter)));
-            return new Emptied(fields, places.ToImmutableArray());
-        }
-        catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
-        {
-            return s_nothing;
-        }
+        var fields = owned.Where(field => exits.All(exit => run.Evaluator.OwesNothing(exit, field))).ToImmutableArray();
+        var places = owned.Except(fields, SymbolEqualityComparer.Default).OfType<IFieldSymbol>().SelectMany(field => keys.Where(key => exits.All(exit => run.Evaluator.HasNothingUnder(exit, field, key.Value!))).Select(key => (field, key.Parameter)));
+        return new Emptied(fields, places.ToImmutableArray());
     }
 
     /// <param name="Fields">The owned fields in which nothing is left.</param>

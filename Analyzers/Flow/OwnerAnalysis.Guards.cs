@@ -123,21 +123,8 @@ internal sealed partial class OwnerAnalysis
         flag as IFieldSymbol ?? ((IPropertySymbol)flag).BackingField!;
 
     /// <summary>How the member can return; nothing where it cannot be followed.</summary>
-    private List<State> ExitsOf(INamedTypeSymbol type, IMethodSymbol method)
-    {
-        if (context.Graphs.Of(method, context.CancellationToken) is not { IsIterator: false } body)
-            return new List<State>();
-        var evaluator = new Evaluator(context, new Verdict(), new Identities());
-        var frame = new Frame(method, method, body, null, null) { FollowsDisposal = true, OwnerType = type };
-        try
-        {
-            return evaluator.HandOutOutputs(frame, evaluator.Run(frame, new[] { evaluator.Enter(frame) }).Normal);
-        }
-        catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
-        {
-            return new List<State>();
-        }
-    }
+    private List<State> ExitsOf(INamedTypeSymbol type, IMethodSymbol method) =>
+        OwnerRun.Of(context, type, method)?.Ask(run => run.Evaluator.HandOutOutputs(run.Frame, run.From(run.Enter()).Normal)) ?? [];
 
     /// <summary>Private code that a constructor calls, or a member which has to do with the field.</summary>
     private bool IsHelperOfWhoHas(INamedTypeSymbol type, IMethodSymbol helper, ISymbol member) =>

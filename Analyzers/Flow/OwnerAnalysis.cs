@@ -184,17 +184,14 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
             results[member] = Discharge.Never;
         if (context.Graphs.Of(method, context.CancellationToken) is not { } body)
             return method.DeclaringSyntaxReferences.Length > 0 && method.PartialImplementationPart is null && method.IsPartialDefinition ? results : HasBody(method) ? null : results;
-        var verdict = new Verdict();
-        var identities = new Identities();
-        var evaluator = new Evaluator(context, verdict, identities);
-        var frame = new Frame(method, method, body, null, null) { FollowsDisposal = true, OwnerType = type };
-        try
+        var run = new OwnerRun(context, type, method, body);
+        return run.Ask(_ =>
         {
-            var entry = evaluator.EnterDisposing(frame);
+            var entry = run.Evaluator.EnterDisposing(run.Frame);
             var first = entry.Clone();
             var isPlain = JudgeAll(entry, owned);
             var doubtful = owned.Where(member => results[member] == Discharge.Sometimes).ToArray();
-            if (doubtful.Length > 0 && (new FirstDisposal(context, type, method, identities).Begin(first) | SettingsOf(type).Begin(first)))
+            if (doubtful.Length > 0 && (new FirstDisposal(context, type, method, run.Identities).Begin(first) | SettingsOf(type).Begin(first)))
                 JudgeAll(first, doubtful);
             foreach (var member in half is null && !isPlain && Evaluator.IsDisposal(method) ? owned : [])
             {
@@ -203,22 +200,18 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
             }
 
             return results;
-        }
-        catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
-        {
-            return null;
-        }
+        });
 
         // True where every way discharges every field.
         bool JudgeAll(State begin, ISymbol[] members)
         {
-            var result = evaluator.Run(frame, new[] { begin });
+            var result = run.From(begin);
             var normal = result.Normal.Where(exit => Evaluator.FaultOn(exit) is not { IsExplicit: false });
 
             // A member that only throws is not written yet. A report takes effect where it returns, and with the answer that it names.
             var reports = Evaluator.IsDisposal(method) ? null : context.Contracts.For(method).ReportsReceiver;
             var exits = result.Normal.Count == 0 ? []
-                : reports is { When: var when } ? normal.Where(exit => when is null || exit.Get(Variable.Result(frame)) is not { } answer || Assumptions.Decide(exit, answer) != !when).ToList()
+                : reports is { When: var when } ? normal.Where(exit => when is null || exit.Get(Variable.Result(run.Frame)) is not { } answer || Assumptions.Decide(exit, answer) != !when).ToList()
                 : normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit || context.Options.AllExceptions).Select(exit => exit.State)).ToList();
             foreach (var member in members)
                 results[member] = Judge(type, method, member, exits);

@@ -100,7 +100,7 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
         foreach (var member in type.GetMembers().Where(m => m is IFieldSymbol { IsStatic: false, IsImplicitlyDeclared: false } or IPropertySymbol { IsStatic: false } && !IsSetAfterwards(m) && context.Contracts.For(m).Owns is null && IsSettled(m)).ToArray())
         {
             if (Evaluator.InitializerOf(member, context.CancellationToken) is { } first && first.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => constructor.Parameters.Any(p => p.Name == name.Identifier.ValueText)) &&
-                ExitsOf(null, member, first.Parent!) is (_, [var made]) && made.Get(Variable.Of(Value.This, member)) is { } value && IsOfSettings(value))
+                RunOf(member, first.Parent!)?.Ask(ExitsOf) is [var made] && made.Get(Variable.Of(Value.This, member)) is { } value && IsOfSettings(value))
             {
                 begun.Add(member, value);
             }
@@ -117,7 +117,7 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
         if (owned.DeclaredAccessibility != Accessibility.Private && (!isReadOnly || isCollection) || AccessesTo(owned.Name).Any())
             return null;
         var fills = new List<State>();
-        if (Evaluator.InitializerOf(owned, context.CancellationToken) is { } first && !Add(null, owned, first.Parent!))
+        if (Evaluator.InitializerOf(owned, context.CancellationToken) is { } first && !Add(owned, first.Parent!))
             return null;
         var callers = new PassedConstants(context);
         foreach (var method in owned.ContainingType.GetMembers().OfType<IMethodSymbol>().Where(m => !IsPrimary(m)))
@@ -125,17 +125,17 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
             var mentions = CalledMembers.Reached(new[] { method }, type, context.CancellationToken).SelectMany(source => source.DescendantNodes()).OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == owned.Name).ToArray();
             if (mentions.Length == 0 || Evaluator.IsPrivate(method) && callers.AreAllFollowed(method))
                 continue;
-            if (mentions.Any(name => IsInFunction(name) && (isCollection || Writes.IsTarget(name.Qualified))) || method.DeclaringSyntaxReferences is not [var declared] || Graphs.BodyOf(declared.GetSyntax(context.CancellationToken)) is not { } body || !Add(method, method, body))
+            if (mentions.Any(name => IsInFunction(name) && (isCollection || Writes.IsTarget(name.Qualified))) || method.DeclaringSyntaxReferences is not [var declared] || Graphs.BodyOf(declared.GetSyntax(context.CancellationToken)) is not { } body || !Add(method, body))
                 return null;
         }
 
         return fills;
 
-        bool Add(IMethodSymbol? method, ISymbol owner, SyntaxNode body)
+        bool Add(ISymbol member, SyntaxNode body)
         {
-            if (ExitsOf(method, owner, body) is not var (evaluator, exits))
+            if (RunOf(member, body) is not { } run || run.Ask(ExitsOf) is not { } exits)
                 return false;
-            fills.AddRange(exits.Where(exit => evaluator.IsFilled(exit, owned)));
+            fills.AddRange(exits.Where(exit => run.Evaluator.IsFilled(exit, owned)));
             return true;
         }
     }
@@ -143,27 +143,19 @@ internal sealed class OwnerSettings(AnalysisContext context, INamedTypeSymbol ty
     /// <summary>A delegate may run at any time.</summary>
     private static bool IsInFunction(SyntaxNode node) => node.FirstAncestorOrSelf<SyntaxNode>(outer => outer is AnonymousFunctionExpressionSyntax or MemberDeclarationSyntax) is AnonymousFunctionExpressionSyntax;
 
-    private (Evaluator Evaluator, State[] Exits)? ExitsOf(IMethodSymbol? method, ISymbol owner, SyntaxNode source)
+    private OwnerRun? RunOf(ISymbol member, SyntaxNode source) =>
+        context.Graphs.Of(source, context.CancellationToken) is { IsIterator: false } body ? new OwnerRun(context, type, member, body) : null;
+
+    private State[] ExitsOf(OwnerRun run)
     {
-        if (context.Graphs.Of(source, context.CancellationToken) is not { IsIterator: false } body)
-            return null;
-        var evaluator = new Evaluator(context, new Verdict(), new Identities());
-        var frame = new Frame(method, owner, body, null, null) { FollowsDisposal = true, OwnerType = type };
-        try
-        {
-            var entry = evaluator.Enter(frame);
-            Begin(entry);
-            if (method is { MethodKind: MethodKind.Constructor })
-                BeginFlags(entry);
-            var result = evaluator.Run(frame, new[] { entry });
-            foreach (var exit in result.Normal)
-                exit.Variables.Keys.Where(variable => IsSetAfterwards(variable.Member)).ToList().ForEach(exit.Remove);
-            return (evaluator, result.Normal.Concat(method is { MethodKind: not MethodKind.Constructor } ? result.Thrown.Select(thrown => thrown.State) : Enumerable.Empty<State>()).ToArray());
-        }
-        catch (System.Exception exception) when (exception is WorkExceededException or System.InsufficientExecutionStackException)
-        {
-            return null;
-        }
+        var entry = run.Enter();
+        Begin(entry);
+        if (run.Frame.Method is { MethodKind: MethodKind.Constructor })
+            BeginFlags(entry);
+        var result = run.From(entry);
+        foreach (var exit in result.Normal)
+            exit.Variables.Keys.Where(variable => IsSetAfterwards(variable.Member)).ToList().ForEach(exit.Remove);
+        return [.. result.Normal, .. run.Frame.Method is { MethodKind: not MethodKind.Constructor } ? result.Thrown.Select(thrown => thrown.State) : []];
     }
 
     /// <summary><c>new Reader(cache) { Keeps = true }</c>: what the constructor leaves there says nothing.</summary>

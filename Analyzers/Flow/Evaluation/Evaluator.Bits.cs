@@ -32,6 +32,6 @@ internal sealed partial class Evaluator
 
     /// <summary>What <c>Interlocked.Or(ref _closed, 1)</c> leaves there. To a disposal it is a flag, set whatever was there before.</summary>
     private Value WithBits(string operation, Value old, Value bits, IOperation at) =>
-        operation == "Or" && Frame.Root.FollowsDisposal && old is not ConstantValue && bits is ConstantValue ? bits
+        operation == "Or" && Frame.Root.IsOwnerRun && old is not ConstantValue && bits is ConstantValue ? bits
         : Arithmetic(operation == "Or" ? BinaryOperatorKind.Or : BinaryOperatorKind.And, old, bits, at);
 }

@@ -57,7 +57,7 @@ internal sealed partial class Evaluator
         if (frame.Method is not { } method)
             return EnterInitializer(frame);
         var contract = RootContract(frame);
-        OnlyBorrows = !frame.FollowsDisposal && contract == MemberContract.None && Contracts.For(method.AssociatedSymbol) == MemberContract.None &&
+        OnlyBorrows = !frame.IsOwnerRun && contract == MemberContract.None && Contracts.For(method.AssociatedSymbol) == MemberContract.None &&
             !Contracts.MayAcquire(frame.Graph.OriginalOperation.Syntax);
         var propertyOwns = method is { MethodKind: MethodKind.PropertySet, AssociatedSymbol: IPropertySymbol property } ? Contracts.For(property).Owns : null;
         if (contract.Owns is { } ownsReceiver && ExtensionBlocks.Receiver(method) is { } receiver)

@@ -171,7 +171,7 @@ internal sealed partial class Evaluator
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>
-        Frame.Root is { FollowsDisposal: true, OwnerType: { } owner } && !setter.IsAbstract && !setter.IsVirtual && IsOwn(setter, owner);
+        Frame.Root.OwnerType is { } owner && !setter.IsAbstract && !setter.IsVirtual && IsOwn(setter, owner);
 
     /// <summary>The object has discharged what its property holds, and now comes to its own setter, which may do so once more: <c>Current?.Dispose(); Current = null;</c></summary>
     private bool MayDischargeAgain(IMethodSymbol setter, Value? instance) =>

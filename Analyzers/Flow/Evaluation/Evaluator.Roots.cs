@@ -357,7 +357,7 @@ internal sealed partial class Evaluator
         : AmountValue.Split(copy.Site.Portion).Any(portion => (copy[portion] & (PortionStates.AnyReport | PortionStates.Moved | PortionStates.Owned)) != 0);
 
     public bool IsDischarging(Frame frame) =>
-        frame.FollowsDisposal || (frame.Method is { } method && (IsDisposal(method) && method.Name != "Close" || Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true } || DischargesOwner(method)));
+        frame.IsOwnerRun || (frame.Method is { } method && (IsDisposal(method) && method.Name != "Close" || Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true } || DischargesOwner(method)));
 
     /// <summary><c>static void Free([ReleasesMemory] Page page)</c>, where a page owns copies.</summary>
     private bool DischargesOwner(IMethodSymbol method) =>

@@ -38,7 +38,7 @@ internal sealed partial class Evaluator
     };
 
     private bool IsSettling(ISymbol member) =>
-        !Frame.Root.FollowsDisposal && member is IPropertySymbol { ContainingType: { } type } && IsSystem(type) &&
+        !Frame.Root.IsOwnerRun && member is IPropertySymbol { ContainingType: { } type } && IsSystem(type) &&
         (type.Name, member.Name) is ("CancellationToken" or "CancellationTokenSource", IsCancelledName) or ("Task" or "ValueTask", IsCompletedName or HasSucceededName or "IsFaulted" or "IsCanceled");
 
     private Value ReadCancelled(Value instance, INamedTypeSymbol type, IOperation at)
@@ -90,7 +90,7 @@ internal sealed partial class Evaluator
     /// <summary>Calls after which a token or task has come to its end, <c>source.Cancel()</c>, <c>task.Wait()</c>, or that tell whether it has, <c>task.Wait(100)</c>.</summary>
     private Value? SettleByCall(IInvocationOperation call, IMethodSymbol method, Value? receiver)
     {
-        if (!IsAskable(receiver) || Frame.Root.FollowsDisposal)
+        if (!IsAskable(receiver) || Frame.Root.IsOwnerRun)
             return null;
         switch (method.ContainingType.Name, method.Name)
         {

@@ -66,7 +66,7 @@ internal sealed partial class Evaluator
         if (type.SpecialType == SpecialType.System_Boolean && FixedFlag(member) is { } isFixed)
             return isFixed;
         var variable = Variable.Of(instance, member);
-        if ((S.Get(variable) ?? ReadFilledFlag(instance, member, at) ?? ReadFixedDelegate(instance, member, at)) is { } stored)
+        if ((S.Get(variable) ?? ReadFilledFlag(instance, member, at) ?? ReadFixedDelegate(instance, member, at) ?? JoinWorker(instance, member, type, at)) is { } stored)
             return stored;
         Value value;
         if (contract.Owns is { } owns)

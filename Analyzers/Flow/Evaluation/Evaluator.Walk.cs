@@ -428,7 +428,7 @@ internal sealed partial class Evaluator
         {
             state.Forget(key => key is TermValue { Kind: TermKind.Member, Data: ISymbol member } &&
                                 SymbolEqualityComparer.Default.Equals(member.ContainingSymbol, frame.Method?.ContainingType) &&
-                                !frame.FollowsDisposal && !IsReadLater(frame.Body, block, member.OriginalDefinition) && !state.Variables.Values.Any(held => held.Contains(key.Equals)));
+                                !frame.IsOwnerRun && !IsReadLater(frame.Body, block, member.OriginalDefinition) && !state.Variables.Values.Any(held => held.Contains(key.Equals)));
         }
     }
 

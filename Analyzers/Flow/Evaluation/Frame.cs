@@ -37,11 +37,10 @@ internal sealed class Frame(IMethodSymbol? method, ISymbol owner, BodyGraph body
     /// <summary>The block of the caller in which the call stands, for what is live after it.</summary>
     public int CallerBlock { get; set; }
 
-    /// <summary>The root is a disposing member of an owner: the disposing members that it calls are followed.</summary>
-    public bool FollowsDisposal { get; init; }
-
-    /// <summary>The type whose overrides a disposing member of a base type reaches.</summary>
+    /// <summary>Of an <see cref="OwnerRun"/>: the type whose members are followed, and whose overrides a member of its base reaches.</summary>
     public INamedTypeSymbol? OwnerType { get; init; }
+
+    public bool IsOwnerRun => OwnerType is not null;
 
     /// <summary>The contract that the delegate type gives a lambda.</summary>
     public INamedTypeSymbol? DelegateType { get; init; }

@@ -188,25 +188,14 @@ internal sealed class Life
     };
 
     /// <summary>Null where the member cannot be followed path by path, or leaves copies in one field that differ in what is owed.</summary>
-    private Step? Try(IMethodSymbol member, Stage from)
+    private Step? Try(IMethodSymbol member, Stage from) => OwnerRun.Of(_context, _type, member)?.Ask(run =>
     {
-        if (_context.Graphs.Of(member, _context.CancellationToken) is not { IsIterator: false } body)
-            return null;
-        var verdict = new Verdict();
-        var evaluator = new Evaluator(_context, verdict, new Identities());
-        var frame = new Frame(member, member, body, null, null) { FollowsDisposal = true, OwnerType = _type };
-        try
-        {
-            var result = evaluator.Run(frame, [evaluator.EnterAt(frame, _parts, from)]);
-            var returned = evaluator.HandOutOutputs(frame, result.Normal);
-            var exits = returned.Select(exit => evaluator.StageOf(exit, _parts)).Distinct().ToArray();
-            var failures = result.Thrown.Where(exit => exit.Thrown.IsExplicit || _context.Options.AllExceptions).Select(exit => evaluator.StageOf(exit.State, _parts)).Distinct().ToArray();
-            evaluator.JudgeTakenOut(frame, returned.Concat(result.Thrown.Select(exit => exit.State)));
-            return evaluator.HasBlurred || exits.Contains(null) || failures.Contains(null) ? null : new Step(frame, from, [.. exits!], [.. failures!], verdict);
-        }
-        catch (Exception stopped) when (stopped is WorkExceededException or InsufficientExecutionStackException)
-        {
-            return null;
-        }
-    }
+        var (evaluator, frame) = (run.Evaluator, run.Frame);
+        var result = run.From(evaluator.EnterAt(frame, _parts, from));
+        var returned = evaluator.HandOutOutputs(frame, result.Normal);
+        var exits = returned.Select(exit => evaluator.StageOf(exit, _parts)).Distinct().ToArray();
+        var failures = result.Thrown.Where(exit => exit.Thrown.IsExplicit || _context.Options.AllExceptions).Select(exit => evaluator.StageOf(exit.State, _parts)).Distinct().ToArray();
+        evaluator.JudgeTakenOut(frame, returned.Concat(result.Thrown.Select(exit => exit.State)));
+        return evaluator.HasBlurred || exits.Contains(null) || failures.Contains(null) ? null : new Step(frame, from, [.. exits!], [.. failures!], run.Verdict);
+    });
 }

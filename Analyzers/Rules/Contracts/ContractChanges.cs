@@ -54,11 +54,11 @@ internal static class ContractChanges
     }
 
     /// <summary>
-    /// Whether callers through the base do wrong if they do not know it. What is said of the receiver or a number takes nothing from them:
-    /// an <c>IDisposable</c> whose <c>Dispose</c> releases stays one.
+    /// Whether callers through the base do wrong if they do not know it: they would report once more what a member reports. What else is said of the receiver or a number takes
+    /// nothing from them: an <c>IDisposable</c> whose <c>Dispose</c> releases stays one.
     /// </summary>
     private static bool ChangesDuties(MemoryAttributeKind kind, string target) =>
-        kind == MemoryAttributeKind.Tracks || (target != "member" && kind != MemoryAttributeKind.Shares) || kind == MemoryAttributeKind.Owns;
+        kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns or MemoryAttributeKind.Reports || (target != "member" && kind != MemoryAttributeKind.Shares);
 
     private static MemoryMark? Find(ImmutableArray<MemoryMark> marks, MemoryAttributeKind kind)
     {

@@ -24,7 +24,7 @@ internal sealed partial class Evaluator
                 Swap(place, old, ordered[1].Value, call);
                 return old;
             case "CompareExchange" when ordered.Length == 3:
-                if (place is IFieldReferenceOperation shared && !Frame.Root.FollowsDisposal && old is ConstantValue { IsNull: true } && ordered[2].Value.Equals(old) && !_choices.Either())
+                if (place is IFieldReferenceOperation shared && !Frame.Root.IsOwnerRun && old is ConstantValue { IsNull: true } && ordered[2].Value.Equals(old) && !_choices.Either())
                     return WonByAnother(shared, call);
                 if (place is IArrayElementReferenceOperation { ArrayReference: IFieldReferenceOperation, Indices.Length: 1 } slot && old is ConstantValue { IsNull: true } && ordered[2].Value.Equals(old) && !_choices.Either())
                     return SlotWonByAnother(slot, call);

@@ -143,7 +143,7 @@ internal sealed partial class Evaluator
             return true;
         return method.MethodKind == MethodKind.Constructor
             ? contract.Tracks is null && Frame.Method is { MethodKind: MethodKind.Constructor } outer && SymbolEqualityComparer.Default.Equals(outer.ContainingType, method.ContainingType)
-            : Frame.Root is { FollowsDisposal: true, OwnerType: { } owner } && IsOwn(definition, owner);
+            : Frame.Root.OwnerType is { } owner && IsOwn(definition, owner);
     }
 
     /// <summary>A private object that holds a copy, and whose <c>Dispose</c> is marked for it: what becomes of the copy is seen there.</summary>

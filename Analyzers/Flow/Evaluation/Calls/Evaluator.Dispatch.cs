@@ -42,7 +42,7 @@ internal sealed partial class Evaluator
     /// <returns>What the call gives; null where it is no such call.</returns>
     private Value? DisposeByFramework(IMethodSymbol method, Value? receiver, IInvocationOperation call)
     {
-        if (Frame.Root is not { FollowsDisposal: true, OwnerType: { } owner } || !Value.This.Equals(receiver) || method is not { Parameters.IsEmpty: true, DeclaringSyntaxReferences.IsEmpty: true } || !IsDisposal(method) ||
+        if (Frame.Root.OwnerType is not { } owner || !Value.This.Equals(receiver) || method is not { Parameters.IsEmpty: true, DeclaringSyntaxReferences.IsEmpty: true } || !IsDisposal(method) ||
             CalledMembers.SourceTypes(owner).SelectMany(type => type.GetMembers("Dispose")).OfType<IMethodSymbol>().FirstOrDefault(own => own is { IsOverride: true, Parameters.Length: 1 }) is not { } flagged)
         {
             return null;
@@ -72,7 +72,7 @@ internal sealed partial class Evaluator
     private IMethodSymbol? OwnOf(Value? receiver, IMethodSymbol method)
     {
         // An owner that is disposed runs what it overrides.
-        var owner = Value.This.Equals(receiver) && Frame.Root.FollowsDisposal ? Frame.Root.OwnerType : null;
+        var owner = Value.This.Equals(receiver) ? Frame.Root.OwnerType : null;
         if ((TypeOf(receiver) ?? owner) is not { } type || !(method.IsAbstract || method.IsVirtual || method.IsOverride) || !(owner is not null || IsPrivate(method) || IsSystem(method.ContainingType)))
             return null;
         return OwnOf(type, method);

@@ -26,8 +26,9 @@ internal sealed partial class Evaluator
             return null;
         if (member is IFieldSymbol { IsStatic: true, IsReadOnly: true } field && ReadInitialized(field, at) is { } initialized)
             return initialized;
-        if (at.Parent is IEventAssignmentOperation or ICompoundAssignmentOperation || IsUnderConstruction(instance, member) || OnlyWriteOf(member, type) is not { Parent: { } around } write ||
-            around.FirstAncestorOrSelf<SyntaxNode>(IsMemberOrInitializer) is not { } source || EvaluateWritten(instance, member, source, write, at) is not { } written)
+        if (at.Parent is IEventAssignmentOperation or ICompoundAssignmentOperation || IsUnderConstruction(instance, member) || OnlyWriteOf(member) is not var (source, write) ||
+            (type.TypeKind != TypeKind.Delegate && IsTableChanged(member)) || EvaluateWritten(instance, member, source, write, at, IsMade) is not { } written ||
+            !(IsDelegate(written) || S.Object<ContainerObject>(written) is { IsEmpty: not true }))
         {
             return null;
         }
@@ -78,14 +79,15 @@ internal sealed partial class Evaluator
 
     private static bool IsCoalesced(IOperation at) => at.Syntax.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } assignment && assignment.Left == at.Syntax;
 
-    /// <summary>The one place that sets the member to something; null where there are several, or a table is changed later.</summary>
-    private SyntaxNode? OnlyWriteOf(ISymbol member, ITypeSymbol type)
+    /// <summary>The one place that sets the member to something, and the code that it stands in; null where there are several.</summary>
+    private (SyntaxNode Source, SyntaxNode Write)? OnlyWriteOf(ISymbol member)
     {
         var writes = Writes.Of(member.ContainingType, member.Name, Context.CancellationToken).Where(write => write.Kind != WriteKind.Declared && !IsCleared(write)).ToList();
         var first = InitializerOf(member, Context.CancellationToken);
-        if (writes.Any(write => write.Kind != WriteKind.Assigned) || writes.Count + (IsNothing(first) ? 0 : 1) != 1 || (type.TypeKind != TypeKind.Delegate && IsTableChanged(member)))
+        if (writes.Any(write => write.Kind != WriteKind.Assigned) || writes.Count + (IsNothing(first) ? 0 : 1) != 1)
             return null;
-        return writes.Count == 1 ? writes[0].Node : first;
+        var only = writes.Count == 1 ? writes[0].Node : first!;
+        return only.Parent?.FirstAncestorOrSelf<SyntaxNode>(IsMemberOrInitializer) is { } source ? (source, only) : null;
     }
 
     /// <summary><c>_done = null;</c>, <c>Applied -= trace.Report;</c></summary>
@@ -118,8 +120,8 @@ internal sealed partial class Evaluator
     private bool IsSetFromTheStart(ISymbol member, SyntaxNode source) =>
         source is EqualsValueClauseSyntax or ConstructorDeclarationSyntax && !Writes.Of(member.ContainingType, member.Name, Context.CancellationToken).Any(IsCleared);
 
-    /// <summary>The delegate, or the table, that a place in other code makes; null where that is not plain to see.</summary>
-    private Value? EvaluateWritten(Value? instance, ISymbol member, SyntaxNode source, SyntaxNode write, IOperation at)
+    /// <summary>What a place in other code sets the member to, as if that ran here; null where it is not plain to see.</summary>
+    private Value? EvaluateWritten(Value? instance, ISymbol member, SyntaxNode source, SyntaxNode write, IOperation at, System.Func<IOperation, bool> mayRun)
     {
         if (Context.Graphs.Of(source, Context.CancellationToken) is not { } body)
             return null;
@@ -136,11 +138,11 @@ internal sealed partial class Evaluator
             S.Set(new Variable(frame, "this"), instance);
         foreach (var step in StepsOf(body.Graph, place).Where(step => !IsPlaceOf(member, step)))
             Evaluate(step);
-        var written = IsMade(value) ? Evaluate(value) : Value.Null;
+        var written = mayRun(value) ? Evaluate(value) : Value.Null;
         Frame = caller;
         foreach (var own in S.Variables.Keys.Where(variable => ReferenceEquals(variable.Owner, frame)).ToArray())
             S.Remove(own);
-        return S.IsDead || !(IsDelegate(written) || S.Object<ContainerObject>(written) is { IsEmpty: not true }) ? null : written;
+        return S.IsDead ? null : written;
     }
 
     /// <summary>What goes before the assignment itself, <c>_by = new() { ["all"] = trace.Report }</c>; nothing where it depends on conditions.</summary>

@@ -25,8 +25,8 @@ internal sealed partial class Evaluator
     {
         var definition = method.OriginalDefinition;
         if (definition.IsAbstract || definition.IsExtern || definition.IsVirtual || Contracts.For(method) != MemberContract.None)
-            return definition.IsVirtual && Frame.Root.FollowsDisposal && (IsDisposal(definition) || (Frame.Root.OwnerType is { } type && IsOwn(definition, type) && Contracts.For(method) == MemberContract.None));
-        if (Frame.Root.FollowsDisposal && (IsDisposal(definition) || Frame.Root.OwnerType is { } owner && IsOwn(definition, owner)) &&
+            return definition.IsVirtual && Frame.Root.IsOwnerRun && (IsDisposal(definition) || (Frame.Root.OwnerType is { } type && IsOwn(definition, type) && Contracts.For(method) == MemberContract.None));
+        if (Frame.Root.IsOwnerRun && (IsDisposal(definition) || Frame.Root.OwnerType is { } owner && IsOwn(definition, owner)) &&
             SymbolEqualityComparer.Default.Equals(definition.ContainingAssembly, Context.Compilation.Assembly))
         {
             return true;
@@ -142,7 +142,7 @@ internal sealed partial class Evaluator
         // What is only borrowed matters where it is reported, and nowhere else.
         if (OnlyBorrows && method.MethodKind is not (MethodKind.LocalFunction or MethodKind.LambdaMethod))
             return body.IsShort || _onTheWay.Contains(method.OriginalDefinition);
-        return body.IsShort || Frame.Root.FollowsDisposal || Contracts.MayAcquire(syntax) ||
+        return body.IsShort || Frame.Root.IsOwnerRun || Contracts.MayAcquire(syntax) ||
                IsOfCopy(receiver) || arguments.Any(IsOfCopy) || (arguments.Any(IsParameter) && Contracts.MayMatter(syntax)) ||
                S.Variables.Any(variable => variable.Key.Owner is ISymbol && body.Liveness.IsLive(0, variable.Key) && IsOfCopy(variable.Value)) ||
                (S.Copies.Any(copy => !copy.IsBorrowed && (copy.IsPending || copy.NeedsRelease)) && Context.Graphs.MayThrow(method, Context.CancellationToken));

@@ -144,7 +144,7 @@ internal sealed partial class Evaluator
 
     /// <summary>A member that holds no copies, and says nothing of what an owned field holds.</summary>
     private bool IsPlainState(ISymbol member) =>
-        !Frame.Root.FollowsDisposal && !Context.Shapes.Of(member.HeldType()).HasCopies && Contracts.For(member) == MemberContract.None && CountedIn(member) is null && !FilledBy(member).Any();
+        !Frame.Root.IsOwnerRun && !Context.Shapes.Of(member.HeldType()).HasCopies && Contracts.For(member) == MemberContract.None && CountedIn(member) is null && !FilledBy(member).Any();
 
     /// <summary>From here on others may come to these writes.</summary>
     private void LetSet(ISymbol symbol, IEnumerable<SyntaxNode> writes, string since = SetByOthers)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -51,6 +52,21 @@ internal sealed partial class Evaluator
             AddItem(target, item, at);
         if ((!container.IsExact || isPart) && S.Object<ContainerObject>(target) is { } filled)
             S.Put(filled with { IsExact = false, IsEmpty = container.IsEmpty == false ? false : null, Count = null });
+    }
+
+    /// <summary>A list in a field that one member alone uses, and clears first, <c>_dead.Clear();</c>, is as good as a local one from there on. False of any other.</summary>
+    private bool BeginScratch(IInvocationOperation clear, Value? list)
+    {
+        if (list is not TermValue { Kind: TermKind.Member, Data: IFieldSymbol { IsReadOnly: true, DeclaredAccessibility: Accessibility.Private } field, Arguments: [var instance] } ||
+            !s_fillable.Contains(field.Type.Name) || Frame.Root.Method is not { IsAsync: false } member ||
+            CalledMembers.Reached([member], field.ContainingType, Context.CancellationToken).ToArray() is var own &&
+            !Declarations.Of(field.ContainingType).SelectMany(part => Identifiers.UsesIn(part, field.Name)).All(use => own.Any(code => code.Contains(use))))
+        {
+            return false;
+        }
+
+        S.Set(Variable.Of(instance, field), MakeContainer(clear.Syntax, []));
+        return true;
     }
 
     /// <summary>Numbers that are there and count no bytes, <c>ages.Sum()</c>.</summary>

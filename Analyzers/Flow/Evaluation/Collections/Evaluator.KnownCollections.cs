@@ -39,6 +39,8 @@ internal sealed partial class Evaluator
             return ofSizes;
         if (target is TermValue { Kind: TermKind.Slice } part && KnownOfPart(call, method, part, values) is { } ofPart)
             return ofPart;
+        if (method.Name == "Clear" && BeginScratch(call, target))
+            return Value.Null;
         if (S.Object<ContainerObject>(target) is not { } container)
             return NodeElsewhere(call, method, target, arguments);
         if (container.Acquires is not null)

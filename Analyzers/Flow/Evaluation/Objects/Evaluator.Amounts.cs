@@ -27,7 +27,7 @@ internal sealed partial class Evaluator
                 if (!whole.IsBorrowed)
                     WrongAmount(whole.Site, at, whole.Site.Portion, "it is not a number of its bytes");
                 // That the disposal misses it for that is the same fault.
-                if (Frame.Root.FollowsDisposal && whole.IsOwned)
+                if (Frame.Root.IsOwnerRun && whole.IsOwned)
                     ReportCopyQuietly(whole.Id, portion);
             }
 

@@ -26,7 +26,7 @@ internal sealed partial class Evaluator
     private void ForgetAsked(IMethodSymbol method, Passed[] arguments, IOperation at)
     {
         var isDelegate = method.MethodKind == MethodKind.DelegateInvoke;
-        if (S.IsDead || Frame.Root.FollowsDisposal || !(isDelegate || method.IsAbstract || (method.DeclaringSyntaxReferences.IsEmpty && !IsSystem(method.ContainingType))) || OnlyTells(method) || OnlyAsks(method) || (isDelegate && IsForLogs(at.Syntax)))
+        if (S.IsDead || Frame.Root.IsOwnerRun || !(isDelegate || method.IsAbstract || (method.DeclaringSyntaxReferences.IsEmpty && !IsSystem(method.ContainingType))) || OnlyTells(method) || OnlyAsks(method) || (isDelegate && IsForLogs(at.Syntax)))
             return;
         var changeable = new HashSet<Value>(arguments.Where(argument => argument.Operation is IArgumentOperation { Parameter: { } parameter } && parameter.Type.IsReferenceType && MayChange(parameter) && MaySetMembers(parameter)).Select(argument => argument.Value));
         var isCalledBack = isDelegate || changeable.Contains(Value.This);
@@ -36,7 +36,7 @@ internal sealed partial class Evaluator
     /// <summary>Who sleeps, <c>if (_ticks == 0) Thread.Sleep(50);</c>, lets a timer or another thread go on.</summary>
     private void ForgetAskedOverSleep(SyntaxNode at)
     {
-        if (!Frame.Root.FollowsDisposal && !at.Ancestors().OfType<LockStatementSyntax>().Any())
+        if (!Frame.Root.IsOwnerRun && !at.Ancestors().OfType<LockStatementSyntax>().Any())
             ForgetFound(found => found is { Data: ISymbol member, Arguments: [var owner] } && Value.This.Equals(owner) && IsSetMeanwhile(member) && IsOwnState(found, at));
     }
 

@@ -104,7 +104,7 @@ internal sealed partial class Evaluator
             : null);
 
         // Where an owner's own members are all followed, what is left is inherited, and knows nothing of its fields.
-        if (Frame.Root.FollowsDisposal && Value.This.Equals(receiver))
+        if (Frame.Root.IsOwnerRun && Value.This.Equals(receiver))
             return;
         foreach (var variable in S.Variables.ToArray())
         {

@@ -111,11 +111,11 @@ internal sealed partial class Evaluator
 
     /// <summary>Who disposes an object is alone with it: its flags are as this code set them, and what is known of their beginning holds.</summary>
     private bool IsAsBefore(Value? instance, ISymbol member) =>
-        Frame.Root.FollowsDisposal && (member is IFieldSymbol && Value.This.Equals(instance) || member is IPropertySymbol && S.FactOf(AsFound(instance, member)).Truth is not null);
+        Frame.Root.IsOwnerRun && (member is IFieldSymbol && Value.This.Equals(instance) || member is IPropertySymbol && S.FactOf(AsFound(instance, member)).Truth is not null);
 
     /// <summary>How the disposal found its guard tells, once that is set, whether somebody else did its work: <c>if (!_closed) trace.Report(_batch); _closed = true;</c></summary>
     private bool IsOfGuard(Value condition, Value set) =>
-        Frame.Root.FollowsDisposal && set is ConstantValue && (condition is TermValue { Kind: TermKind.Equal } test ? test[0] : condition) is TermValue { Kind: TermKind.Member } found && found.Arguments is [var instance] && Value.This.Equals(instance);
+        Frame.Root.IsOwnerRun && set is ConstantValue && (condition is TermValue { Kind: TermKind.Equal } test ? test[0] : condition) is TermValue { Kind: TermKind.Member } found && found.Arguments is [var instance] && Value.This.Equals(instance);
 
     /// <summary>Where the flag is taken back the owner has nothing in the field any more, whatever the field still refers to.</summary>
     private void LoseGivenUp(State state, Frame frame)

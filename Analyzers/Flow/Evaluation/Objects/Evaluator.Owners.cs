@@ -48,7 +48,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private void DischargeOwner(Value? owner, IInvocationOperation call, IMethodSymbol method, MemberContract contract, Passed[] arguments)
     {
-        if (S.IsDead || owner is null || Frame.Root.FollowsDisposal)
+        if (S.IsDead || owner is null || Frame.Root.IsOwnerRun)
             return;
         if (Value.This.Equals(owner) && !IsDisposal(method))
         {
@@ -244,7 +244,7 @@ internal sealed partial class Evaluator
     /// <summary>A flag of the object is set, which may tell its disposal what was done already; its stages, where they are known, say whether it does.</summary>
     private bool IsFlagged(Value? owner)
     {
-        var life = Value.This.Equals(owner) && !Frame.Root.FollowsDisposal && S.Copies.Any(copy => copy.IsDoneInPlace) ? Life.Of(Context, Frame.Root.Method?.ContainingType) : null;
+        var life = Value.This.Equals(owner) && !Frame.Root.IsOwnerRun && S.Copies.Any(copy => copy.IsDoneInPlace) ? Life.Of(Context, Frame.Root.Method?.ContainingType) : null;
         return (life?.DischargesOnce == true && S.Variables.All(IsOfLife)) || (owner is not null && S.Variables.Any(v => v.Key.Member is ISymbol member && Tells(v.Key, member, v.Value)) && life?.IsDoneAgain(Frame.Root.Method!) != true);
 
         // The stages say nothing of what a base or another object owns.

@@ -53,7 +53,7 @@ internal sealed partial class Evaluator
     /// <summary>A flag of this object that was set here, <c>_stopped = false; await …</c>, and that another member sets otherwise.</summary>
     private void ForgetAssignedMeanwhile(SyntaxNode at, bool isCalledBack)
     {
-        if (Frame.Root.FollowsDisposal)
+        if (Frame.Root.IsOwnerRun)
             return;
         foreach (var (place, held) in S.Variables.Where(v => Value.This.Equals(v.Key.Instance) && v.Value is ConstantValue { IsNull: false } && IsSettable(v.Key.Member)).Select(v => (v.Key, v.Value)).ToArray())
         {
