@@ -111,6 +111,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var marks = OwnMarksOf(property);
         if (property.GetMethod is { } getter)
             marks = marks.Or(AttributesOf(getter) with { Owns = null });
+        if (ExtensionBlocks.Receiver(property) is { } receiver)
+            marks = marks.Or(MemoryMarks.None with { Shares = MemoryMarks.Read(receiver.GetAttributes()).Shares });
         if (property.SetMethod is { } setter && setter.Parameters is [.., var value])
             marks = marks.Or(MemoryMarks.None with { Owns = MarksOf(setter, value).Owns });
         return marks;

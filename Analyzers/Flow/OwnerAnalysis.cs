@@ -67,7 +67,8 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
 
     private IEnumerable<Finding> Check(INamedTypeSymbol type, ISymbol[] owned)
     {
-        var reporting = type.GetMembers().OfType<IMethodSymbol>().Where(m => context.Contracts.For(m) is { ReportsReceiver: not null } or { ReleasesReceiver: true }).ToArray();
+        var reporting = CalledMembers.SourceTypes(type).SelectMany(part => part.GetMembers()).OfType<IMethodSymbol>()
+            .Where(m => context.Contracts.For(m) is { ReportsReceiver: not null } or { ReleasesReceiver: true } && (SymbolEqualityComparer.Default.Equals(m.ContainingType, type) || IsTemplateFor(type, m))).ToArray();
         var disposing = DisposingMembers(type).ToArray();
         var results = reporting.Concat(disposing).Distinct<IMethodSymbol>(SymbolEqualityComparer.Default).ToDictionary(m => m, m => ResultOf(type, m, owned), (IEqualityComparer<IMethodSymbol>)SymbolEqualityComparer.Default);
         foreach (var member in owned)
@@ -88,16 +89,26 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
         }
     }
 
+    /// <summary>The type inherits the member, which calls something that it overrides: <c>[ReportsMemory] public void Finish() => OnFinish();</c></summary>
+    private bool IsTemplateFor(INamedTypeSymbol type, IMethodSymbol inherited) =>
+        inherited is { IsVirtual: false, IsAbstract: false, IsOverride: false } && CalledMembers.From([inherited], type, context.CancellationToken).SelectMany(name => type.GetMembers(name)).Any(own => own.IsOverride);
+
     /// <summary>A member that reports the object does; one that only releases it, where no disposal goes by without it.</summary>
     private bool StandsForDisposal(IMethodSymbol marked, IMethodSymbol[] disposing) => context.Contracts.For(marked).ReportsReceiver is not null ||
         disposing.Contains(marked, SymbolEqualityComparer.Default) || disposing.All(disposal => context.Graphs.NamesReachedFrom(disposal).Contains(marked.Name));
 
-    /// <summary>The object stands for its copy: a member that is marked so reports it, and the disposal releases it.</summary>
+    /// <summary>The object stands for its copy: members that are marked so report it, each its portion, and the disposal does the rest.</summary>
     private bool IsDischargedInHalves(INamedTypeSymbol type, ISymbol member, IMethodSymbol[] marked, IMethodSymbol[] disposing)
     {
-        var releasing = marked.Where(method => context.Contracts.For(method).ReleasesReceiver).Concat(disposing).ToArray();
-        return marked.Any(method => context.Contracts.For(method).ReportsReceiver is not null && Does(method, copy => copy is { IsOwned: false, IsPending: false })) &&
-               releasing.Length > 0 && releasing.All(method => Does(method, copy => (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0 || copy.Release.HasFlag(ReleaseStates.AsNumber)));
+        var reporting = marked.Where(method => context.Contracts.For(method).ReportsReceiver is not null).ToArray();
+        var releasing = marked.Where(method => context.Contracts.For(method).ReleasesReceiver).Concat(disposing).DefaultIfEmpty(reporting.FirstOrDefault()).ToArray();
+        return reporting.Length > 0 && AmountValue.Split(MemoryPortion.All).All(IsReported) &&
+               releasing.All(method => Does(method!, copy => !copy.Site.HasReleaseHalf || (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0 || copy.Release.HasFlag(ReleaseStates.AsNumber)));
+
+        bool IsReported(MemoryPortion portion) => reporting.Any(method => Reports(method, portion)) ||
+            (disposing.Length > 0 && disposing.All(method => Reports(method, portion)) && reporting.All(method => (context.Contracts.For(method).ReportsReceiver!.Value.Portion & portion) == 0));
+
+        bool Reports(IMethodSymbol method, MemoryPortion portion) => Does(method, copy => (copy[portion] & (PortionStates.Owned | PortionStates.Pending)) == 0);
 
         bool Does(IMethodSymbol method, System.Func<CopyObject, bool> part) => new OwnerAnalysis(context, part).ResultOf(type, method, [member])?[member] == Discharge.Always;
     }

@@ -144,6 +144,8 @@ internal sealed partial class Evaluator
 
         if (contract.Owns is null && SetByContract(property, instance, value, at))
             return;
+        if (contract.Owns is null && AnyCallMayFail && MayRefuse(property))
+            MayThrow(at);
 
         if (contract.Owns is { } owns && !IsOwnField(property))
         {
@@ -163,6 +165,11 @@ internal sealed partial class Evaluator
 
         AssignMember(instance, property, property.Type, value, at);
     }
+
+    /// <summary>A setter is a call like any other where it does more than store: that of a stream, or one whose source throws.</summary>
+    private bool MayRefuse(IPropertySymbol property) =>
+        property.ContainingType.SelfAndBases().Any(type => type is { Name: "Stream", ContainingNamespace.Name: "IO" }) ||
+        (property.SetMethod is { } setter && HasBody(setter) && Context.Graphs.Of(setter, Context.CancellationToken) is { Throws: true });
 
     /// <summary>To its own type, and to those that derive from it, an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
@@ -258,6 +265,12 @@ internal sealed partial class Evaluator
                 return property.Name == "Keys" ? instance : Unknown(operation);
             case "Keys" when S.Object<ContainerObject>(instance) is not null && IsSystem(property.ContainingType):
                 return new TermValue(TermKind.Slice, SliceKind.Keys, instance);
+            // Who is handed the reading end of an owned channel takes out what is there.
+            case "Reader" when S.Object<ContainerObject>(instance) is { Owner: not null } && Frame is { Caller: null, Method: { } giver } && !IsPrivate(giver) && operation.Syntax.Parent is ArrowExpressionClauseSyntax or ReturnStatementSyntax:
+                return new TermValue(TermKind.Slice, SliceKind.Drain, instance);
+            case "Values" when S.Object<ContainerObject>(instance) is { Acquires: null } changing && property.ContainingType.Name == "ConcurrentDictionary" && operation.Syntax.Parent is EqualsValueClauseSyntax:
+                // It is a snapshot, which tells once it is kept.
+                return MakeContainer(operation.Syntax, changing.AllItems, changing.IsExact);
             case "Values" or "Writer" or "Reader" or "Span" or "Memory" or "UnorderedItems" when S.Object<ContainerObject>(instance) is not null && IsSystem(property.ContainingType):
                 return instance;
             case "Values" when instance is TermValue && IsSystem(property.ContainingType) && (EntriesIn(instance) is not null || S.Object<CopyObject>(Underlying(instance)) is not null):

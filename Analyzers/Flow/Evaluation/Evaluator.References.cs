@@ -78,6 +78,12 @@ internal sealed partial class Evaluator
     /// <summary><c>this = new Page(…)</c>: the struct's fields hold what those of the other hold.</summary>
     private void ReplaceItself(INamedTypeSymbol type, Value value, IOperation at)
     {
+        if (S.Object<CopyObject>(value) is not null && Frame is { Caller: null, Method.MethodKind: MethodKind.Constructor })
+        {
+            S.Set(ThisOf(Frame), value);
+            return;
+        }
+
         var mark = _held;
         var (self, other) = (Hold(ThisValue()), Hold(value));
         foreach (var (place, held) in S.Variables.Where(variable => variable.Key.Member is IParameterSymbol && value.Equals(variable.Key.Instance)).Select(variable => (variable.Key, variable.Value)).ToArray())

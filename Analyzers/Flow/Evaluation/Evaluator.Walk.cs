@@ -172,6 +172,8 @@ internal sealed partial class Evaluator
         var states = new List<State> { state };
         for (var i = first; i < block.Operations.Length; i++)
         {
+            if (walk.Frame.Body.IsCompiledOut(block.Operations[i]))
+                continue;
             var outcomes = Evaluated(block.Operations[i], states);
             if (walk.Frame.IsStepped && block.Operations[i].Kind == OperationKind.YieldReturn)
             {
@@ -186,10 +188,19 @@ internal sealed partial class Evaluator
                 return;
         }
 
-        if (block.ConditionKind != ControlFlowConditionKind.None && block.BranchValue is { } condition)
+        if (walk.Frame.Body.IsCompiledOut(block.BranchValue))
+            SkipBranch(walk, block, states);
+        else if (block.ConditionKind != ControlFlowConditionKind.None && block.BranchValue is { } condition)
             Branch(walk, block, condition, states);
         else
             FollowUnconditional(walk, block, states);
+    }
+
+    /// <summary>Every way through code that is not there leads to the same; a <c>throw</c> in it leads nowhere.</summary>
+    private void SkipBranch(Walk walk, BasicBlock block, List<State> states)
+    {
+        foreach (var next in new[] { block.FallThroughSuccessor?.Destination, block.ConditionalSuccessor?.Destination }.OfType<BasicBlock>())
+            states.ForEach(state => Enqueue(walk, next.Ordinal, state.Clone()));
     }
 
     /// <summary>The states themselves up to a bound; beyond it, those that agree in what is owed are joined.</summary>

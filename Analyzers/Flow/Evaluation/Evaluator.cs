@@ -172,6 +172,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                     DelegateTypes[named.OriginalDefinition] = taking;
                 else if (creation.Target.Type is INamedTypeSymbol { DelegateInvokeMethod: { } wrapped } && Contracts.For(wrapped) != MemberContract.None)
                     return new TermValue(TermKind.Closure, wrapped, Evaluate(creation.Target));
+                CompareWithDelegate(creation);
                 return Evaluate(creation.Target);
             case IFlowAnonymousFunctionOperation function:
                 Context.Graphs.Register(Frame.Graph, function);

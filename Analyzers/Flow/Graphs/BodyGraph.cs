@@ -8,6 +8,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -24,6 +25,7 @@ internal sealed class BodyGraph
     private readonly Lazy<ImmutableArray<YieldPoint>> _yields;
     private readonly Lazy<HashSet<ISymbol>> _callees;
     private readonly Lazy<bool> _throws;
+    private readonly TextSpan[] _compiledOut;
 
     /// <param name="graph">The graph.</param>
     /// <param name="isFatal">Whether a private method ends the process; asked once the graph is used.</param>
@@ -41,6 +43,7 @@ internal sealed class BodyGraph
         _throws = new Lazy<bool>(() => graph.OriginalOperation.Syntax.DescendantTokens().Any(token =>
             token.IsKind(SyntaxKind.ThrowKeyword) || (token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText.StartsWith("ThrowIf", StringComparison.Ordinal))));
         _endsProcess = new Lazy<bool[]>(() => FindEnds(graph, method => EndsProcess(method) || isFatal(method)));
+        _compiledOut = CompiledOut.WithBranchesIn(graph);
         _neverLeaves = FindTraps(graph, byFinally: true);
         _neverReturns = new Lazy<bool[]>(() => FindTraps(graph, byFinally: false));
         foreach (var block in graph.Blocks)
@@ -115,6 +118,9 @@ internal sealed class BodyGraph
 
     /// <summary>The body, or a function within it, has a <c>throw</c> or a <c>ThrowIf…</c>.</summary>
     public bool Throws => _throws.Value;
+
+    /// <summary>It computes an argument of a call that the compiler leaves out.</summary>
+    public bool IsCompiledOut(IOperation? operation) => _compiledOut.Length > 0 && operation is not null && _compiledOut.Any(call => call.Contains(operation.Syntax.Span));
 
     public bool HasLoop => _isLoopHead.Contains(true);
 

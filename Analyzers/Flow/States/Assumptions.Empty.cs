@@ -114,11 +114,11 @@ internal static partial class Assumptions
         }
     }
 
-    /// <summary>Nothing of the portion is owed: there are no such bytes.</summary>
+    /// <summary>Nothing of the portion is owed: there are no such bytes. A number that was reported of them was zero, and needs no giving back.</summary>
     public static void Waive(State state, int id, MemoryPortion portion)
     {
         if (state.Object(id) is not CopyObject copy)
             return;
-        state.Put(copy.With(portion, s => s & ~(PortionStates.Pending | PortionStates.Owned)));
+        state.Put(copy.With(portion, s => s & ~(PortionStates.Pending | PortionStates.Owned | (copy is { IsMany: false, Version: 0, Site.HasReleaseHalf: true } ? PortionStates.ReportedAsNumber : 0))));
     }
 }

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Microsoft.CodeAnalysis;
+using System.Linq;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Contracts;
 
@@ -29,6 +31,11 @@ internal static class ContractChanges
 
         return changes.ToImmutable();
 
+        // What a generic contract says of its type arguments says nothing of a number: `IStage<Batch, int>`.
+        bool IsOfScalar(MemoryMark mark, string target) => member is IMethodSymbol method && (target == "member"
+            ? mark.Kind == MemoryAttributeKind.Tracks && PlainTypes.IsScalar(method.ReturnType)
+            : mark.Kind is MemoryAttributeKind.Owns or MemoryAttributeKind.Tracks && method.Parameters.ElementAtOrDefault(int.Parse(target, CultureInfo.InvariantCulture)) is { } parameter && PlainTypes.IsScalar(parameter.Type));
+
         void Compare(string target, string of, ImmutableArray<MemoryMark> ownMarks, ImmutableArray<MemoryMark> inheritedMarks)
         {
             foreach (var expected in inheritedMarks)
@@ -36,7 +43,7 @@ internal static class ContractChanges
                 var text = "`[" + Text(expected) + "]`" + of;
                 if (Find(ownMarks, expected.Kind) is not { } found)
                 {
-                    if (!mayOmit)
+                    if (!mayOmit && !IsOfScalar(expected, target))
                         changes.Add(new ContractChange(text + " is not repeated", target, Text(expected)));
                 }
                 else if (found != expected)

@@ -16,7 +16,7 @@ internal sealed partial class Evaluator
     private Value EvaluateInvocation(IInvocationOperation invocation)
     {
         var method = invocation.TargetMethod;
-        if (DidNotHappen(method, invocation))
+        if (CompiledOut.Is(invocation))
             return Value.Null;
         var mark = _held;
         var result = WithinRange(EvaluateHeldInvocation(invocation, method), invocation);
@@ -47,7 +47,7 @@ internal sealed partial class Evaluator
         if (invocation.IsImplicit && method is { Name: "Exit", ContainingType.Name: "Monitor" })
             return Value.Null;
         if (method is { MethodKind: MethodKind.Constructor, ContainingType.IsRecord: true } && receiver is not null && SyntaxOf(method, Context.CancellationToken) is TypeDeclarationSyntax)
-            HandOver(method, receiver, arguments, invocation);
+            ChainToPositional(method, receiver, arguments, invocation);
         if (DisposeByFramework(method, receiver, invocation) is { } disposed)
             return disposed;
         if (invocation.Instance is not IInstanceReferenceOperation { Syntax: BaseExpressionSyntax } && !IsOfKnownStruct(invocation.Instance))
@@ -240,7 +240,7 @@ internal sealed partial class Evaluator
     {
         if (method.GetAttributes().Any(a => a.AttributeClass?.Name == "DoesNotReturnAttribute"))
         {
-            Guard(Value.True, ThrownBy(method), invocation);
+            Guard(Value.True, Rethrown(invocation) is { } again ? [again] : ThrownBy(method), invocation);
             return true;
         }
 
@@ -251,7 +251,7 @@ internal sealed partial class Evaluator
                 Guard(stops ? condition : Not(condition), method.ContainingType.Name == "Debug" ? [] : ThrownBy(method), invocation);
         }
 
-        if (method.Name.StartsWith("ThrowIf", StringComparison.Ordinal) && IsSystem(method.ContainingType))
+        if (IsThrowIf(method))
         {
             var first = arguments.OrderBy(a => a.Ordinal).FirstOrDefault().Value;
             var second = arguments.OrderBy(a => a.Ordinal).Skip(1).FirstOrDefault().Value;
@@ -279,6 +279,14 @@ internal sealed partial class Evaluator
 
         return false;
     }
+
+    /// <summary>A guard of the framework throws what it says, where its condition holds, and nothing else.</summary>
+    private static bool IsThrowIf(IMethodSymbol method) => method.Name.StartsWith("ThrowIf", StringComparison.Ordinal) && IsSystem(method.ContainingType);
+
+    /// <summary><c>ExceptionDispatchInfo.Capture(error).Throw()</c> throws the error again; null of any other call.</summary>
+    private static ITypeSymbol? Rethrown(IInvocationOperation call) => call.TargetMethod.ContainingType.Name != "ExceptionDispatchInfo" ? null
+        : call.Instance is IInvocationOperation captured ? Rethrown(captured)
+        : call.Arguments is [var error] ? ThrownType(error.Value) : null;
 
     /// <param name="types">What may be thrown where the condition holds; nothing where the process ends there.</param>
     private void Guard(Value condition, ITypeSymbol?[] types, IOperation at)
@@ -401,6 +409,8 @@ internal sealed partial class Evaluator
         var shared = arguments.Where(a => contract.Parameter(a.Ordinal).Shares).Select(a => a.Value).ToList();
         if (contract.SharesReceiver && receiver is not null)
             shared.Insert(0, receiver);
+        if (shared is [ReferenceValue wrapped] && at is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Constructor } && Frame.Caller is null)
+            S.Set(ThisOf(Frame), wrapped);
         if (shared.Count > 0)
             return Share(method, shared, arguments, returnType, at);
         if (contract.Tracks is { } tracks && !(method.ReturnsVoid && method.MethodKind != MethodKind.Constructor))
@@ -426,6 +436,8 @@ internal sealed partial class Evaluator
             return inner;
         if (value is TermValue { Kind: TermKind.Task } task && (method.Name == "GetResult" || Context.Shapes.Of(returnType).Kind is ShapeKind.Copy or ShapeKind.Collection) && TypeShapes.TaskResult(returnType) is null)
             value = ResultOf(task, at);
+        if (Context.Shapes.Of(returnType) is { Kind: ShapeKind.Tuple } halves && halves.Parts.Count(part => part.Shape.Kind == ShapeKind.Copy) > 1 && S.Object<CopyObject>(value) is not null)
+            return Composite([.. halves.Parts.Select(part => part.Name)], [.. halves.Parts.Select(part => part.Shape.Kind == ShapeKind.Copy ? value : Unknown(at, part.Name))], at);
         if (!IsSystem(method.ContainingType) && InRows(value, Context.Shapes.Of(returnType), at) is { } rows)
             return rows;
         if (method is { Name: "GetValueOrDefault", Parameters.IsEmpty: true } && IsNumeric(returnType) && value is not ConstantValue && Assumptions.IsPlain(value) && Choose(IsNull(value)))

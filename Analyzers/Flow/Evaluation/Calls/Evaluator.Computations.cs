@@ -38,12 +38,16 @@ internal sealed partial class Evaluator
 
     /// <summary>The call runs nothing that could fail before what it is given is kept, reported or computed from.</summary>
     private bool IsSafe(IInvocationOperation call, IMethodSymbol method, Value? receiver, Passed[] arguments) =>
-        NeverFails(method) || IsStepOfIterator(receiver) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
+        NeverFails(method) || IsThrowIf(method) || OnlyStarts(method, arguments) || IsStepOfIterator(receiver) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
 
     /// <summary><c>batches.ForEach(batch => …)</c> fails where its lambda does, as the loop would that it stands for.</summary>
     private bool RunsOnlyFollowed(IMethodSymbol method, Value? receiver, Passed[] arguments) =>
         method is { Name: "ForEach", ContainingType.Name: "List" or "Array" } && IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver ?? arguments[0].Value) is { } elements && elements.AllItems.Any(item => CopiesIn(item).Count > 0) &&
         arguments[arguments.Length - 1].Value is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod } };
+
+    /// <summary><c>Task.Run(() => …)</c> runs its lambda, unless a token holds it back; what that throws is the task's.</summary>
+    private static bool OnlyStarts(IMethodSymbol method, Passed[] arguments) =>
+        method is { Name: "Run", ContainingType.Name: "Task" } && IsSystem(method.ContainingType) && arguments is [{ Value: TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod } } }];
 
     private bool NeverFails(IMethodSymbol method) =>
         IsSystem(method.ContainingType) && (Computations.SaysHow(method) || (!Context.Options.AllExceptions && Computations.Moves(method)));

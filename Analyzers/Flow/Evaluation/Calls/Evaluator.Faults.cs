@@ -45,10 +45,7 @@ internal sealed partial class Evaluator
             return null;
         if (!thrown.IsExplicit)
         {
-            // Any call in a try may throw, this one too, unless a handler is there for the waiting.
             var isHandled = WatchOf(callee) == TaskWatch.Handled;
-            if (!isHandled && Frame.PlacesLeadingTo(callee.Call!.Syntax).SelectMany(TaskWatches.TriesAround).Any(statement => statement.Catches.Count > 0))
-                return null;
             thrown = thrown with { IsCaught = isHandled, LeavesUndone = WaitingWith(callee, state)!.Any(id => state.Object(id) is CopyObject { IsPending: true } or CopyObject { NeedsRelease: true }) };
             state.Path = new PathNode(state.Path, PathNodeKind.Exception, thrown.Source);
 

@@ -166,8 +166,10 @@ internal sealed partial class Evaluator
         frame.CallerBlock = frame.Caller!.Block;
         var recursion = frame.Recursion = new Recursion();
         IReadOnlyList<Exit> exits = Array.Empty<Exit>();
+        var isForced = _forcing;
         for (var round = 0; round < 6; round++)
         {
+            _forcing = isForced;
             recursion.WasReached = false;
             exits = FollowOnce(frame, before, receiver, arguments, operations, keepsLocation);
             if (!recursion.WasReached)

@@ -394,6 +394,9 @@ internal sealed partial class Evaluator
                 return AnswerOfAll(call, values[0], values[1]) ?? OneByOne(call, values[0], values[1]);
             case "ConvertAll" when values.Length == 2 && values[1] is TermValue { Kind: TermKind.Closure }:
                 return Materialize(call, new TermValue(TermKind.Projection, null, values[0], values[1]));
+            case "Clear" when values is [var array, UnknownValue, _] && S.Object<ContainerObject>(array) is { Filled: not null } && SliceOf(array, values, 1, call) is ReferenceValue tail:
+                RemoveSlice(array, tail, call);
+                return Value.Null;
             case "Clear":
             case "Fill" when values is [_, ConstantValue { IsNull: true }, ..]:
                 ForgetAnswersOf(values[0]);

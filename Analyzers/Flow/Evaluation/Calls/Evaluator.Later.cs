@@ -46,10 +46,13 @@ internal sealed partial class Evaluator
         closure is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } && Context.Graphs.Of(function, Context.CancellationToken) is { } body &&
         body.Variables.Any(captured => S.Object<CopyObject>(S.Get(Variable.Of(captured))) is { IsBorrowed: false, Site.HasReleaseHalf: true });
 
+    /// <summary><c>keys.Where(key => !_pages.ContainsKey(key))</c>: what the filter finds out holds in the round that it lets begin.</summary>
+    private bool AsksOwnedForKey(TermValue filter) => MayAct(filter) && Context.Graphs.Of((IMethodSymbol)filter.Data!, Context.CancellationToken)?.Callees.Any(callee => callee.Name == "ContainsKey") == true;
+
     /// <summary><c>ids.OrderBy(id => id % lease.Count)</c>: of an unknown sequence the delegates are asked as it is enumerated, which may be after the release.</summary>
     private TermValue? AskedAsEnumerated(IMethodSymbol query, Value source, Value[] values) =>
         source is UnknownValue or TermValue { Kind: TermKind.Member } && query.Name != "Select" && query.OriginalDefinition.ReturnType is { TypeKind: TypeKind.Interface, Name: not "ILookup" } &&
-        values.Skip(1).FirstOrDefault(value => IsClosure(value) && LooksAtLeased(value)) is { } asked && !MakesCopy((TermValue)asked)
+        values.Skip(1).FirstOrDefault(value => IsClosure(value) && (LooksAtLeased(value) || (query.Name == "Where" && AsksOwnedForKey((TermValue)value)))) is { } asked && !MakesCopy((TermValue)asked)
             ? new TermValue(TermKind.Slice, SliceKind.Filter, source, asked)
             : null;
 

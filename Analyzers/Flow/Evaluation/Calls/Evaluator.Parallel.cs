@@ -28,7 +28,7 @@ internal sealed partial class Evaluator
             case "ForEachAsync" or "ForAsync" when values.Length >= 2:
                 return ForEachApart(method.Name == "ForAsync" ? Unknown(call) : values[0], values[values.Length - 1], call);
             case "ForEach" when values.Length >= 2:
-                return ForEach(values[0], values[values.Length - 1], call) ? Unknown(call) : null;
+                return ForEach(MayStop(values[values.Length - 1]) ? new TermValue(TermKind.Slice, SliceKind.Prefix, values[0]) : values[0], values[values.Length - 1], call) ? Unknown(call) : null;
             case "Invoke":
                 var actions = values.Length == 1 && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems.ToArray() : values;
                 InvokeAll(actions, call);
@@ -45,6 +45,10 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary><c>state.Stop()</c> and <c>state.Break()</c> leave the loop as a <c>break</c> does.</summary>
+    private bool MayStop(Value body) => body is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } &&
+        Context.Graphs.Of(function, Context.CancellationToken)?.Callees.Any(callee => callee is { Name: "Stop" or "Break", ContainingType.Name: "ParallelLoopState" }) == true;
+
     /// <summary>Each of them runs, though another has thrown.</summary>
     private void InvokeAll(Value[] actions, IOperation call)
     {
@@ -52,7 +56,7 @@ internal sealed partial class Evaluator
         foreach (var action in actions)
         {
             _startsApart = true;
-            if (InvokeClosure(action, [], call) is TermValue { Kind: TermKind.Fault } fault)
+            if ((IsOfMany(action) ? ForEveryOne(action, one => InvokeClosure(one, [], call) ?? Value.Null) : InvokeClosure(action, [], call)) is TermValue { Kind: TermKind.Fault } fault)
                 failed ??= new TermValue(TermKind.Task, null, fault);
             _startsApart = false;
             S.Remove(ReadBy(call));

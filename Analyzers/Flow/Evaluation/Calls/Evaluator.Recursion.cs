@@ -38,6 +38,7 @@ internal sealed partial class Evaluator
     private RecursionEffect EffectOf(Frame frame, State before, State after, Value result, ImmutableArray<Value> arguments)
     {
         var parameters = new List<ParameterEffect>();
+        var brought = result is TermValue { Kind: TermKind.Task } task ? task[0] : result;
         for (var i = 0; i < arguments.Length; i++)
         {
             if (after.Object<CopyObject>(after.Get(ArgumentOf(frame, i))) is not { } copy)
@@ -48,13 +49,13 @@ internal sealed partial class Evaluator
                 earlier is null || earlier.Dangling != copy.Dangling ? copy.Dangling : PortionStates.None,
                 earlier is null || earlier.NonDangling != copy.NonDangling ? copy.NonDangling : PortionStates.None,
                 earlier is null || earlier.Release != copy.Release ? copy.Release : ReleaseStates.None,
-                result.Equals(arguments[i])));
+                brought.Equals(arguments[i])));
         }
 
         var others = after.Copies.Where(c => before.Object(c.Id) is CopyObject old && old.Dangling != c.Dangling &&
                                              !arguments.Any(a => a is ReferenceValue reference && reference.Id == c.Id))
             .ToImmutableDictionary(c => c.Id);
-        var acquired = after.Object<CopyObject>(result is TermValue { Kind: TermKind.Task } task ? task[0] : result);
+        var acquired = after.Object<CopyObject>(brought);
         return new RecursionEffect(
             parameters.ToImmutableArray(), others,
             acquired is { IsBorrowed: false } && before.Object(acquired.Id) is null && acquired.IsPending ? acquired.Site.Type : null)
@@ -165,13 +166,13 @@ internal sealed partial class Evaluator
         }
 
         if (aliased is not null)
-            return aliased;
+            return AsResultOf(method, aliased);
         if (effect.Result is not null)
             return effect.Result;
         if (effect.Made is { } made)
             return MakeAgain(made, method, at);
         if (effect.AcquiredType is { } type)
-            return Acquire(type, new PortionContract(MemoryPortion.All), at, method);
+            return AsResultOf(method, Acquire(type, new PortionContract(MemoryPortion.All), at, method));
         if (effect.Measured is { } measured &&
             S.Object<CopyObject>(Make(Context.Shapes.OfMarked(measured.Type), new Source(SiteKind.Expression, at.Syntax, measured.Location, measured.Origin, new PortionContract(MemoryPortion.All)), "measured", isMany: false)) is { } counted)
         {

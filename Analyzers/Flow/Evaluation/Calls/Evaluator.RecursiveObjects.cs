@@ -35,8 +35,11 @@ internal sealed partial class Evaluator
 
         var built = S.Get(instance) ?? Value.Null;
         Drop(mark);
-        return at.Type is { } type && TypeShapes.TaskResult(type) is not null ? new TermValue(TermKind.Task, null, built) : built;
+        return AsResultOf(method, built);
     }
+
+    /// <summary>What the method gives that brings the value: that, or a task of it.</summary>
+    private static Value AsResultOf(IMethodSymbol method, Value brought) => TypeShapes.TaskResult(method.ReturnType) is null ? brought : new TermValue(TermKind.Task, null, brought);
 
     /// <summary>All that was to be released of what the value leads to has been by then.</summary>
     private bool IsReleasedBetween(State before, State after, Value value)

@@ -1,3 +1,4 @@
+using System;
 using System.Collections.Immutable;
 using System.Linq;
 using Microsoft.CodeAnalysis;
@@ -14,6 +15,9 @@ internal sealed partial class Evaluator
     private Value? RunForMany(Value closure, Value element, IOperation at, bool isOneThere = false)
     {
         var before = S.Clone();
+        // What it does to a copy that is not its element, it does again for the next.
+        if (Assumptions.IsPlain(element) && ActsOnCaptured(closure, at) && _choices.Either())
+            InvokeClosure(closure, [Unknown(at, "earlier element")], at);
         if (InvokeClosure(closure, new[] { element }, at) is { } result)
         {
             CountAnyTimes(before, at, mayNotRun: !isOneThere && HasSameCopies(before));
@@ -24,6 +28,36 @@ internal sealed partial class Evaluator
 
         LetCall(new[] { closure }, at);
         return null;
+    }
+
+    /// <summary>The delegate reports, releases or hands over a copy that a variable around it holds: <c>peers.Select(peer => peer.SendAsync(batch))</c>.</summary>
+    private bool ActsOnCaptured(Value closure, IOperation at) =>
+        MayAct(closure) && UsedBy((IMethodSymbol)((TermValue)closure).Data!).Select(symbol => S.Get(Variable.Of(symbol))).OfType<ReferenceValue>().Where(IsOneCopy).ToArray() is { Length: > 0 } captured &&
+        Shows(closure, () => Unknown(at, "element"), at, before => captured.Any(copy => S.Object<CopyObject>(copy) is { } now && IsTreated(now, before)));
+
+    /// <summary>The selector reports the entries of a copy as they pass, or adds their sizes up: <c>batch.Select(entry => { bytes += entry.Size; return entry.Index; })</c>.</summary>
+    private bool ActsOnEntries(TermValue projection, Value entries, IOperation at) =>
+        projection.Data is null && S.Object<CopyObject>(Underlying(entries)) is { IsBorrowed: false } copy && MayAct(projection[1]) && !Acquires(projection[1]) &&
+        Shows(projection[1], () => ProjectThrough(entries, EntryOf(copy, Ids.Of(Frame, at.Syntax, "some entry"), at, isProjected: true) ?? Unknown(at)), at, before =>
+            S.Copies.Any(entry => entry.Whole == copy.Id && before.Object(entry.Id) is not null && IsTreated(entry, before)) || before.Variables.Any(variable => IsSummedUp(variable.Value, S.Get(variable.Key))));
+
+    /// <summary>Whether a trial run of the delegate has such an effect, compared with the state before it; the state stays as it is.</summary>
+    private bool Shows(Value closure, Func<Value> element, IOperation at, Func<State, bool> effect)
+    {
+        var throws = _throws;
+        _throws = [];
+        var runs = Explore(S, () =>
+        {
+            var mark = _held;
+            var passed = Hold(element());
+            var before = S.Clone();
+            InvokeClosure(closure, [S.Get(passed)!], at);
+            var shows = effect(before);
+            Drop(mark);
+            return Value.Boolean(shows);
+        });
+        _throws = throws;
+        return runs.Exists(run => run.Value.Equals(Value.True));
     }
 
     /// <summary>What the run has made is in a collection: <c>all.Add(batch)</c>.</summary>

@@ -49,6 +49,9 @@ internal sealed partial class Evaluator
 
         if (task is TermValue { Kind: TermKind.Task } known)
             return ResultAs(known, await.Type);
+        // A task of somebody's own making, `PooledTask<Batch>`, stands for what it brings.
+        if (S.Object<CopyObject>(task) is { IsBorrowed: false } && await.Operation.Type is INamedTypeSymbol { TypeArguments: [var brought] } && SymbolEqualityComparer.Default.Equals(brought, await.Type) && MarkedStepOf(await) is null)
+            return task;
         if (await.Type is { } awaited && MarkedStepOf(await) is { } marked)
             return Acquire(awaited, Contracts.For(marked).Tracks!.Value, await, marked);
         return await.Type is { SpecialType: not SpecialType.System_Void } type ? Borrow(type, null, await.Syntax, await) : Value.Null;
@@ -231,7 +234,7 @@ internal sealed partial class Evaluator
         var waiting = WaitingWith(Frame, S);
 
         // Of many that a task is started for, each reports its own.
-        foreach (var copy in S.Copies.Where(copy => waiting is null || (waiting.Contains(copy.Id) && !(copy.IsMany && (copy.Dangling & copy.NonDangling & ~PortionStates.Pending) != 0))))
+        foreach (var copy in S.Copies.Where(copy => waiting is null || (waiting.Contains(copy.Id) && !copy.IsPartlyReported && !(copy.IsMany && (copy.Dangling & copy.NonDangling & ~PortionStates.Pending) != 0))))
         {
             if (copy.IsPending && !copy.IsInTask && !copy.IsBorrowed && copy.Whole == 0 && !copy.IsImprecise && !own.Contains(copy.Id) && isMadeThere?.Invoke(copy) != true && !IsMadeBeside(copy) && !IsMadeMeanwhile(copy, at))
                 Verdict.Note(Verdict.Of(copy.Site).HeldAcross, at.Syntax.GetLocation(), S.Path, copy.Missing, string.Empty);

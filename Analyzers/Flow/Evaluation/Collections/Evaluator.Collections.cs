@@ -389,7 +389,7 @@ internal sealed partial class Evaluator
             return Unknown(at);
         }
 
-        if (StoodAt(container) is not { } one)
+        if ((StoodAt(container) ?? StoodAtInSnapshot(container, at)) is not { } one)
         {
             var groups = WithoutNewest(container, Summarize(container), at);
             if (groups.IsEmpty || _choices.From(() => groups) is not { } template)

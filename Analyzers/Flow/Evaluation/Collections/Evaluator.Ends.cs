@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -43,6 +45,17 @@ internal sealed partial class Evaluator
     /// <summary>The element that a loop to the collection's count has come to, <c>for (var left = queue.Count; left > 0; left--)</c>: it is taken out next, whatever is put back behind it.</summary>
     private Value? StoodAt(ContainerObject collection) =>
         S.Objects.Values.OfType<IterationObject>().FirstOrDefault(i => i is { Base: not null, Current: not null } && RunsOver(i, new ReferenceValue(collection.Id)) && collection.Items.Contains(i.Current!))?.Current;
+
+    /// <summary>The same of a loop over a snapshot, <c>foreach (var page in queue.ToArray())</c>, which has them in the order in which they are taken.</summary>
+    private Value? StoodAtInSnapshot(ContainerObject queue, IOperation take) =>
+        take is IInvocationOperation { Instance.Syntax: ExpressionSyntax named } && Loops.AsEach(Loops.Around(take.Syntax))?.Sequence.Meant is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToArray" or "ToList" } copied } &&
+        copied.Expression.IsSameAs(named) && !PathCondition.Of(take.Syntax).Any()
+            ? S.Objects.Values.OfType<IterationObject>().Select(loop => loop.Current).FirstOrDefault(current => current is not null && queue.Items.Contains(current))
+            : null;
+
+    /// <summary><c>i &lt; queue.Count</c>: the end comes nearer with each one that is taken, and half of them stay.</summary>
+    private static bool AsksCountAnew(IOperation condition) =>
+        condition is IBinaryOperation { Bound: IPropertyReferenceOperation } && condition.Syntax.Parent?.DescendantTokens().Any(token => token.Text is "Enqueue" or "Push") == false;
 
     /// <summary>The loop takes out whatever comes next: it passes none over.</summary>
     private static bool TakesNext(SyntaxNode? loop) =>

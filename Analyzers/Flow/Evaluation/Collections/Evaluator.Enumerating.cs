@@ -39,7 +39,9 @@ internal sealed partial class Evaluator
                 return MakeContainer(at.Syntax, Seen(S.Object<ContainerObject>(Underlying(inner))!, Over(source, inner)), isExact: false, "projected");
             if (S.Object<ContainerObject>(Underlying(inner)) is not { } container)
             {
-                var countsAlong = CountsAlong(projection[1]);
+                if (ActsOnEntries(projection, inner, at))
+                    return Accumulate(Over(source, Underlying(inner)), at, Value.Null, (nothing, _) => nothing) is null ? source : MakeContainer(at.Syntax, [Unknown(at, "result")], isExact: false, "projected");
+                var countsAlong = CountsAlong(projection[1]) || ActsOnCaptured(projection[1], at);
                 if (countsAlong && IsPerhapsEmpty(Underlying(inner), at))
                     return MakeContainer(at.Syntax, Array.Empty<Value>(), part: "projected");
                 var isOpaque = Underlying(inner) is UnknownValue or TermValue { Kind: TermKind.Member } || (S.Object<CopyObject>(Underlying(inner)) is not null && Acquires(projection[1]));

@@ -103,8 +103,8 @@ internal sealed partial class Evaluator
         settlesEach = false;
         if (predicate is TermValue { Kind: TermKind.Closure } && S.Object<CopyObject>(Underlying(source)) is { IsBorrowed: false, IsPending: true } copy)
             return !DropsAny(S.Clone(), () => EntryOf(copy, Ids.Of(Frame, at.Syntax, "filtered entry"), at, isProjected: true) ?? new ReferenceValue(copy.Id), source, predicate, at, out _, dropped);
-        if (dropped && IsClosure(predicate) && IsMadeOnDemand(source))
-            return !DropsAny(S.Clone(), () => ElementOnDemand(source, at), Value.Null, predicate, at, out _, dropped);
+        if (dropped && IsMadeOnDemand(source))
+            return DropsNothingMade(source, predicate, at, dropped);
         if (predicate is not TermValue { Kind: TermKind.Closure } || S.Object<ContainerObject>(Underlying(source)) is not { Acquires: null } container || container.IsExact)
             return false;
         var saved = S;
@@ -137,6 +137,10 @@ internal sealed partial class Evaluator
         Drop(_held - 1);
         return !dropsAny;
     }
+
+    /// <summary>The same of elements that are made as they are asked for.</summary>
+    private bool DropsNothingMade(Value source, Value predicate, IOperation at, bool dropped) =>
+        IsClosure(predicate) && !DropsAny(S.Clone(), () => ElementOnDemand(source, at), Value.Null, predicate, at, out _, dropped);
 
     /// <summary>A filter leaves out an element with which something is left to do.</summary>
     /// <param name="make">Makes one of the elements, or any of a group.</param>

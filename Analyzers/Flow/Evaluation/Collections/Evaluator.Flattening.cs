@@ -1,3 +1,4 @@
+using System;
 using System.Collections.Generic;
 using System.Linq;
 using Microsoft.CodeAnalysis.Operations;
@@ -36,11 +37,10 @@ internal sealed partial class Evaluator
         var isExact = container.IsExact && !IsPartial(all);
         var isPart = IsPartial(all);
         var known = S.Copies.Select(copy => copy.Id).ToArray();
-        foreach (var item in container.AllItems.ToArray())
+        var outer = container.AllItems.ToArray();
+        // Each result waits within reach: the next one may come from the same place.
+        foreach (var (item, inner) in outer.Zip(InOrder([.. outer.Select(item => (Func<Value>)(() => Flat(item)))]), (item, inner) => (item, inner)))
         {
-            var inner = item is TermValue { Kind: TermKind.Entries } group
-                ? FlattenEntries(call, Over(all, ViewOf(group)), selector) ?? item
-                : Enumerate(isPart ? InnerOf(item) : ForEveryOne(item, InnerOf), call);
             if (EntriesIn(inner) is { } entries)
             {
                 items.Add(entries);
@@ -62,6 +62,10 @@ internal sealed partial class Evaluator
         var flat = MakeContainer(call.Syntax, items, isExact && items.Count <= MaximumExactItems, "flattened");
         Value results = ofEach is null ? flat : new TermValue(TermKind.Projection, null, flat, ofEach);
         return isPart ? new TermValue(TermKind.Slice, SliceKind.Part, results) : results;
+
+        Value Flat(Value item) => item is TermValue { Kind: TermKind.Entries } group
+            ? FlattenEntries(call, Over(all, ViewOf(group)), selector) ?? item
+            : Enumerate(isPart ? InnerOf(item) : ForEveryOne(item, InnerOf), call);
 
         Value InnerOf(Value item) => InvokeClosure(selector, new[] { ProjectThrough(all, item) }, call) ?? item;
     }

@@ -54,7 +54,7 @@ internal sealed partial class Evaluator
             BinaryExpressionSyntax { RawKind: (int)SyntaxKind.SubtractExpression } beside when isPast => beside.Left as IdentifierNameSyntax ?? beside.Right as IdentifierNameSyntax,
             PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.IndexExpression } fromEnd when isPast => fromEnd.Operand as IdentifierNameSyntax,
             PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.PostIncrementExpression } passed => passed.Operand as IdentifierNameSyntax,
-            _ => argument as IdentifierNameSyntax,
+            _ => argument.Meant is IdentifierNameSyntax { Identifier.Text: var meant } counter && meant == name ? counter : argument as IdentifierNameSyntax,
         };
     }
 

@@ -15,6 +15,8 @@ internal sealed partial class Evaluator
     /// <summary>A comparison of a loop index with the size of what it runs over is the loop's step to the next element.</summary>
     private Value? AdvanceByIndex(BinaryOperatorKind kind, Value left, Value right, IOperation at)
     {
+        if (kind == BinaryOperatorKind.LessThan && left.Equals(Value.Zero) && RemovesFirst(right, at))
+            return Value.False;
         if (AdvanceInGrid(left, at) is { } inGrid)
             return inGrid;
         if (MoveDown(kind, left, right, at) is { } isMoved)
@@ -215,7 +217,7 @@ internal sealed partial class Evaluator
                 StepBack(ref iteration);
 
             // A wider step passes some over, and so does a step from where one was removed: the next has moved there.
-            if ((index.Arguments.Length > 0 && !index[0].Equals(iteration.Width) && PartFilledBy(at) is null && !IsOfSeconds(iteration, at) && !StepsOverKnown(ref iteration, index[0])) || (index.Kind == TermKind.NextIndex && !iteration.IsDown && WasTakenOut(iteration) && !TakesNext(at.Syntax.Parent) && !takesByKey))
+            if ((index.Arguments.Length > 0 && !index[0].Equals(iteration.Width) && PartFilledBy(at) is null && !IsOfSeconds(iteration, at) && !StepsOverKnown(ref iteration, index[0])) || (index.Kind == TermKind.NextIndex && !iteration.IsDown && WasTakenOut(iteration) && (!TakesNext(at.Syntax.Parent) || AsksCountAnew(at)) && !takesByKey))
                 S.Put(iteration with { IsPart = true });
             if (index.Kind == TermKind.NextIndex)
                 KeepIndexes(id, at);

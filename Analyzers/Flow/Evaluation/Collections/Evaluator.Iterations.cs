@@ -25,6 +25,8 @@ internal sealed partial class Evaluator
     private Value BeginEnumeration(Value source, IOperation at)
     {
         Use(source, at);
+        if (RemovesLookedUp(at))
+            source = MakeContainer(at.Syntax, [], part: "removed at once");
         StopDrain(source, at);
         source = FewOfRange(ReadFirst(AsEntries(source), at), at);
         var id = Ids.Of(Frame, at.Syntax, "iteration");

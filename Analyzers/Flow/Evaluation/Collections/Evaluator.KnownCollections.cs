@@ -47,7 +47,7 @@ internal sealed partial class Evaluator
             return null;
         if (IsAnsweredAnew(method))
             return KnownImmutable(call, method, container, arguments, values);
-        return KnownCollectionCall(call, method, target!, container, arguments, values);
+        return WithQueriesOver(target!, call, () => KnownCollectionCall(call, method, target!, S.Object<ContainerObject>(target) ?? container, arguments, values));
     }
 
     private Value? KnownCollectionCall(
@@ -171,6 +171,10 @@ internal sealed partial class Evaluator
                 return Value.Null;
             case "SetCount" when values.Length == 1 && CopiesIn(target).Count > 0 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
                 RemoveSlice(target, tail, call);
+                return Value.Null;
+            case "RemoveRange" when values.Length == 2 && KnownFrom(container, values[0], values[1]) is { } few:
+                RemoveItem(container.Anonymize(k => !few.Contains(k.Item) && StepsBetween(k.Key, values[0]) is not > 0), few.Contains, call);
+                CollectNow(call);
                 return Value.Null;
             case "RemoveRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue removed:
                 RemoveSlice(target, removed, call);

@@ -125,6 +125,8 @@ internal sealed partial class Evaluator
                 BecomeRemoved(key, item, call);
             if (method.Name != "RemoveAt")
                 MarkAbsent(container.Id, key);
+            else
+                MoveUp(container.Id, key, call);
             if (output is not null)
                 Assign(output.Value, item, call);
             MarkNotNull(item);
@@ -139,4 +141,15 @@ internal sealed partial class Evaluator
             Assign(output.Value, Value.Null, call);
         return Value.False;
     }
+
+    /// <summary>Those behind the one that was removed are known under the index before theirs.</summary>
+    private void MoveUp(int list, Value removed, IOperation at)
+    {
+        if (S.Object(list) is ContainerObject { Keyed.Length: > 0 } now)
+            S.Put(now with { Keyed = now.Keyed.Select(k => StepsBetween(removed, k.Key) > 0 ? k with { Key = Arithmetic(BinaryOperatorKind.Subtract, k.Key, Value.One, at) } : k).ToImmutableArray() });
+    }
+
+    /// <summary>The elements from an index on, where each of so many is known by its own; else null.</summary>
+    private Value[]? KnownFrom(ContainerObject list, Value index, Value count) =>
+        count is ConstantValue { Content: long and > 0 and var length } && list.Keyed.Where(k => StepsBetween(index, k.Key) is { } steps && steps >= 0 && steps < length).Select(k => k.Item).ToArray() is var known && known.Length == length ? known : null;
 }

@@ -35,13 +35,19 @@ internal sealed partial class Evaluator
     private void DropUnmoved(IterationObject iteration, IOperation at)
     {
         if (iteration is not { HasGroups: true, IsPart: false, IsDown: false, To: null, Width: null } || LoopAround(at) is not { } loop || CounterOfMoves(loop) is not { } counter ||
-            S.Object<ContainerObject>(iteration.Source) is not { Acquires: null, IsExact: false, Owner: null } container)
+            S.Object<ContainerObject>(iteration.Source) is not { Acquires: null, IsExact: false } container)
         {
             return;
         }
 
+        // An owner finds what is not cut off.
+        var cut = Locals.NamesIn(loop.Parent!, "RemoveRange").FirstOrDefault(name => name.SpanStart > loop.Span.End);
+        if (container.Owner is not null && cut is null)
+            return;
         var moved = container.AllItems.Where(item => S.FactOf(IsMoved(counter, item)).Truth == true).Distinct().ToImmutableArray();
         S.Put(Changed(container) with { Items = moved, Keyed = default, Segments = default, Halves = default, Beyond = default, Length = null, Filled = null, IsEmpty = moved.IsEmpty });
+        foreach (var dropped in container.Owner is null ? [] : container.AllItems.Except(moved))
+            Unown(dropped, cut!.Parent!.Parent!.GetLocation());
         if (S.Object(iteration.Id) is IterationObject ended)
             S.Put(ended with { Done = moved });
         S.Set(Variable.Of(counter), SizeOf(iteration.Source) ?? Unknown(at));

@@ -129,6 +129,8 @@ internal sealed partial class Evaluator
                 return method.Name == "TakeLast" ? SliceOf(source, cut, null, call) : SliceOf(source, Value.Zero, cut, call);
             case "TakeWhile" or "SkipWhile" when values.Length == 2 && (IsWhole(source) || IsOneToOne(source)) && !IsAcquiring(source):
                 return Filtered(source, values[1], call, holds => method.Name == "TakeWhile" ? UpToThere(holds) : Not(UpToThere(holds)));
+            case "TakeWhile" when values.Length == 2 && IsMadeOnDemand(source) && DropsNothingMade(source, values[1], call, dropped: false):
+                return new TermValue(TermKind.Slice, SliceKind.Prefix, source);
             case "TakeWhile" when IsAcquiring(source) || Underlying(source) is UnknownValue or TermValue { Kind: TermKind.Member }:
                 // The first that does not pass was made all the same.
                 return new TermValue(TermKind.Slice, SliceKind.Part, source);

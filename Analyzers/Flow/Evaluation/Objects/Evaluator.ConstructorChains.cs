@@ -47,6 +47,16 @@ internal sealed partial class Evaluator
         return true;
     }
 
+    /// <summary>A record's constructor calls the one that its parameters make: owned properties take over, and the other copies go with the object where that is marked.</summary>
+    private void ChainToPositional(IMethodSymbol positional, Value receiver, Passed[] arguments, IOperation at)
+    {
+        HandOver(positional, receiver, arguments, at);
+        if (Frame.Caller is not null || RootContract(Frame).Tracks is null)
+            return;
+        foreach (var argument in arguments.Where(argument => OwnedPartOf(positional, argument) is null))
+            HandOut(argument.Value, at.Syntax.GetLocation());
+    }
+
     private static Variable ThisOf(Frame frame) => new(frame, "this");
 
     /// <summary>The object that a constructor has made goes to its caller.</summary>

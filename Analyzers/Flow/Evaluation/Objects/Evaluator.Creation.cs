@@ -199,6 +199,8 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>The owned property that the parameter is, of the record or of the base that it is passed on to.</summary>
     private IPropertySymbol? OwnedPartOf(IMethodSymbol constructor, Passed argument) =>
-        constructor.ContainingType.GetMembers(constructor.Parameters[argument.Ordinal].Name).OfType<IPropertySymbol>().FirstOrDefault(property => Contracts.For(property).Owns is not null);
+        constructor.ContainingType.SelfAndBases().SelectMany(record => record.GetMembers(constructor.Parameters[argument.Ordinal].Name)).OfType<IPropertySymbol>()
+            .FirstOrDefault(property => Contracts.For(property).Owns is not null && (SymbolEqualityComparer.Default.Equals(property.ContainingType, constructor.ContainingType) || SourcesOf(constructor).ContainsValue(property.Name)));
 }

@@ -13,6 +13,8 @@ namespace MemTrace.Analyzers.Flow;
 /// <summary>Makes the objects of a state: acquired copies, borrowed ones, what owned fields hold.</summary>
 internal sealed partial class Evaluator
 {
+    private ITypeSymbol?[]? _bookedTypes;
+
     /// <summary>What makes the copies of a value that is about to be made.</summary>
     private sealed record Source(
         SiteKind Kind, SyntaxNode Place, Location Location, string Origin, PortionContract Contract, ISymbol? Symbol = null, OwnedPlace? Owner = null, bool IsTakenBack = false, bool IsAnothers = false,
@@ -69,6 +71,24 @@ internal sealed partial class Evaluator
            where contract.Reports is not null || contract.Releases
            select (Bound(parameter.Type, Frame), contract.Releases),
     ];
+
+    /// <summary>
+    /// A parameter that takes anything, <c>Refund([ReleasesMemory] T copy)</c>, gives no type a release half; but what the code here reports to a ledger that has one is to be given back.
+    /// </summary>
+    private bool IsBookedToBeTakenBack(ITypeSymbol type) => (_bookedTypes ??=
+    [
+        .. from call in Frame.Root.Body.Callees.Any(IsOfLedger) ? VariableUses.OperationsIn(Frame.Root.Graph).OfType<IInvocationOperation>() : []
+           where IsOfLedger(call.TargetMethod.OriginalDefinition)
+           from argument in call.Arguments
+           where Contracts.For(call.TargetMethod).Parameter(argument.Parameter!.Ordinal).Reports is not null
+           select (argument.Value is IConversionOperation boxed ? boxed.Operand : argument.Value).Type,
+    ]).Contains(type, SymbolEqualityComparer.Default);
+
+    private bool IsOfLedger(IMethodSymbol report) =>
+        TakesAnything(report, contract => contract.Reports is not null) && report.ContainingType.GetMembers().OfType<IMethodSymbol>().Any(other => TakesAnything(other, contract => contract.Releases));
+
+    private bool TakesAnything(IMethodSymbol method, Func<ParameterContract, bool> isMarked) =>
+        method.Parameters.Any(parameter => parameter.Type is ITypeParameterSymbol { ConstraintTypes.IsEmpty: true } or { SpecialType: SpecialType.System_Object } && isMarked(Contracts.For(method).Parameter(parameter.Ordinal)));
 
     /// <summary>The member says, in code that is annotated for null, that what comes out is there.</summary>
     private static bool IsNeverNull(ISymbol member)
@@ -143,6 +163,7 @@ internal sealed partial class Evaluator
         return new TermValue(TermKind.Tuple, shape.Parts.Select(p => p.Name).ToArray(), [.. shape.Parts.Select((p, i) => made[i] ?? Plain(p.Name, i))]);
 
         Value Plain(string name, int place) =>
+            SizeBeside(shape, source, name, shape.Parts[place].Shape.Type, made) is { } size ? size :
             optional is not null && FlagOfResult(name, shape.Parts[place].Shape.Type, optional) is { } flag ? flag :
             copy is not null && (shape.Type is INamedTypeSymbol { IsTupleType: true } tuple ? tuple.TupleElements[place] : shape.Type.GetMembers(name).FirstOrDefault()) is { } column
                 ? new TermValue(TermKind.Member, column, copy)
@@ -154,7 +175,7 @@ internal sealed partial class Evaluator
         var number = Ids.Of(Frame, source.Place, source.Kind, part + (source.Symbol?.Name ?? string.Empty));
         var id = Fresh(number);
         var cases = Context.Shapes.CarryingCases(type);
-        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) ||
+        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) || IsBookedToBeTakenBack(type) || (source.Contract.Portion == MemoryPortion.None && ReleasesWhatItOwns(type)) ||
             (!cases.IsEmpty && cases.All(one => CalledMembers.SourceTypes(one).SelectMany(part => Context.Shapes.PartsOf(part)).Any(held => Contracts.HasReleaseHalf(held.HeldType()))));
         if (source.Kind == SiteKind.Expression)
             S.Path = new PathNode(S.Path, PathNodeKind.Acquisition, source.Place);
@@ -198,8 +219,18 @@ internal sealed partial class Evaluator
     /// <summary>A new collection that holds nothing yet.</summary>
     private ReferenceValue MakeContainer(SyntaxNode place, IEnumerable<Value> items, bool isExact = true, string part = "")
     {
-        var id = Fresh(Ids.Of(Frame, place, "container", part));
+        var id = Ids.Of(Frame, place, "container", part);
         var list = items.ToImmutableArray();
+        if (S.Object(id) is not null)
+        {
+            // Making room collects, and nothing may lead to the items yet.
+            var mark = _held;
+            var held = list.Select(Hold).ToArray();
+            Fresh(id);
+            list = [.. held.Select(item => S.Get(item) ?? Value.Null)];
+            Drop(mark);
+        }
+
         S.Put(new ContainerObject(id, false, true, list, isExact, EquatableArray<KeyedItem>.Empty, isExact ? list.IsEmpty : null));
         return new ReferenceValue(id);
     }

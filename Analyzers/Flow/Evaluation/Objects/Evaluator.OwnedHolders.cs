@@ -22,10 +22,23 @@ internal sealed partial class Evaluator
         {
             foreach (var (number, portion) in Context.Shapes.SizesKeptIn(shape.Type))
                 S.Set(Variable.Of(holder, number), AmountValue.Of(copy.Id, portion, copy.Version));
+            foreach (var number in FieldsOf((INamedTypeSymbol)shape.Type).Select(Storing))
+            {
+                if (SizeBeside(shape, source, number.Name, number.HeldType(), held) is { } size)
+                    S.Set(Variable.Of(holder, number), size);
+            }
         }
 
         return holder;
     }
+
+    /// <summary>The bytes of the one copy in an element of an owned field, where the owner keeps them in that part; else null.</summary>
+    /// <param name="copies">What is in the parts that hold copies; null in the others.</param>
+    private AmountValue? SizeBeside(Shape element, Source source, string part, ITypeSymbol type, Value?[] copies) =>
+        source is { Kind: SiteKind.OwnedField, Symbol.ContainingType: { } owner } && IsNumeric(type) && copies.OfType<Value>().ToArray() is [var only] && S.Object<CopyObject>(only) is { } copy &&
+        new SizesBeside(Context, owner, element.Type).PortionIn(part, element.Parts[System.Array.IndexOf(copies, only)].Name) is { } portion
+            ? AmountValue.Of(copy.Id, portion, copy.Version)
+            : null;
 
     /// <summary>What is in the members of an object for which an owned field would hold it.</summary>
     private IEnumerable<Value> HeldBy(InstanceObject holder) =>
