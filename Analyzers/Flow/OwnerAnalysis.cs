@@ -225,7 +225,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
                 : reports is { When: var when } ? normal.Where(exit => when is null || exit.Get(Variable.Result(run.Frame)) is not { } answer || Assumptions.Decide(exit, answer) != !when).ToList()
                 : normal.Concat(result.Thrown.Where(exit => exit.Thrown.IsExplicit || context.Options.AllExceptions).Select(exit => exit.State)).ToList();
             foreach (var member in members)
-                results[member] = Judge(type, method, member, exits);
+                results[member] = Evaluator.IsDisposal(method) && exits.Any(exit => run.Evaluator.IsFilled(exit, member)) ? Discharge.Sometimes : Judge(type, method, member, exits);
             return exits.All(exit => members.All(member => IsDischarged(exit, member)));
         }
     }

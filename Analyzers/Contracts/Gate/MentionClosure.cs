@@ -102,6 +102,9 @@ internal sealed class MentionClosure
             return;
         }
 
+        // `this = default;` writes over the fields of a struct without naming one.
+        if ((mention.Role & MentionRole.Copy) != 0 && member is FieldDeclarationSyntax { Parent: StructDeclarationSyntax replaced } && replaced.DescendantNodes().Any(static node => node is AssignmentExpressionSyntax { Left: ThisExpressionSyntax }))
+            Add([tree], "this", MentionRole.Copy);
         var isSignature = !PrivateMembers.IsInBody(member, mention.Position);
         if (isSignature && (mention.Role & MentionRole.Delegate) != 0)
         {
@@ -135,6 +138,7 @@ internal sealed class MentionClosure
 
     /// <summary>
     /// A type whose constructor nobody marks, private as it is or written by nobody, makes what the constructor of its base makes: <c>class Big : Page;</c>
+    /// Any other constructor that calls that of its base without a word has only its own name to show it.
     /// </summary>
     private void CarryToDerived(SyntaxTree tree, SyntaxToken token, MentionRole role)
     {
@@ -144,6 +148,8 @@ internal sealed class MentionClosure
             AddMember(null, derived.Identifier.ValueText, role, isConstructor: true);
         else if (PrivateMembers.IsPrivate(derived))
             AddMember(FilesOf(tree, derived), derived.Identifier.ValueText, role, isConstructor: true);
+        else if (derived.Members.Any(static member => member is ConstructorDeclarationSyntax { Initializer: null }))
+            Add([tree], derived.Identifier.ValueText, role);
     }
 
     /// <summary>The files from which a private member can be reached: those of its outermost type.</summary>

@@ -57,9 +57,9 @@ internal sealed partial class Evaluator
         return new TermValue(TermKind.Tuple, null, arguments);
     }
 
-    /// <summary>A <c>Deconstruct</c> that somebody wrote for a record puts out the parts that its parameters are named after.</summary>
-    private static TermValue InOrderOf(IMethodSymbol? method, TermValue record) =>
-        method is { IsImplicitlyDeclared: false } && record.Data is string[] names &&
+    /// <summary>The <c>Deconstruct</c> of a record puts out the parts that its parameters are named after; inherited ones stand elsewhere among them.</summary>
+    private static TermValue InOrderOf(ISymbol? deconstruct, TermValue record) =>
+        deconstruct is IMethodSymbol method && record.Data is string[] names &&
         method.Parameters.Select(output => Array.FindIndex(names, name => name.Equals(output.Name, StringComparison.OrdinalIgnoreCase))).ToArray() is var places && !places.Contains(-1)
             ? new TermValue(TermKind.Tuple, null, [.. places.Select(place => record[place])])
             : record;

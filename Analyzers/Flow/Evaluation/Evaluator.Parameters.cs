@@ -129,13 +129,17 @@ internal sealed partial class Evaluator
         foreach (var parameter in type.InstanceConstructors.Where(constructor => SyntaxOf(constructor, Context.CancellationToken) is TypeDeclarationSyntax).SelectMany(primary => primary.Parameters))
         {
             if (Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is { Owns: { When: null } owned, Reports: null } && !IsNumeric(parameter.Type) &&
-                Declarations.Of(type).SelectMany(part => Locals.NamesIn(part, parameter.Name)).ToArray() is { Length: > 0 } names && names.All(frame.Graph.OriginalOperation.Syntax.Contains))
+                Declarations.Of(type).SelectMany(part => Locals.NamesIn(part, parameter.Name)).Where(name => !IsAskedByInitializer(name)).ToArray() is { Length: > 0 } names && names.All(frame.Graph.OriginalOperation.Syntax.Contains))
             {
                 S.Set(Variable.Of(parameter), Owned(frame, parameter, owned));
             }
         }
 
         return S;
+
+        // `public int Count { get; } = batch.Count;`
+        static bool IsAskedByInitializer(IdentifierNameSyntax name) =>
+            name.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Count" or "Length" or "IsEmpty", Parent: EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax or VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax } } };
     }
 
     /// <summary>What a function finds in the variables around it is one value from its start on, as that of a parameter is, wherever it is looked at first.</summary>

@@ -64,7 +64,7 @@ internal sealed partial class Evaluator
             : recursive.MatchedType is { IsValueType: true } && recursive.InputType is { IsValueType: true }
             ? Value.True
             : IsType(value, recursive.MatchedType ?? recursive.InputType, recursive.InputType, negated: false);
-        var parts = value is TermValue { Kind: TermKind.Tuple } tuple ? tuple.Arguments : default;
+        var parts = value is TermValue { Kind: TermKind.Tuple } tuple ? InOrderOf(recursive.DeconstructSymbol, tuple).Arguments : default;
         if (recursive.DeconstructSymbol is IMethodSymbol deconstruct && parts.IsDefault && !recursive.DeconstructionSubpatterns.IsEmpty)
         {
             // It runs, and may make copies, only where the type matched.
@@ -140,6 +140,7 @@ internal sealed partial class Evaluator
             S.Set(Variable.Of(symbol), value);
         }
 
+        Use(value, list);
         var isSliced = list.Patterns.Any(p => p is ISlicePatternOperation);
         var count = new ConstantValue((long)list.Patterns.Count(p => p is not ISlicePatternOperation));
         var size = SizeOf(value) ?? (list.LengthSymbol is { } length ? AsFound(value, length) : Unknown(list));

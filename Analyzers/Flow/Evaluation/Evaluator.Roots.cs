@@ -316,7 +316,8 @@ internal sealed partial class Evaluator
         ForgetThis(state, Frame);
         foreach (var variable in state.Variables.Where(v => Value.This.Equals(v.Key.Instance)).ToArray())
         {
-            foreach (var copy in CopiesIn(variable.Value).Where(c => c.Site.Kind != SiteKind.OwnedParameter))
+            // Who rejects an argument has not taken the others.
+            foreach (var copy in CopiesIn(variable.Value).Where(copy => copy.Site.Kind != SiteKind.OwnedParameter || thrown.Type?.Name != nameof(System.ArgumentNullException)))
             {
                 state.Put(copy.With(MemoryPortion.All, s => (s & PortionStates.Owned) != 0 ? PortionStates.Pending : s) with
                 {

@@ -1,6 +1,8 @@
 using System.Collections.Generic;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -16,7 +18,7 @@ internal sealed partial class Evaluator
     /// <summary>What the variable was set to is there, if its type says so.</summary>
     private void NoteSet(ISimpleAssignmentOperation assignment, Value value)
     {
-        if (S.IsDead || SetBy(assignment) is not { } set || Assumptions.DecideNull(S, value) is not null || !IsAskedForNull(assignment.Target))
+        if (S.IsDead || SetBy(assignment) is not { } set || Assumptions.DecideNull(S, value) is not null || !(assignment.Syntax.IsKind(SyntaxKind.CoalesceAssignmentExpression) || IsAskedForNull(assignment.Target)))
             return;
         LearnIfNeverNull(set, value);
     }
@@ -25,9 +27,19 @@ internal sealed partial class Evaluator
     private void NoteReturned(IOperation returned, Value value)
     {
         if (Frame is { Caller: not null, Method.ReturnType: { } type } && (TypeShapes.TaskResult(type) ?? type) is { IsReferenceType: true, NullableAnnotation: NullableAnnotation.Annotated } &&
-            Assumptions.IsPlain(value) && Assumptions.DecideNull(S, value) is null && returned.Syntax is ExpressionSyntax written)
+            (Assumptions.IsPlain(value) || S.Object<CopyObject>(value) is { Site.IsElement: true }) && Assumptions.DecideNull(S, value) is null && returned.Syntax is ExpressionSyntax written)
         {
             LearnIfNeverNull(written, value);
+        }
+    }
+
+    /// <summary>One side of a choice is what a call gives that is never null: <c>spills ? File.OpenRead(path) : null</c>, <c>trace?.ReportAsync(batch)</c>.</summary>
+    private void NoteChosen(IOperation side, Value value)
+    {
+        if (side is IInvocationOperation { TargetMethod.OriginalDefinition.ReturnType: { IsReferenceType: true, NullableAnnotation: NullableAnnotation.NotAnnotated } and not ITypeParameterSymbol, Syntax.Parent: ConditionalExpressionSyntax or SwitchExpressionArmSyntax or ConditionalAccessExpressionSyntax } &&
+            !S.IsDead && value is UnknownValue)
+        {
+            AsThere(value);
         }
     }
 
@@ -35,7 +47,9 @@ internal sealed partial class Evaluator
     {
         if (!_isNeverNull.TryGetValue(written, out var isNeverNull))
             _isNeverNull.Add(written, isNeverNull = Context.Graphs.ModelOf(written.SyntaxTree).GetTypeInfo(written, Context.CancellationToken).Nullability.FlowState == NullableFlowState.NotNull);
-        if (isNeverNull)
+        if (isNeverNull && value is ReferenceValue)
+            MarkNotNull(value);
+        else if (isNeverNull)
             LearnThere(value);
     }
 
@@ -58,6 +72,7 @@ internal sealed partial class Evaluator
     /// <summary>Its declaration says that null is one of its values: <c>string? previous</c>, not <c>var previous</c>.</summary>
     private bool BeginsAsNull(IOperation target) => target switch
     {
+        IFlowCaptureReferenceOperation held => Context.Graphs.CapturedBy(Frame.Graph, held.Id) is { } variable && BeginsAsNull(variable),
         ILocalReferenceOperation { Local: { Type: { IsReferenceType: true, NullableAnnotation: NullableAnnotation.Annotated } } local } =>
             SyntaxOf(local, Context.CancellationToken)?.Parent is VariableDeclarationSyntax { Type: NullableTypeSyntax },
         IFieldReferenceOperation { Field.Type: { IsReferenceType: true, NullableAnnotation: NullableAnnotation.Annotated } } => true,

@@ -111,6 +111,8 @@ internal sealed partial class Evaluator
             case TermValue { Kind: TermKind.Several or TermKind.Tuple } several:
                 return several.Arguments.Select(a => BytesOf(a, portion, member, at)).OfType<AmountValue>()
                     .Aggregate(AmountValue.Empty, (sum, amount) => AmountValue.Plus(sum, amount));
+            case TermValue { Kind: TermKind.Slice, Data: SliceKind.Whole } view:
+                return BytesOf(view[0], portion, member, at);
             case TermValue { Kind: TermKind.Slice } slice:
                 return BytesOf(slice[0], portion, member, at) is AmountValue amountOfSlice ? amountOfSlice.AsPart(RangeOf(slice)) : Unknown(at);
             case TermValue { Kind: TermKind.This } when OwnedByThis(at) is { } owned:
@@ -190,8 +192,8 @@ internal sealed partial class Evaluator
         return PlaceOf(operation) is { } place ? new TermValue(TermKind.Place, place) : null;
 
         // Evaluating it once more changes nothing.
-        static bool IsPlain(IOperation? part) =>
-            part is null or IInstanceReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation or IFlowCaptureReferenceOperation or ILiteralOperation or
+        static bool IsPlain(IOperation? part) => part is IBinaryOperation { OperatorMethod: null } computed ? IsPlain(computed.LeftOperand) && IsPlain(computed.RightOperand) :
+            part is null or IPropertyReferenceOperation { Property.Name: "Length", Instance: IFieldReferenceOperation { Instance: IInstanceReferenceOperation } } or IInstanceReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation or IFlowCaptureReferenceOperation or ILiteralOperation or
                 { Stored.Instance: null or IInstanceReferenceOperation };
     }
 
@@ -455,6 +457,7 @@ internal sealed partial class Evaluator
         var value = Evaluate(capture.Value);
         if (capture.Value.Syntax.Parent is ConditionalExpressionSyntax { Parent: ReturnStatementSyntax or ArrowExpressionClauseSyntax } or SwitchExpressionArmSyntax && !S.IsDead)
             NoteReturned(capture.Value, value);
+        NoteChosen(capture.Value, value);
         if (IsOperandOfWith(capture.Value))
         {
             // What the expression changes is another struct.

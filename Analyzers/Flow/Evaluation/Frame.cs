@@ -29,7 +29,10 @@ internal sealed class Frame(IMethodSymbol? method, ISymbol owner, BodyGraph body
     public Frame Root => Caller?.Root ?? this;
 
     /// <summary>The place in this frame, and the calls that have led here.</summary>
-    public IEnumerable<SyntaxNode> PlacesLeadingTo(SyntaxNode place) => Call is null || Caller is null ? [place] : Caller.PlacesLeadingTo(Call.Syntax).Prepend(place);
+    public IEnumerable<SyntaxNode> PlacesLeadingTo(SyntaxNode place) => Call is null || Caller is null || RanEarlier ? [place] : Caller.PlacesLeadingTo(Call.Syntax).Prepend(place);
+
+    /// <summary>Code of another member that has set a field, and is followed where that is read: no <c>try</c> there is around it.</summary>
+    public bool RanEarlier { get; init; }
 
     /// <summary>Who looks at the end of the task that the call starts, once that was asked.</summary>
     public TaskWatch? Watch { get; set; }

@@ -1,12 +1,13 @@
 using System.Linq;
 using System.Threading;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Flow;
 
-/// <summary>What is thrown after a field has been initialised and before there is an object: by a later initialiser, or by a constructor that does not look at the field.</summary>
+/// <summary>What is thrown after a field has been initialised and before there is an object: by a later initialiser, an argument for the base, or by a constructor that does not look at the field.</summary>
 internal static class ConstructorThrows
 {
     public static SyntaxNode? After(ISymbol member, CancellationToken cancellationToken)
@@ -16,7 +17,7 @@ internal static class ConstructorThrows
         var later = declared.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Members.Where(other => other.SpanStart > declared.SpanStart && other is FieldDeclarationSyntax or PropertyDeclarationSyntax) ?? Enumerable.Empty<MemberDeclarationSyntax>();
         var constructors = member.ContainingType.InstanceConstructors.SelectMany(constructor => constructor.DeclaringSyntaxReferences).Select(reference => reference.GetSyntax(cancellationToken))
             .OfType<ConstructorDeclarationSyntax>().Where(constructor => !constructor.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer) && !constructor.DescendantTokens().Any(token => token.ValueText == member.Name));
-        return later.SelectMany(InitialisersOf).Concat(constructors).SelectMany(code => code.DescendantNodesAndSelf(node => node is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax))).FirstOrDefault(Throws);
+        return later.SelectMany(InitialisersOf).Concat(Declarations.Of(member.ContainingType).Select(part => part.BaseList).OfType<SyntaxNode>()).Concat(constructors).SelectMany(code => code.DescendantNodesAndSelf(node => node is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax))).FirstOrDefault(Throws);
     }
 
     private static SyntaxNode[] InitialisersOf(MemberDeclarationSyntax member) => member switch

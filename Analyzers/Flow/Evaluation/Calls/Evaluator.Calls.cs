@@ -48,7 +48,7 @@ internal sealed partial class Evaluator
             return Value.Null;
         if (method is { MethodKind: MethodKind.Constructor, ContainingType.IsRecord: true } && receiver is not null && SyntaxOf(method, Context.CancellationToken) is TypeDeclarationSyntax)
             ChainToPositional(method, receiver, arguments, invocation);
-        if (DisposeByFramework(method, receiver, invocation) is { } disposed)
+        if ((DisposeByFramework(method, receiver, invocation) ?? DisposeMarkedOwner(method, receiver, invocation)) is { } disposed)
             return disposed;
         if (invocation.Instance is not IInstanceReferenceOperation { Syntax: BaseExpressionSyntax } && !IsOfKnownStruct(invocation.Instance))
             SettleType(receiver, method, arguments);
@@ -223,7 +223,7 @@ internal sealed partial class Evaluator
     private static bool IsObserved(Frame frame)
     {
         var block = frame.Block;
-        for (var current = frame; current is not null; (block, current) = (current.CallerBlock, current.Caller))
+        for (var current = frame; current is { RanEarlier: false }; (block, current) = (current.CallerBlock, current.Caller))
         {
             if (current.Body.ObservesExceptions(block) || WatchOf(current) != TaskWatch.None)
                 return true;

@@ -227,6 +227,8 @@ internal sealed partial class Evaluator
         if (!IsFollowed(method, receiver))
         {
             Use(receiver, call);
+            foreach (var argument in IsSystem(method.ContainingType) ? [] : arguments)
+                Use(argument, call);
             if (CallByName(method, receiver, arguments, call) is { } answer)
                 return answer;
             ForgetFilledThrough(term);

@@ -1,5 +1,6 @@
 using System;
 using System.Linq;
+using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -27,6 +28,8 @@ internal sealed partial class Evaluator
             return null;
         switch (method.Name)
         {
+            case "SetResult" or "TrySetResult" or "SetException" or "SetCanceled" when source.Owner is null && CopiesIn(receiver).Exists(copy => copy.Site.Kind == SiteKind.OwnedField):
+                return CompleteWaiter(call, receiver!, values);
             case "SetFromTask" or "TrySetFromTask" when values is [TermValue { Kind: TermKind.Task } task]:
                 if (method.Name == "TrySetFromTask" && !source.RefusesNothing && !_choices.Either())
                     return Value.False;
@@ -47,6 +50,17 @@ internal sealed partial class Evaluator
             default:
                 return null;
         }
+    }
+
+    /// <summary>A source that was taken out of an owned field to be completed had no result; who waits for its task gets the one that it is given.</summary>
+    private ConstantValue CompleteWaiter(IInvocationOperation call, Value source, Value[] values)
+    {
+        Assumptions.BecomeEmpty(S, source);
+        if (call.TargetMethod.Name == "TrySetResult" && !_choices.Either())
+            return Value.False;
+        if (call.TargetMethod.Name.EndsWith("Result", StringComparison.Ordinal))
+            Move(values.FirstOrDefault(), MemoryPortion.All, call.Syntax.GetLocation());
+        return Value.True;
     }
 
     /// <summary>Where a source that was failed keeps its task.</summary>

@@ -72,10 +72,16 @@ internal sealed partial class Evaluator
 
     private Value Delivered(Value value, IOperation at) => IsForOthers(S, value) ? new TermValue(TermKind.Several, null, value, Elements(value, at)) : value;
 
-    private bool IsForOthers(State state, Value value) => Frame.Root.Method is { } method && !IsPrivate(method) && IsDeferred(state, value);
+    private bool IsForOthers(State state, Value value) => Frame.Root.Method is { } method && !IsPrivate(method) && (IsDeferred(state, value) || IsUnforced(state, value));
+
+    /// <summary>A <c>Lazy</c> that the member makes and returns, and that has made nothing yet.</summary>
+    private bool IsUnforced(State state, Value value) =>
+        Frame.Root.Method?.ReturnType.Name == "Lazy" && state.Object<ContainerObject>(value) is { Owner: null, Items: [TermValue { Kind: TermKind.Closure }] } && !state.Variables.Any(held => held.Key.IsMember && held.Value.Equals(value));
 
     private Value Elements(Value value, IOperation at)
     {
+        if (IsUnforced(S, value))
+            return ForceLazy(S.Object<ContainerObject>(value)!, at);
         if (value is not TermValue { Kind: TermKind.Task or TermKind.Tuple } parts)
             return IsDeferred(S, value) ? Enumerate(value, at) : value;
         var mark = _held;
@@ -87,7 +93,7 @@ internal sealed partial class Evaluator
     private static bool IsDeferred(State state, Value value) => value switch
     {
         ReferenceValue reference => state.Object(reference.Id) is ContainerObject { Acquires: not null },
-        TermValue { Kind: TermKind.Iterator or TermKind.Projection } => true,
+        TermValue { Kind: TermKind.Iterator or TermKind.Projection } or TermValue { Data: SliceKind.Filter } => true,
         TermValue { Kind: TermKind.Slice or TermKind.Task or TermKind.Tuple } parts => parts.Arguments.Any(part => IsDeferred(state, part)),
         _ => false,
     };

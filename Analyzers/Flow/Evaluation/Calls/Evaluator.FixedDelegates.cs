@@ -131,7 +131,7 @@ internal sealed partial class Evaluator
             return null;
         var caller = Frame;
         var owner = Context.Graphs.ModelOf(source.SyntaxTree).GetEnclosingSymbol(write.SpanStart, Context.CancellationToken);
-        var frame = Ids.Frame(caller, at, owner ?? caller.Owner, () => new Frame(owner as IMethodSymbol, owner ?? caller.Owner, body, caller, at));
+        var frame = Ids.Frame(caller, at, owner ?? caller.Owner, () => new Frame(owner as IMethodSymbol, owner ?? caller.Owner, body, caller, at) { RanEarlier = true });
         (frame.Block, frame.CallerBlock) = (block.Ordinal, caller.Block);
         Frame = frame;
         if (instance is not null && !instance.Equals(Value.This))

@@ -351,6 +351,9 @@ internal sealed partial class Evaluator
 
             Value Step()
             {
+                // An iterator may never end: more rounds show nothing else.
+                if (round > mostRounds && S.Object(id) is IterationObject { Resume: not null })
+                    return Impossible();
                 if (!MoveNext(id, at, isLast: round >= mostRounds).Equals(Value.True) || S.IsDead || S.Object(id) is not IterationObject { Current: { } element })
                 {
                     // There may have been more rounds than were followed.

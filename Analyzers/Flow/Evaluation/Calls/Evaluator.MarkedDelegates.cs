@@ -1,6 +1,5 @@
 using System.Linq;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -25,15 +24,22 @@ internal sealed partial class Evaluator
     private string? BreachOf(IMethodSymbol method, IMethodSymbol invoke, MemberContract promised)
     {
         var kept = Contracts.For(method);
-        if (promised.Tracks is { } told && kept.Tracks is { } made && (made.Portion & ~told.Portion) != MemoryPortion.None)
-            return $"stands for `{MemberWords.Of(method)}`, which leaves more to report than it says";
+        if (promised.Tracks is { } told && kept.Tracks is { } made && made.Portion != told.Portion)
+            return $"stands for `{MemberWords.Of(method)}`, which leaves another portion to report";
         // An extension is passed its receiver first.
         var skipped = method.Parameters.Length - invoke.Parameters.Length;
-        return invoke.Parameters.FirstOrDefault(parameter => !NumericTypes.IsNumeric(parameter.Type) && Context.Shapes.Of(parameter.Type).HasCopies &&
-                (TakenBy(promised.Parameter(parameter.Ordinal)) & ~TakenBy(kept.Parameter(parameter.Ordinal + skipped))) != MemoryPortion.None) is { } dropped
+        return invoke.Parameters.FirstOrDefault(parameter => Context.Shapes.Of(parameter.Type).HasCopies && !Keeps(promised.Parameter(parameter.Ordinal), kept.Parameter(parameter.Ordinal + skipped), parameter.Type)) is { } dropped
             ? $"stands for `{MemberWords.Of(method)}`, which does not take all of `{dropped.Name}` over"
             : null;
+    }
 
-        static MemoryPortion TakenBy(ParameterContract contract) => (contract.Owns?.Portion ?? MemoryPortion.None) | (contract.Reports?.Portion ?? MemoryPortion.None);
+    private bool Keeps(ParameterContract promised, ParameterContract kept, ITypeSymbol type)
+    {
+        var when = (promised.Owns ?? promised.Reports)?.When;
+        return (TakenBy(promised) & ~TakenBy(kept)) == MemoryPortion.None && (!((promised.Owns is not null || promised.Releases) && Contracts.HasReleaseHalf(type)) || kept.Owns is not null || kept.Releases);
+
+        MemoryPortion TakenBy(ParameterContract contract) => PortionOf(contract.Owns) | PortionOf(contract.Reports);
+
+        MemoryPortion PortionOf(PortionContract? part) => part is { } taken && taken.When == when ? taken.Portion : MemoryPortion.None;
     }
 }

@@ -25,7 +25,7 @@ internal sealed partial class Evaluator
         {
             case "ForEach" or "For" when values.Length >= 4 && values[values.Length - 3] is var local && IsClosure(local) && IsClosure(values[values.Length - 1]):
                 return WithLocals(call, method.Name == "For", values, local);
-            case "ForEachAsync" or "ForAsync" when values.Length >= 2:
+            case "ForEachAsync" or "ForAsync" when values.Length >= 2 && (method.Name != "ForAsync" || SizeBound(values[1]) is null):
                 return ForEachApart(method.Name == "ForAsync" ? Unknown(call) : values[0], values[values.Length - 1], call);
             case "ForEach" when values.Length >= 2:
                 return ForEach(MayStop(values[values.Length - 1]) ? new TermValue(TermKind.Slice, SliceKind.Prefix, values[0]) : values[0], values[values.Length - 1], call) ? Unknown(call) : null;
@@ -33,10 +33,13 @@ internal sealed partial class Evaluator
                 var actions = values.Length == 1 && S.Object<ContainerObject>(values[0]) is { } list ? list.AllItems.ToArray() : values;
                 InvokeAll(actions, call);
                 return Value.Null;
-            case "For" when values.Length >= 3 && SizeBound(values[1]) is { } source:
+            case "For" or "ForAsync" when values.Length >= 3 && SizeBound(values[1]) is { } source:
                 var id = Ids.Of(Frame, call.Syntax, "accumulation");
                 Accumulate(SliceOf(source, values[0], null, call), call, Value.Null, (_, _) => InvokeClosure(values[values.Length - 1], new Value[] { new TermValue(TermKind.Index, id) }, call) ?? Value.Null, source);
                 return Unknown(call);
+            // So many workers: what holds of two holds of more.
+            case "For" when values is [ConstantValue { Content: long first }, ConstantValue { Content: long end }, .., var work] && end - first >= 2 && work is TermValue { Data: IMethodSymbol { Parameters: [{ Name: "_" }] } }:
+                return ForEach(MakeContainer(call.Syntax, [Value.Zero, Value.One]), work, call) ? Unknown(call) : null;
             case "For" when values.Length >= 3:
                 // A range of numbers that nothing here was counted by.
                 return ForEach(Unknown(call), values[values.Length - 1], call) ? Unknown(call) : null;

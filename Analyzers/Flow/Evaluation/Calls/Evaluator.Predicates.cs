@@ -18,12 +18,12 @@ internal sealed partial class Evaluator
     /// <summary>The question's answer; null where it is none of these, or where it only looks.</summary>
     private Value? AnswerByActing(IInvocationOperation call, IMethodSymbol method, Value? receiver, Value[] values)
     {
-        if (!AsksOneByOne(method) && !(method.Name == "Where" && IsAskedOneByOne(call)))
+        if (!AsksOneByOne(method) && method.Name != "Where")
             return null;
         var isSpinning = IsSpinning(method);
         var source = isSpinning ? Unknown(call, "tries") : receiver ?? values.FirstOrDefault();
         var predicate = values.Skip(receiver is null && !isSpinning ? 1 : 0).LastOrDefault(IsClosure);
-        if (source is null || (predicate is null && source is not TermValue { Kind: TermKind.Slice or TermKind.Projection }) || !(IsActingFilter(source) || Acts(source, predicate, call)))
+        if (source is null || (predicate is null && source is not TermValue { Kind: TermKind.Slice or TermKind.Projection }) || !(IsActingFilter(source) || IsAskedAsMade(method, source) || Acts(source, predicate, call)))
             return null;
         if (method.Name == "Where")
             return new TermValue(TermKind.Slice, SliceKind.Filter, source, predicate!) is { IsTooDeep: false } filter && IsActingFilter(filter) ? filter : null;
@@ -49,14 +49,17 @@ internal sealed partial class Evaluator
     /// <summary>The first element for which the predicate does not hold settles the question.</summary>
     private static bool AsksForNo(IMethodSymbol method) => method.Name is "All" or "AllAsync" or "TrueForAll" or "TakeWhile";
 
-    /// <summary>The query is no more than the first part of such a question: <c>sinks.Where(sink => sink.TryOwn(batch)).Any()</c>.</summary>
+    /// <summary>The query is no more than the first part of such a question: <c>tiers.Select(tier => tier.Find(key)).FirstOrDefault(…)</c>.</summary>
     private static bool IsAskedOneByOne(IInvocationOperation query)
     {
         var parent = query.Parent;
         while (parent is IConversionOperation or IArgumentOperation)
             parent = parent.Parent;
-        return parent is IInvocationOperation { TargetMethod: { ContainingType.Name: "Enumerable" } next } && AsksOneByOne(next);
+        return parent is IInvocationOperation { TargetMethod: { ContainingType.Name: "Enumerable" } method } next && (AsksOneByOne(method) || (method.Name is "Where" or "OfType" && IsAskedOneByOne(next)));
     }
+
+    /// <summary>A private iterator makes no more than the question needs, and what that finds out of each holds.</summary>
+    private static bool IsAskedAsMade(IMethodSymbol query, Value source) => source is TermValue { Kind: TermKind.Iterator } && query.Name != "Where" && !AsksAll(query);
 
     /// <summary>A filter that does something, over elements that are there.</summary>
     private bool IsActingFilter(Value source) => source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Filter } filter && !IsMadeOnDemand(filter[0]) && !IsAcquiring(Underlying(source));

@@ -236,7 +236,7 @@ internal sealed partial class Evaluator
         // Of many that a task is started for, each reports its own.
         foreach (var copy in S.Copies.Where(copy => waiting is null || (waiting.Contains(copy.Id) && !copy.IsPartlyReported && !(copy.IsMany && (copy.Dangling & copy.NonDangling & ~PortionStates.Pending) != 0))))
         {
-            if (copy.IsPending && !copy.IsInTask && !copy.IsBorrowed && copy.Whole == 0 && !copy.IsImprecise && !own.Contains(copy.Id) && isMadeThere?.Invoke(copy) != true && !IsMadeBeside(copy) && !IsMadeMeanwhile(copy, at))
+            if (copy.IsPending && !copy.IsInTask && !copy.IsBorrowed && copy.Whole == 0 && !copy.IsImprecise && !own.Contains(copy.Id) && isMadeThere?.Invoke(copy) != true && !IsMadeBeside(copy) && !IsMadeMeanwhile(copy, at) && !IsStillToBeYielded(copy))
                 Verdict.Note(Verdict.Of(copy.Site).HeldAcross, at.Syntax.GetLocation(), S.Path, copy.Missing, string.Empty);
         }
     }
@@ -259,6 +259,9 @@ internal sealed partial class Evaluator
             var owner => owner is not Value,
         }).Objects;
     }
+
+    /// <summary>What an iterator yields to itself is followed all at once, and made one by one.</summary>
+    private bool IsStillToBeYielded(CopyObject copy) => Frame is { Body.IsIterator: true, Method: { } iterator } && copy.Site.Origin == MemberWords.Of(iterator);
 
     /// <summary>What is awaited has made the copy itself, and left it in a collection: <c>await ReadAsync(cache, pages);</c></summary>
     private static bool IsMadeMeanwhile(CopyObject copy, IOperation suspension) =>

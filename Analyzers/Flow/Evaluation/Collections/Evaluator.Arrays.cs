@@ -60,6 +60,8 @@ internal sealed partial class Evaluator
         {
             // `new byte[]`, while it is being typed.
             [] => new UnknownValue(Ids.Of(Frame, place, "length")),
+            // A buffer for the bytes of a copy is memory of its own.
+            [AmountValue] when element?.SpecialType == SpecialType.System_Byte => new UnknownValue(Ids.Of(Frame, place, "length")),
             [var length] => length,
             _ => new TermValue(TermKind.Multiply, Lengths, sizes.ToImmutableArray()),
         });

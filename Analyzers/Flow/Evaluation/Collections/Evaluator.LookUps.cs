@@ -88,6 +88,8 @@ internal sealed partial class Evaluator
         if (!IsByKey(method.ContainingType) && method.Name == "Remove" && output is null)
         {
             var isThere = container.AllItems.Contains(key);
+            if (!isThere && RemoveAsked(container, key, call) is { } wasThere)
+                return wasThere;
             var isSurely = isThere && IsSingle(key) && !Rows.IsNumber(key);
             if (isThere)
                 RemoveItem(container, item => item.Equals(key), call);

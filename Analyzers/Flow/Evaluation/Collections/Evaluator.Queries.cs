@@ -41,7 +41,16 @@ internal sealed partial class Evaluator
         if (method is { Name: "Range", ContainingType.Name: "Enumerable" })
             return IndexesOf(values[0], values[1], call) ?? SameSequence(method, values);
         Use(source, call);
-        if (IsOrdering(method) && MakesCopies(source))
+        // Entries that come behind others, or beside them, are read as the query is enumerated.
+        if (method.Name is "Concat" or "Zip" or "Union" && Assumptions.IsPlain(source) && ViewedIn(values[1]) is { IsPending: false, Site.HasReleaseHalf: true })
+        {
+            Use(values[1], call);
+            return new TermValue(TermKind.Slice, SliceKind.Part, values[1]);
+        }
+
+        if (method.Name == "ToLookup" && ViewedIn(source) is { IsPending: false, Site.HasReleaseHalf: true })
+            source = values[0] = Materialize(call, source);
+        if (IsOrdering(method) && (MakesCopies(source) || (source is TermValue { Kind: TermKind.Projection } && S.Object<ContainerObject>(Underlying(source)) is not null && Acts(source, null, call))))
             return new TermValue(TermKind.Slice, SliceKind.Ordered, source);
         if (method.OriginalDefinition.ReturnType.TypeKind != TypeKind.Interface)
             Hold(source = values[0] = ReadFirst(source, call));
@@ -56,6 +65,9 @@ internal sealed partial class Evaluator
             return askedLater;
         if (MadeBySelector(call, method, source, values) is { } ofSelector)
             return ofSelector;
+        // Few that are known make their copies on demand as well.
+        if (method.Name == "Select" && IsAskedOneByOne(call) && IsFew(source) && Acquires(values[1]) && CopiesIn(source).Count == 0)
+            source = Unknown(call, "asked in turn");
         if (method.Name == "Select" && values.Length == 2 && values[1] is TermValue { Kind: TermKind.Closure } && source is UnknownValue or TermValue { Kind: TermKind.Member })
             return new TermValue(TermKind.Projection, null, source, values[1]);
         if (method.Name == "Index" && source is UnknownValue or TermValue { Kind: TermKind.Member } && call.Syntax.Parent is CommonForEachStatementSyntax)

@@ -22,6 +22,22 @@ internal sealed partial class Evaluator
             RemoveItem(now, item => item.Equals(removed), call);
     }
 
+    /// <summary><c>if (_pending.Remove(batch)) trace.Report(batch);</c>: where the answer is yes, what the member was passed is that element. Null where nobody asks.</summary>
+    private ConstantValue? RemoveAsked(ContainerObject container, Value passed, IInvocationOperation call)
+    {
+        if (container.Owner is null || S.Object<CopyObject>(passed) is not { IsBorrowed: true, Site.Symbol: IParameterSymbol parameter } || call.Syntax.Parent is not (IfStatementSyntax or PrefixUnaryExpressionSyntax) ||
+            IsPrivate(parameter.ContainingSymbol) || Contracts.For(parameter.ContainingSymbol) != MemberContract.None)
+        {
+            return null;
+        }
+
+        if (!_choices.Either() || SomeItem(container, null, call) is not { } removed || S.Object(container.Id) is not ContainerObject now)
+            return Value.False;
+        S.Rewrite(value => value.Equals(passed) ? removed : null);
+        RemoveItem(S.Object(now.Id) as ContainerObject ?? now, item => item.Equals(removed), call);
+        return Value.True;
+    }
+
     /// <summary>So it is in the member, and in each that has called it on the way from the root.</summary>
     private bool IsOnlyRemovedUpTo(Frame frame, IOperation value, IInvocationOperation call) => IsOnlyRemoved(value, call) && (frame.Caller is null ||
         (frame.Call is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Ordinary, Instance: IInstanceReferenceOperation } called &&

@@ -48,7 +48,7 @@ internal sealed partial class Evaluator
         if (isUnknown && (Takes(call, 4, "resultSelector") || (values.Length == 3 && Takes(call, 2, "resultSelector"))) && IsAcquiringClosure(values[values.Length - 1]))
             return new TermValue(TermKind.Projection, null, source, values[values.Length - 1]);
         if (query.Name is not ("GroupBy" or "ToLookup") || values.Length < 3 || !Takes(call, 2, "elementSelector") || !IsClosure(values[2]) ||
-            !(isUnknown ? IsAcquiringClosure(values[2]) : HasElements(source) && Acts(source, values[2], call)))
+            !(isUnknown ? IsAcquiringClosure(values[2]) : HasElements(source) && (Acts(source, values[2], call) || (values.Length > 3 && IsOfEntries(source)))))
         {
             return null;
         }

@@ -49,7 +49,7 @@ internal sealed partial class Evaluator
             return null;
         var parts = Context.Shapes.PartsOf(member.ContainingType);
         var place = parts.IndexOf((member as IFieldSymbol)?.CorrespondingTupleField ?? member, 0, parts.Length, SymbolEqualityComparer.Default);
-        var isList = Context.Shapes.IsOfEntries(type);
+        var isList = Context.Shapes.IsOfEntries(type) || (member is IPropertySymbol { Type.IsRefLikeType: true } span && Contracts.IsReportable(type) && IsOfEntries(span, copy));
         if (!isList && (place < 0 || copy.IsBorrowed))
             return null;
         Use(instance, at);

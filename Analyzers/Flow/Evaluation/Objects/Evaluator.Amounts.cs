@@ -24,7 +24,8 @@ internal sealed partial class Evaluator
                 if (S.Object(id) is not CopyObject copy)
                     continue;
                 var whole = copy.Whole != 0 && S.Object(copy.Whole) is CopyObject found ? found : copy;
-                if (!whole.IsBorrowed)
+                // Once all its bytes count, a number that goes by its length is of something else: an index, a buffer.
+                if (!whole.IsBorrowed && (whole.IsPending || whole.IsOwned || !whole.HasReport))
                     WrongAmount(whole.Site, at, whole.Site.Portion, "it is not a number of its bytes");
                 // That the disposal misses it for that is the same fault.
                 if (Frame.Root.IsOwnerRun && whole.IsOwned)

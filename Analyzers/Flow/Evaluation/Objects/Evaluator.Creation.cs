@@ -141,13 +141,15 @@ internal sealed partial class Evaluator
         SyntaxOf(constructor, Context.CancellationToken) is RecordDeclarationSyntax record && record.BaseList?.Types.Any(t => t is PrimaryConstructorBaseTypeSyntax) != true &&
         !record.Members.Any(m => m is PropertyDeclarationSyntax { Initializer: not null } or FieldDeclarationSyntax);
 
-    /// <summary>Parts of a record whose parameters have other names: those that a constructor assigns, or passes on to the record's base.</summary>
+    /// <summary>Parts of a record whose parameters have other names: those that a constructor assigns, or passes on to another.</summary>
     private Dictionary<string, string> SourcesOf(IMethodSymbol constructor)
     {
         var sources = new Dictionary<string, string>();
         switch (SyntaxOf(constructor, Context.CancellationToken))
         {
             case ConstructorDeclarationSyntax declared:
+                if (declared.Initializer is { ThisOrBaseKeyword.ValueText: var keyword, ArgumentList: var chained })
+                    PassOn(chained, keyword == "this" ? constructor.ContainingType : constructor.ContainingType.BaseType);
                 foreach (var assignment in declared.DescendantNodes().OfType<AssignmentExpressionSyntax>())
                 {
                     var target = assignment.Left is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } member ? member.Name : assignment.Left as SimpleNameSyntax;
@@ -164,19 +166,22 @@ internal sealed partial class Evaluator
                 }
 
                 break;
-            case TypeDeclarationSyntax { BaseList.Types: [PrimaryConstructorBaseTypeSyntax parent, ..] }
-                when constructor.ContainingType.BaseType?.InstanceConstructors.FirstOrDefault(c => c.Parameters.Length == parent.ArgumentList.Arguments.Count) is { } inherited:
-                for (var i = 0; i < inherited.Parameters.Length; i++)
-                {
-                    var argument = parent.ArgumentList.Arguments[i];
-                    if (argument.Expression is IdentifierNameSyntax value)
-                        sources[argument.NameColon?.Name.Identifier.ValueText ?? inherited.Parameters[i].Name] = value.Identifier.ValueText;
-                }
-
+            case TypeDeclarationSyntax { BaseList.Types: [PrimaryConstructorBaseTypeSyntax parent, ..] }:
+                PassOn(parent.ArgumentList, constructor.ContainingType.BaseType);
                 break;
         }
 
         return sources;
+
+        void PassOn(ArgumentListSyntax passed, INamedTypeSymbol? to)
+        {
+            var called = to?.InstanceConstructors.FirstOrDefault(c => c.Parameters.Length == passed.Arguments.Count && !SymbolEqualityComparer.Default.Equals(c, constructor) && !c.IsCopying());
+            foreach (var (parameter, argument) in called?.Parameters.Zip(passed.Arguments, (parameter, argument) => (parameter, argument)) ?? [])
+            {
+                if (argument.Expression is IdentifierNameSyntax value)
+                    sources[argument.NameColon?.Name.Identifier.ValueText ?? parameter.Name] = value.Identifier.ValueText;
+            }
+        }
     }
 
     /// <summary>The parts by which a record is known: those that hold copies; of a positional one that is made of numbers of bytes, or of what only its use tells, all.</summary>

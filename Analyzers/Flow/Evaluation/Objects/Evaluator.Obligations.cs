@@ -306,6 +306,8 @@ internal sealed partial class Evaluator
     /// <summary>The changed size makes numbers that were read before stale.</summary>
     private void Change(Value? value)
     {
+        if (value is TermValue { Kind: TermKind.Slice } slice && !IsPartView(slice) && slice.Data is not SliceKind.Whole)
+            value = Underlying(slice);
         if (value is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy)
         {
             // What was found to be empty may have bytes from here on.

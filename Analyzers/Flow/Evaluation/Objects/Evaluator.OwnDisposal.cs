@@ -18,9 +18,7 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>An owner's own disposal is its release, <c>catch { Dispose(); throw; }</c>, and does not fail either.</summary>
-    private bool DisposesOwner(IMethodSymbol method, Value? receiver) => IsDisposal(method) && (S.Object<CopyObject>(receiver) is { } marked
-        ? IsDischargedByDisposal(marked.Site.Type)
-        : Value.This.Equals(receiver) && !Frame.Root.IsOwnerRun && OwnedFieldsOf(TypeDisposedBy(method, receiver)).Any());
+    private bool DisposesOwner(IMethodSymbol method, Value? receiver) => Value.This.Equals(receiver) && IsDisposal(method) && !Frame.Root.IsOwnerRun && OwnedFieldsOf(TypeDisposedBy(method, receiver)).Any();
 
     /// <summary>A disposal that the object has inherited comes to what it overrides, and so to its own fields.</summary>
     private INamedTypeSymbol TypeDisposedBy(IMethodSymbol disposal, Value? receiver) =>

@@ -1,4 +1,3 @@
-using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
@@ -40,14 +39,6 @@ internal sealed partial class Evaluator
     /// <summary>Its objects are copies, and own none: of one that reports what it owns, the owned fields tell what there is to report.</summary>
     private bool IsOnlyCopy(ITypeSymbol type) => Context.Shapes.Of(type).Kind == ShapeKind.Copy && !(type is INamedTypeSymbol named && OwnedFieldsOf(named).Any());
 
-    /// <summary>An owner that only its marked constructor, or another marked member, makes a copy: nothing reports or releases it but its disposal, which has to discharge its fields.</summary>
-    private bool IsDischargedByDisposal(ITypeSymbol type) =>
-        type is INamedTypeSymbol { DeclaringSyntaxReferences.IsEmpty: false } owner && !Contracts.IsReportable(owner) && !Contracts.HasReleaseHalf(owner) && OwnedFieldsOf(owner).Any() &&
-        owner.SelfAndBases().Any(part => part.Name is nameof(IDisposable) or "IAsyncDisposable");
-
-    private bool ReleasesWhatItOwns(ITypeSymbol type) =>
-        IsDischargedByDisposal(type) && OwnedFieldsOf((INamedTypeSymbol)type).Any(field => Contracts.HasReleaseHalf(Context.Shapes.OfOwned(field.Type).Innermost.Type));
-
     /// <summary>Private code makes an object that keeps copies: these tell what there is to do, also where its <c>Dispose</c> is marked as releasing.</summary>
     private bool IsHolder(INamedTypeSymbol type, IMethodSymbol constructor) =>
         IsPrivate(type) && IsInlined(constructor) && FieldsOf(type).Any(field => Context.Shapes.Of(field.Type).HasCopies);
@@ -57,14 +48,6 @@ internal sealed partial class Evaluator
     /// </summary>
     private void DischargeOwner(Value? owner, IInvocationOperation call, IMethodSymbol method, MemberContract contract, Passed[] arguments)
     {
-        if (contract == MemberContract.None && IsDisposal(method) && S.Object<CopyObject>(owner) is { IsBorrowed: false } marked && IsDischargedByDisposal(marked.Site.Type))
-        {
-            Report(owner, marked.Missing, call);
-            if (marked.Site.HasReleaseHalf)
-                Release(owner, call);
-            return;
-        }
-
         if (S.IsDead || owner is null || Frame.Root.IsOwnerRun)
             return;
         if (Value.This.Equals(owner) && !IsDisposal(method))

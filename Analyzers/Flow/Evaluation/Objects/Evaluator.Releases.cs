@@ -65,9 +65,10 @@ internal sealed partial class Evaluator
             var portions = group.Select(t => t.Portion).Distinct().ToArray();
             if (copy.Whole != 0)
                 portions = [.. portions.Where(p => (copy[p] & PortionStates.ReportedAsNumber) != 0)];
-            else if (portions.Any(copy.IsGivenBack) && !copy.IsImprecise && group.All(t => !t.IsPart && t.Version == 0))
+            else if ((portions.Any(copy.IsGivenBack) || (group.Any(t => t.Factor > 1) && IsCountedAsNumber(copy) && !copy.Site.IsElement)) && !copy.IsImprecise && group.All(t => !t.IsPart && t.Version == 0))
                 Verdict.Note(record.ReleasedTwice, Where(call, copy.Site), S.Path, MemoryPortion.All, string.Empty);
-            else if (portions.Any(p => copy[p] != PortionStates.None && (copy[p] & (PortionStates.ReportedAsNumber | PortionStates.Owned | PortionStates.Moved)) == 0) && !copy.IsImprecise)
+            else if (portions.Any(p => copy[p] != PortionStates.None && (copy[p] & (PortionStates.ReportedAsNumber | PortionStates.Owned | PortionStates.Moved)) == 0) && !copy.IsImprecise &&
+                     !(copy.IsPartlyReported && group.All(t => t.IsPart)))
             {
                 Verdict.Note(record.ReleasedUnreported, Where(call, copy.Site), S.Path, copy.Missing, string.Empty);
                 if (!copy.Site.HasReleaseHalf)
@@ -75,7 +76,9 @@ internal sealed partial class Evaluator
             }
 
             // What a change has taken off, `old - batch.TotalBytes`, leaves the new size reported.
-            if (group.Any(t => t.Factor < 0))
+            if (IsCountedAsNumber(copy) && (amount.IsWrong || amount.Terms.All(t => t.Factor < 0)) && group.All(t => !t.IsPart) && record.WrongAmounts.Count == 0)
+                Verdict.Note(record.GivenBackChanged, WhereWritten(at, copy.Site), S.Path, copy.Site.Portion, "its bytes were reported, and another number is given back");
+            else if (group.Any(t => t.Factor < 0))
                 copy = copy with { ReportedVersion = copy.Version };
             else if (IsCountedAsNumber(copy) && group.All(t => !t.IsPart && t.Version > copy.ReportedVersion))
                 Verdict.Note(record.GivenBackChanged, WhereWritten(at, copy.Site), S.Path, copy.Site.Portion, "the copy changed after its size was reported, and another size is given back");
@@ -144,5 +147,5 @@ internal sealed partial class Evaluator
 
     private CopyObject? ReleasedIn(Value? value) => ViewedIn(value) is { } copy && IsReleased(copy) ? copy : null;
 
-    private static bool IsReleased(CopyObject copy) => copy.Site.HasReleaseHalf && copy.Release == ReleaseStates.Released && !copy.IsBorrowed;
+    private static bool IsReleased(CopyObject copy) => copy.Site.HasReleaseHalf && (copy.Release & ~ReleaseStates.AsNumber) == ReleaseStates.Released && !copy.IsBorrowed;
 }
