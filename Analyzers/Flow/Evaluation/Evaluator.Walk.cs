@@ -333,14 +333,19 @@ internal sealed partial class Evaluator
 
     /// <summary>
     /// What an unmarked member returns through a finally that somebody wrote is judged as it is after that: <c>try { return batch; } finally { trace.Report(batch); }</c>.
-    /// So is what a marked member returns through one that throws: then nobody gets it.
+    /// So is what a marked member returns through one that may throw: then nobody gets it.
     /// </summary>
     private bool IsHandedOutLast(Frame frame, ControlFlowBranch branch) =>
         branch.Semantics == ControlFlowBranchSemantics.Return && frame is { Caller: null, Method: { } method } && branch.FinallyRegions.Any(frame.Body.IsHandWritten) &&
-        ((!IsPrivate(method) && RootContract(frame).Tracks is null) || branch.FinallyRegions.Any(region => HasThrow(frame.Graph, region)));
+        ((!IsPrivate(method) && RootContract(frame).Tracks is null) || branch.FinallyRegions.Any(region => MayFail(frame.Graph, region)));
 
-    private static bool HasThrow(ControlFlowGraph graph, ControlFlowRegion region) =>
-        graph.Blocks.Any(block => block.Ordinal >= region.FirstBlockOrdinal && block.Ordinal <= region.LastBlockOrdinal && block.FallThroughSuccessor?.Semantics == ControlFlowBranchSemantics.Throw);
+    /// <summary>One that has a marked call and no <c>throw</c> does not count: what that does to the result shows at the call.</summary>
+    private bool MayFail(ControlFlowGraph graph, ControlFlowRegion region)
+    {
+        var blocks = graph.Blocks.Skip(region.FirstBlockOrdinal).Take(region.LastBlockOrdinal - region.FirstBlockOrdinal + 1).ToArray();
+        var calls = blocks.SelectMany(block => block.Operations).SelectMany(step => step.Descendants()).OfType<IInvocationOperation>().Where(call => !call.IsImplicit).ToArray();
+        return blocks.Any(block => block.FallThroughSuccessor?.Semantics == ControlFlowBranchSemantics.Throw) || (calls.Length > 0 && !calls.Any(call => Discharges(Contracts.For(call.TargetMethod))));
+    }
 
     /// <summary>A struct that is declared in a loop is another one in each round, also where it is filled field by field; nobody else has been given a new variable.</summary>
     private static void ForgetLeft(Frame frame, ControlFlowBranch branch, State state)

@@ -126,7 +126,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
                 return ReadImplicitIndexer(element);
             case IInlineArrayAccessOperation element:
                 var (buffer, slot) = EvaluateBoth(element.Instance, element.Argument);
-                return ReadElement(buffer, new[] { slot }, element);
+                return IsRange(element.Argument.Type) ? AsShared(SliceBy(buffer, slot, element)) : ReadElement(buffer, new[] { slot }, element);
             case ISimpleAssignmentOperation assignment:
                 return EvaluateSpelledOut(assignment) ?? WithTarget(assignment.Target, assignment.Value, () => EvaluateAssignment(assignment));
             case ICompoundAssignmentOperation compound:

@@ -169,9 +169,10 @@ internal sealed record CopyObject(
     public bool NeedsRelease =>
         !IsBorrowed && Site.HasReleaseHalf && HasReport && ((Release & ReleaseStates.Open) != 0 || IsStillCounted) && !ReleasedAsReported;
 
-    /// <summary>Released as a copy, but wholly reported as a number that has to be given back as one.</summary>
+    /// <summary>Released as a copy, but reported, wholly or in one portion, as a number that has to be given back as one. Where a portion is missing, that is what is said.</summary>
     public bool IsStillCounted =>
-        IsDueAsNumber && (Release & ReleaseStates.Released) != 0 && (Dangling | NonDangling | PortionStates.ReportedAsNumber) == PortionStates.ReportedAsNumber;
+        IsDueAsNumber && (Release & ReleaseStates.Released) != 0 && ((Dangling | NonDangling | PortionStates.ReportedAsNumber) == PortionStates.ReportedAsNumber ||
+            (!IsPending && AmountValue.Split(MemoryPortion.All).Any(portion => this[portion] == PortionStates.ReportedAsNumber && !IsGivenBack(portion))));
 
     /// <summary>What was reported as a number, and nothing else was, has been given back as a number.</summary>
     public bool ReleasedAsReported =>

@@ -19,6 +19,8 @@ internal static class Recency
         if (latest is null || from == into)
             return;
         var summary = state.Object(into);
+        if (latest is CopyObject one && summary is CopyObject others && one.Version != others.Version)
+            CatchUp(state, one.Version < others.Version ? one : others, System.Math.Max(one.Version, others.Version));
         if (summary is not null)
             FoldMembers(state, from, into, remembers);
         var known = remembers is null ? new List<KeyValuePair<Value, Fact>>() : KnownOfBoth(state, from, into, summary is null, remembers);
@@ -43,6 +45,10 @@ internal static class Recency
 
         bool HasMany(Value item) => !Rows.IsNumber(item) && carriers.Exists(id => Mentions(item, id));
     }
+
+    /// <summary>Copies that have changed more or less often become one summary: a size that was up to date stays so.</summary>
+    private static void CatchUp(State state, CopyObject behind, int version) =>
+        state.Rewrite(value => value is AmountValue amount && amount.Terms.Any(t => t.Copy == behind.Id) ? amount.Map(t => t.Copy == behind.Id && t.Version == behind.Version ? t with { Version = version } : t) : null);
 
     /// <summary>Where the one or those before it were found to have no bytes, a number is not less complete for leaving them out.</summary>
     private static bool LeaveOut(State state, AbstractObject latest, AbstractObject summary, int from, int into)

@@ -343,10 +343,19 @@ internal sealed partial class Evaluator
             ForgetFilledBy(method, receiver);
         if (receiver is not null and not ReferenceValue)
             ForgetMembersOf(receiver);
+        // The receiver of an extension block may be a number of bytes.
+        var bytes = receiver is not null && ExtensionBlocks.Receiver(method) is { } extended && contract is { ReportsReceiver: not null } or { ReleasesReceiver: true } ? NumberIn(receiver, extended.Type, at) : null;
         if (contract.ReportsReceiver is { } reportsReceiver && Holds(reportsReceiver))
-            Report(receiver, reportsReceiver.Portion, at);
+        {
+            if (bytes is not null)
+                ReportAmount(bytes, reportsReceiver.Portion, at);
+            else
+                Report(receiver, reportsReceiver.Portion, at);
+        }
 
-        if (contract.ReleasesReceiver && !LeavesElements(method, receiver))
+        if (contract.ReleasesReceiver && bytes is not null)
+            ReleaseAmount(bytes, at);
+        else if (contract.ReleasesReceiver && !LeavesElements(method, receiver))
             Release(receiver, at);
         // An extension block may take its receiver over.
         if (contract.Owns is { } ownsReceiver && receiver is not null && ExtensionBlocks.Receiver(method) is not null && Holds(ownsReceiver))

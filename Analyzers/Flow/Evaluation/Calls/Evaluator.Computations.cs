@@ -45,11 +45,12 @@ internal sealed partial class Evaluator
         method is { Name: "ForEach", ContainingType.Name: "List" or "Array" } && IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver ?? arguments[0].Value) is { } elements && elements.AllItems.Any(item => CopiesIn(item).Count > 0) &&
         arguments[arguments.Length - 1].Value is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod } };
 
-    /// <summary><c>Task.Run(() => …)</c> runs its lambda, unless a token holds it back, and <c>Task.WhenAll(batches.Select(ApplyAsync))</c> starts one for each copy; what these throw is their tasks'.</summary>
+    /// <summary><c>Task.Run(() => …)</c> runs its lambda, unless a token holds it back, and <c>Task.WhenAll(batches.Select(ApplyAsync))</c> starts one for each copy; what these throw is their tasks'.
+    /// Where the work has no call that could fail, the start is a call like any other.</summary>
     private bool OnlyStarts(IMethodSymbol method, Passed[] arguments) =>
         IsSystem(method.ContainingType) && (method.ContainingType.Name, method.Name, arguments) switch
         {
-            ("Task", "Run", [var work]) => IsOwnCode(work.Value),
+            ("Task", "Run", [var work]) => IsOwnCode(work.Value) && Context.Graphs.Of((IMethodSymbol)((TermValue)work.Value).Data!, Context.CancellationToken)?.Callees.Any() == true,
             ("Task", "WhenAll", [{ Value: TermValue { Kind: TermKind.Projection, Arguments: [var all, var work] } }]) => IsOwnCode(work) && CopiesIn(all).Count > 0,
             ("Enumerable", "Select", [var all, var work]) => IsOwnCode(work.Value) && IsTask(method.TypeArguments[1]) && CopiesIn(all.Value).Count > 0,
             _ => false,

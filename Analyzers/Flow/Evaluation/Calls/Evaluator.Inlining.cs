@@ -268,7 +268,7 @@ internal sealed partial class Evaluator
         else if (receiver is null && method.MethodKind is MethodKind.LambdaMethod or MethodKind.LocalFunction && S.Get(new Variable(frame.Caller!, "this")) is { } outer)
             S.Set(new Variable(frame, "this"), outer);
         if (receiver is not null && ExtensionBlocks.Receiver(method.OriginalDefinition) is { } extended)
-            S.Set(Variable.Of(extended), receiver);
+            S.Set(Variable.Of(extended), extended.RefKind == RefKind.Ref && frame.Call is IInvocationOperation { Instance: { } place } && AliasOf(place) is { } alias ? alias : receiver);
         var parameters = method.OriginalDefinition.Parameters;
         for (var i = 0; i < parameters.Length; i++)
         {

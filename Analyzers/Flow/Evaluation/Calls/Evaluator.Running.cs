@@ -14,6 +14,9 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal sealed partial class Evaluator
 {
+    /// <summary>Among the parts of a task: its code is unknown, and may fail.</summary>
+    private static readonly ConstantValue s_notFollowed = new("not followed");
+
     /// <summary>The delegate that is invoked next runs beside the code here from its start: <c>Task.Run</c>.</summary>
     private bool _startsApart;
 
@@ -207,7 +210,7 @@ internal sealed partial class Evaluator
         }
 
         var read = arguments.Select(argument => argument.Value).Prepend(receiver).Select(ViewedIn).Where(IsFollowedMeanwhile).Select(copy => (Value)new ReferenceValue(copy!.Id)).Distinct().ToArray();
-        return read.Length == 0 ? null : new TermValue(TermKind.Task, null, TypeShapes.TaskResult(task) is { } result ? Borrow(result, null, at.Syntax, at) : Value.Null, Reads(at.Syntax, read));
+        return read.Length == 0 ? null : new TermValue(TermKind.Task, null, TypeShapes.TaskResult(task) is { } result ? Borrow(result, null, at.Syntax, at) : Value.Null, Reads(at.Syntax, read), s_notFollowed);
     }
 
     private void NoteReadTooLate(TermValue reads, SyntaxNode at)

@@ -40,7 +40,7 @@ internal sealed partial class Evaluator
         LetOthersSet(await);
 
         // Private code that has been followed to its end does not fail.
-        if (!IsStartedBy(AwaitedBy(await)!) && !SuppressesThrowing(await.Operation) && (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0) && !IsSureResult(task))
+        if (!IsStartedBy(AwaitedBy(await)!) && !SuppressesThrowing(await.Operation) && (task is not TermValue { Kind: TermKind.Task } started || CopiesIn(started[0]).Count > 0 || started.Arguments.Contains(s_notFollowed)) && !IsSureResult(task))
         {
             MayFail(task, await);
         }

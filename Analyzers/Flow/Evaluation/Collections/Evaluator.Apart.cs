@@ -100,6 +100,10 @@ internal sealed partial class Evaluator
     private bool IsUnderKept(int element, int loop) =>
         KeptIndex(loop) is var kept && S.Objects.Values.OfType<ContainerObject>().Any(c => c.Keyed.Any(k => k.Key.Equals(kept) && k.Item is ReferenceValue item && item.Id == element));
 
+    /// <summary>The one under the kept index is in the collection there, and not once more among the others.</summary>
+    private IEnumerable<Value> ButKept(ContainerObject container, int loop, IEnumerable<Value> done) =>
+        container.Keyed.Length == 0 ? done : done.Except(container.Keyed.Where(k => k.Key.Equals(KeptIndex(loop)) && !IsMany(k.Item)).Select(k => k.Item));
+
     /// <summary>Where the loop has kept what it began with, <c>var best = 0;</c>, that is the index of one element, whichever, as in all other ways through it.</summary>
     private void EndRemembering(int loop, Value source, IOperation at)
     {

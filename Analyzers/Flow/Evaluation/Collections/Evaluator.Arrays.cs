@@ -226,6 +226,8 @@ internal sealed partial class Evaluator
             }
         }
 
+        if (collection.Type?.Name.EndsWith("Set", StringComparison.Ordinal) == true && items.TrueForAll(item => item is ReferenceValue))
+            items = [.. items.Distinct()];
         if (isExact && items.Count <= MaximumExactItems)
         {
             var few = AsTally(MakeContainer(collection.Syntax, items), (collection.Type as IArrayTypeSymbol)?.ElementType);

@@ -352,7 +352,7 @@ internal sealed partial class Evaluator
         var longer = (ContainerObject)S.Object(container.Id)!;
         S.Put(isLast && SizeOf(collection) is TermValue { Kind: TermKind.Size } size
             ? WithKeyed(longer, new TermValue(TermKind.Subtract, null, size, Value.One), value)
-            : !isExact && longer.Items.Contains(value) ? longer : longer with { Items = longer.Items.Items.Add(value) });
+            : !isExact && longer.Items.Contains(value) && !IsStoredAgain(longer, value, at) ? longer : longer with { Items = longer.Items.Items.Add(value) });
         if (IsEntries(value) && S.Object(container.Id) is ContainerObject all)
             S.Put(all with { Items = WithSharesJoined([.. all.Items]).ToImmutableArray() });
         TakeIn(container, value, at);

@@ -187,11 +187,12 @@ internal sealed partial class Evaluator
          condition.Contains(part => part is TermValue { Kind: TermKind.Member, Data: ISymbol member and (IFieldSymbol or IPropertySymbol) } && Context.Shapes.Of(member.HeldType()).HasCopies));
 
     /// <summary>
-    /// The elements of another list, as a slice, where they are all of this one, or a query took them from its front: <c>var done = log.TakeWhile(IsApplied).ToList(); log.RemoveRange(0, done.Count);</c> Else null.
+    /// The elements of another list, as a slice, where they are all of this one, or a query took them from its front, or from the start on: <c>var done = log.TakeWhile(IsApplied).ToList(); log.RemoveRange(0, done.Count);</c> Else null.
     /// </summary>
-    private ReferenceValue? HeadOf(ContainerObject list, Value other, IOperation at) =>
+    private ReferenceValue? HeadOf(ContainerObject list, Value start, Value other, IOperation at) =>
         S.Object<ContainerObject>(other) is { Acquires: null } taken && taken.Id != list.Id && taken.AllItems.ToArray() is { Length: > 0 } items &&
-        list.Segments.Take(1).Concat(list.Halves.Where(half => half.End is TermValue { Data: While })).Append(new Segment(null, list.AllItems.ToImmutableArray())).Any(front => front.Items.Length == items.Length && items.All(front.Items.Contains))
+        (start.Equals(Value.Zero) ? list.Segments.Take(1).Concat(list.Halves.Where(half => half.End is TermValue { Data: While })).Append(new Segment(null, list.AllItems.ToImmutableArray()))
+            : list.Segments.SkipWhile(segment => !start.Equals(segment.End)).Skip(1).Take(1)).Any(front => front.Items.Length == items.Length && items.All(front.Items.Contains))
             ? MakeContainer(at.Syntax, items, isExact: false, "head")
             : null;
 

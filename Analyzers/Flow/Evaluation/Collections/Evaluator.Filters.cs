@@ -254,7 +254,7 @@ internal sealed partial class Evaluator
             if ((closure is null ? Value.True : InvokeClosure(closure, new[] { element }, at)) is { } answer && !S.IsDead && Choose(answer) && !S.IsDead)
                 AddItem(S.Get(passing)!, element, at);
             return Value.Null;
-        });
+        }, takesUnknown: true);
         var all = S.Get(passing) ?? Unknown(at);
         Drop(mark);
         return all;

@@ -238,7 +238,7 @@ internal sealed partial class Evaluator
         {
             S.Put(container with
             {
-                IsEmpty = false, Items = iteration.Done.Append(current).Concat(iteration.ToCome).Distinct().ToImmutableArray(),
+                IsEmpty = false, Items = ButKept(container, iteration.Id, iteration.Done).Append(current).Concat(iteration.ToCome).Distinct().ToImmutableArray(),
             });
         }
 
@@ -451,7 +451,7 @@ internal sealed partial class Evaluator
     {
         if (iteration.IsPart)
         {
-            S.Put(container with { Items = iteration.Done.Concat(iteration.ToCome).Distinct().ToImmutableArray() });
+            S.Put(container with { Items = ButKept(container, iteration.Id, iteration.Done).Concat(iteration.ToCome).Distinct().ToImmutableArray() });
             return;
         }
 
@@ -483,7 +483,7 @@ internal sealed partial class Evaluator
             var done = ((IterationObject)S.Object(iteration.Id)!).Done;
             S.Put(IsDraining(iteration.Source)
                 ? now with { Items = EquatableArray<Value>.Empty, IsExact = true, IsEmpty = true }
-                : now with { Items = done.Where(v => v is not ConstantValue).ToImmutableArray(), IsExact = false });
+                : now with { Items = ButKept(now, iteration.Id, done).Where(v => v is not ConstantValue).ToImmutableArray(), IsExact = false });
         }
     }
 }

@@ -65,7 +65,14 @@ internal sealed partial class Evaluator
         Value Result(Value value) => isAwaited ? new TermValue(TermKind.Task, null, value) : value;
         switch (method.Name)
         {
-            case "EnqueueDequeue" or "DequeueEnqueue" when values.Length >= 1:
+            case "DequeueEnqueue" when values.Length >= 1:
+                var (mark, next) = (_held, Hold(values[0]));
+                var top = Hold(TakeItem(container, call, fromEnd: false) ?? Dead());
+                AddItem(target, S.Get(next) ?? Value.Null, call);
+                var taken = S.Get(top) ?? Value.Null;
+                Drop(mark);
+                return taken;
+            case "EnqueueDequeue" when values.Length >= 1:
                 AddItem(target, values[0], call);
                 return S.Object(container.Id) is ContainerObject both && TakeItem(both, call, fromEnd: false) is { } least ? least : Dead();
             case "Add" when method.ReturnType.SpecialType == SpecialType.System_Boolean && values.Length == 1 && MayHoldEqual(container, values[0], call) && _choices.Either():
@@ -166,7 +173,7 @@ internal sealed partial class Evaluator
             case "RemoveAll" or "RemoveWhere" when values is [TermValue { Kind: TermKind.Closure } isRemoved]:
                 RemoveWhere(target, isRemoved, call);
                 return Unknown(call);
-            case "RemoveRange" when values is [var start, TermValue { Kind: TermKind.Size } count] && start.Equals(Value.Zero) && HeadOf(container, count[0], call) is { } head:
+            case "RemoveRange" when values is [var start, TermValue { Kind: TermKind.Size } count] && HeadOf(container, start, count[0], call) is { } head:
                 RemoveSlice(target, head, call);
                 return Value.Null;
             case "SetCount" when values.Length == 1 && CopiesIn(target).Count > 0 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
@@ -179,7 +186,7 @@ internal sealed partial class Evaluator
             case "RemoveRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue removed:
                 RemoveSlice(target, removed, call);
                 return Value.Null;
-            case "ExceptWith" when S.Object<ContainerObject>(values[0]) is { Acquires: null } chosen && chosen.AllItems.All(container.AllItems.Contains):
+            case "ExceptWith" or "RemoveRange" or "Except" when values.Length == 1 && S.Object<ContainerObject>(values[0]) is { Acquires: null } chosen && chosen.AllItems.All(container.AllItems.Contains):
                 RemoveItem(container, chosen.AllItems.Contains, call);
                 CollectNow(call);
                 return Value.Null;

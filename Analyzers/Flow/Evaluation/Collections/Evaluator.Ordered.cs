@@ -21,7 +21,7 @@ internal sealed partial class Evaluator
             return source;
         if (view.Data is SliceKind.Ordered)
             return Enumerate(view[0], at);
-        if (IsActingFilter(view) && Underlying(view) is ReferenceValue && view[0] is not TermValue { Data: SliceKind.Ordered } && !IsDraining(view))
+        if (IsActingFilter(view) && view[0] is not TermValue { Data: SliceKind.Ordered } && !IsDraining(view) && (Underlying(view) is ReferenceValue || (view[1] is TermValue asked && !AsksOwnedForKey(asked) && Acts(view[0], asked, at))))
             return Passing(view[0], view[1], at, view.Depth);
         if (isAsked && view.Data is IInvocationOperation)
             return Enumerate(view, at);

@@ -19,9 +19,16 @@ internal sealed partial class Evaluator
 
     /// <summary>A list, queue or stack is given what it holds already.</summary>
     private bool IsAddedAgain(ContainerObject list, Value value, IOperation at) =>
-        list is { IsMany: false, Owner: null } && list.AllItems.Contains(value) &&
-        at is IInvocationOperation { TargetMethod: { Name: "Add" or "AddRange" or "Enqueue" or "Push", ContainingType.Name: "List" or "Queue" or "Stack" or "ConcurrentQueue" or "ConcurrentStack" } } &&
-        IsRepeatable(value, at);
+        list is { IsMany: false, Owner: null } && list.AllItems.Contains(value) && TakesAgain(at) && IsRepeatable(value, at);
+
+    /// <summary>An owned one is given once more a copy that was made here: it has that twice.</summary>
+    private bool IsStoredAgain(ContainerObject list, Value value, IOperation at) =>
+        list.Owner is not null && IsMadeHere(S.Object<CopyObject>(value)) && TakesAgain(at) && list.Items.Count(item => item.Equals(value)) == 1 && !ComesRound(at);
+
+    private static bool IsMadeHere(CopyObject? copy) => copy is { IsMany: false, IsBorrowed: false, Site.Kind: not SiteKind.OwnedField };
+
+    private static bool TakesAgain(IOperation at) =>
+        at is IInvocationOperation { TargetMethod: { Name: "Add" or "AddRange" or "Enqueue" or "Push", ContainingType.Name: "List" or "Queue" or "Stack" or "ConcurrentQueue" or "ConcurrentStack" } };
 
     /// <summary>That many which are known by one name are the same ones again is sure only outside of loops; code that looks for such means to leave them out.</summary>
     private bool IsRepeatable(Value item, IOperation at) =>

@@ -52,7 +52,7 @@ internal sealed partial class Evaluator
         if (!IsException(type) && !IsInlined(constructor) && !OnlyHoldsParts(constructor) && !RunsNothing(constructor))
             MayThrow(creation);
         var isLinked = type.IsRecord && IsLinkedInLoop(type, creation);
-        if (type.IsRecord && !isLinked && PartsOf(type, constructor, arguments) is { } names)
+        if (type.IsRecord && !isLinked && !HasLifeOfItsOwn(type, constructor) && PartsOf(type, constructor, arguments) is { } names)
         {
             if (arguments.Any(argument => OwnedPartOf(constructor, argument) is not null))
                 HandOver(constructor, MakeInstance(creation, type), arguments, creation);
@@ -88,7 +88,7 @@ internal sealed partial class Evaluator
         if (!IsInlined(constructor))
         {
             Carry(constructor, instance, arguments);
-            if (isLinked || (type.IsRecord && (type.IsValueType || IsKey(creation)) && IsComparedByParts(type)))
+            if (isLinked || (type.IsRecord && (((type.IsValueType || IsKey(creation)) && IsComparedByParts(type)) || arguments.Any(argument => IsViewOfLeased(argument.Value)))))
                 SetPositional(constructor, instance, arguments);
             BeginCounting(constructor, instance, arguments, creation.Syntax);
             return constructor.IsImplicitlyDeclared && IsLookedInto(type) && S.Object<InstanceObject>(instance) is not null ? Begin(type, instance, creation, isDefault: true) : instance;
@@ -126,11 +126,22 @@ internal sealed partial class Evaluator
     private Value PartAsDeclared(INamedTypeSymbol record, string name, IOperation at) =>
         record.SelfAndBases().SelectMany(type => type.GetMembers(name)).FirstOrDefault() is not { } part ? Value.Null : InitializerOf(part, Context.CancellationToken) switch
         {
-            null => Value.Null,
+            null => PlainTypes.IsScalar(part.HeldType()) && !IsWrittenByConstructor(part) ? DefaultOf(part.HeldType(), at) : Value.Null,
             BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 }, Initializer: null } or CollectionExpressionSyntax { Elements.Count: 0 }
                 when Context.Shapes.Of(part.HeldType()).Kind == ShapeKind.Collection => MakeContainer(at.Syntax, [], part: name),
             var first => Context.Graphs.ModelOf(first.SyntaxTree).GetConstantValue(first, Context.CancellationToken) is { HasValue: true } constant ? Constant(constant.Value) : Borrow(part.HeldType(), part, first, at),
         };
+
+    private bool IsWrittenByConstructor(ISymbol part) =>
+        Writes.Of(part.ContainingType, part.Name, Context.CancellationToken).Any(write => write.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>() is ConstructorDeclarationSyntax);
+
+    /// <summary>A private record whose methods write its members, or that keeps copies in other members than those it was passed them for, is an object like that of a class.</summary>
+    private bool HasLifeOfItsOwn(INamedTypeSymbol record, IMethodSymbol constructor) =>
+        IsInlined(constructor) && record.BaseType is not { IsRecord: true } && SyntaxOf(constructor, Context.CancellationToken) is RecordDeclarationSyntax { Members.Count: > 0 } declared &&
+        FieldsOf(record).Select(Storing).Any(member => Contracts.For(member).Owns is null && (
+            declared.Members.OfType<MethodDeclarationSyntax>().Any(method => Writes.In(method, member.Name).Any(write => write.Node.FirstAncestorOrSelf<InitializerExpressionSyntax>() is null)) ||
+            (Context.Shapes.Of(member.HeldType()).HasCopies && InitializerOf(member, Context.CancellationToken)?.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()
+                .Any(name => name.Identifier.ValueText != member.Name && constructor.Parameters.Any(parameter => parameter.Name == name.Identifier.ValueText)) == true)));
 
     /// <summary>A record that a loop puts in front of those before it, <c>head = new Node(batch, head)</c>: they are too many to be parts of one another.</summary>
     private static bool IsLinkedInLoop(INamedTypeSymbol record, IObjectCreationOperation creation) =>

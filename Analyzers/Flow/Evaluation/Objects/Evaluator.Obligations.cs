@@ -308,7 +308,13 @@ internal sealed partial class Evaluator
     {
         if (value is TermValue { Kind: TermKind.Slice } slice && !IsPartView(slice) && slice.Data is not SliceKind.Whole)
             value = Underlying(slice);
-        if (value is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy)
+        // Who changes a collection or a record changes the copies in it.
+        if (S.Object<CopyObject>(value) is null)
+        {
+            foreach (var held in CopiesIn(value).ToArray())
+                Change(new ReferenceValue(held.Id));
+        }
+        else if (value is ReferenceValue reference && S.Object(reference.Id) is CopyObject copy)
         {
             // What was found to be empty may have bytes from here on.
             if (copy is { IsBorrowed: false, Whole: 0, Site.Kind: not SiteKind.OwnedField } && copy.Release != ReleaseStates.None)

@@ -202,7 +202,12 @@ internal sealed partial class Evaluator
 
     /// <summary><c>_queue.Enqueue(_queue.Peek());</c> Of a list whose elements move from index to index it is not known closely enough.</summary>
     private bool IsTwiceIn(Variable field, CopyObject copy) =>
-        !copy.IsMany && !((ISymbol)field.Member!).HeldType().SelfAndBases().Any(type => type.Name == "IList") && S.Object<ContainerObject>(S.Get(field))?.Present.Count(item => item is ReferenceValue held && held.Id == copy.Id) > 1;
+        !copy.IsMany && (IsMadeHere(copy) || !((ISymbol)field.Member!).HeldType().SelfAndBases().Any(type => type.Name == "IList")) && TimesIn(S.Get(field), copy, depth: 0) > 1;
+
+    /// <summary>How often the value holds the copy, itself or in the collections within it.</summary>
+    private int TimesIn(Value? value, CopyObject copy, int depth) => value is ReferenceValue held && held.Id == copy.Id ? 1
+        : depth < 2 && S.Object<ContainerObject>(value) is { } collection ? collection.Present.Sum(item => TimesIn(item, copy, depth + 1))
+        : 0;
 
     /// <summary>That any call may throw, <c>try { Flush(); } finally { _gate.Release(); }</c>, counts for a copy that the finally itself discharges.</summary>
     private bool IsCounted(Thrown? thrown, SiteRecord record) =>

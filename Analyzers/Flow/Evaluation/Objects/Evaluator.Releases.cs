@@ -130,8 +130,12 @@ internal sealed partial class Evaluator
         TermValue { Kind: TermKind.Tuple or TermKind.Task } parts => parts.Arguments.Select(ReleasedWithin).FirstOrDefault(copy => copy is not null),
         ReferenceValue when S.Object<ContainerObject>(value) is { IsEmpty: not true } all && (all.IsExact || all.AllItems.All(item => ReleasedIn(item) is not null)) =>
             all.AllItems.Select(ReleasedIn).FirstOrDefault(copy => copy is not null),
+        ReferenceValue made when S.Object(made.Id) is InstanceObject => S.MembersOf(made.Id).Select(member => member.Value).Where(IsViewOfLeased).Select(ReleasedIn).FirstOrDefault(copy => copy is not null),
         _ => null,
     };
+
+    /// <summary>Not the copy itself, but what reads it when it is asked.</summary>
+    private bool IsViewOfLeased(Value value) => value is TermValue && ViewedIn(value) is { Site.HasReleaseHalf: true, IsBorrowed: false };
 
     /// <summary>
     /// The copy that the value is, or is a view of, as a span, a slice or a query that is not run yet. Entries that were taken out of it stay, and so do their indexes.
