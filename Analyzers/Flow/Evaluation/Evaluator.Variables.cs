@@ -135,7 +135,8 @@ internal sealed partial class Evaluator
 
     private Value EvaluateAssignment(ISimpleAssignmentOperation assignment)
     {
-        var alias = !assignment.IsRef ? null : assignment.Target switch { ILocalReferenceOperation local => Variable.Of(local.Local), IFieldReferenceOperation field => PlaceOf(field), _ => null };
+        // The graph does not tell that an initializer takes a reference.
+        var alias = !assignment.IsRef && assignment.Value.Syntax.Parent is not RefExpressionSyntax ? null : assignment.Target switch { ILocalReferenceOperation local => Variable.Of(local.Local), IFieldReferenceOperation field => PlaceOf(field), _ => null };
         if (alias is { } name && (assignment.Value is IInvocationOperation call ? EvaluatePlace(call) : AliasOf(assignment.Value, isEvaluated: false)) is { } place)
         {
             S.Set(name, place);

@@ -59,7 +59,7 @@ internal sealed class Liveness
         var reads = new HashSet<object>[count];
         var kills = new HashSet<object>[count];
         var always = new HashSet<object>(SymbolAwareComparer.Instance);
-        var references = new List<ISimpleAssignmentOperation>();
+        var references = new List<IOperation>();
         var elements = graph.Blocks.SelectMany(block => block.Operations).OfType<IFlowCaptureOperation>()
             .Where(capture => capture.Value is IArrayElementReferenceOperation or IMemberReferenceOperation { Instance: not null } || IsReference(capture.Value)).ToLookup(capture => capture.Id, capture => capture.Value);
         for (var i = 0; i < count; i++)
@@ -138,7 +138,7 @@ internal sealed class Liveness
         return hasGrown;
     }
 
-    private static void Scan(ControlFlowGraph graph, IOperation operation, ILookup<CaptureId, IOperation> elements, HashSet<object> reads, HashSet<object> kills, HashSet<object> always, List<ISimpleAssignmentOperation> references)
+    private static void Scan(ControlFlowGraph graph, IOperation operation, ILookup<CaptureId, IOperation> elements, HashSet<object> reads, HashSet<object> kills, HashSet<object> always, List<IOperation> references)
     {
         var stack = new Stack<IOperation>();
         var written = new HashSet<object>(SymbolAwareComparer.Instance);
@@ -190,7 +190,10 @@ internal sealed class Liveness
                     stack.Push(receiver);
                     break;
                 case ISimpleAssignmentOperation { IsRef: true } reference:
-                    references.Add(reference);
+                    references.Add(reference.Value);
+                    break;
+                case IArgumentOperation { Parameter.RefKind: RefKind.Ref, Parent: IObjectCreationOperation { Type.IsRefLikeType: true } } kept:
+                    references.Add(kept.Value);
                     break;
                 case IFlowAnonymousFunctionOperation function:
                     CollectNested(graph.GetAnonymousFunctionControlFlowGraph(function), always);
@@ -232,13 +235,13 @@ internal sealed class Liveness
 
     private static bool IsAlias(IOperation reference) => reference is ILocalReferenceOperation { Local.IsRef: true };
 
-    private static HashSet<ISymbol> AliasedBy(List<ISimpleAssignmentOperation> references, ControlFlowGraph graph)
+    private static HashSet<ISymbol> AliasedBy(List<IOperation> references, ControlFlowGraph graph)
     {
         var aliased = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
-        foreach (var assignment in references)
+        foreach (var referenced in references)
         {
-            Add(assignment.Value);
-            if (assignment.Value is not IFlowCaptureReferenceOperation chosen)
+            Add(referenced);
+            if (referenced is not IFlowCaptureReferenceOperation chosen)
                 continue;
             foreach (var capture in graph.Blocks.SelectMany(b => b.Operations).OfType<IFlowCaptureOperation>().Where(c => c.Id.Equals(chosen.Id)))
                 Add(capture.Value);

@@ -85,7 +85,8 @@ internal sealed partial class Evaluator
                 continue;
             var caller = Frame;
             var frame = Ids.Frame(caller, at, member, () => new Frame(constructor, member, body, caller, at));
-            Enter(frame, instance, InParameterOrder(constructor, arguments), ImmutableArray<IArgumentOperation>.Empty, keepsLocation: false);
+            var places = member is IFieldSymbol { RefKind: not RefKind.None } && at is IObjectCreationOperation creation ? creation.Arguments : [];
+            Enter(frame, instance, InParameterOrder(constructor, arguments), places, keepsLocation: false);
         }
 
         bool HoldsCopies(ISymbol member)
