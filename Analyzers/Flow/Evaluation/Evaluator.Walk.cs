@@ -115,7 +115,7 @@ internal sealed partial class Evaluator
                 variable => new UnknownValue(Ids.Of(walk.Frame, variable, block, "joined")),
                 walk.Frame.Body.IsLoopHead(block) ? variable => walk.Frame.Body.IsSteady(block, variable) : null,
                 variable => walk.Frame.Body.LimitOf(block, variable),
-                new Turns(number => Cycles.Of(walk.Frame.Graph.OriginalOperation.Syntax, number)))
+                new Turns(number => Cycles.Of(walk.Frame.Graph.OriginalOperation, number)))
             {
                 TakesSamples = _takesSamples,
                 DistinctDuties = OnlyBorrows ? 0 : Context.Options.MaxStates / 10,
@@ -186,6 +186,8 @@ internal sealed partial class Evaluator
             FlushThrows(block);
             if (states.Count == 0)
                 return;
+            if (walk.Frame.Caller is null && block.Operations[i].Kind == OperationKind.YieldReturn)
+                NoteAbandoned(block, states);
         }
 
         if (walk.Frame.Body.IsCompiledOut(block.BranchValue))
@@ -194,6 +196,31 @@ internal sealed partial class Evaluator
             Branch(walk, block, condition, states);
         else
             FollowUnconditional(walk, block, states);
+    }
+
+    /// <summary>A consumer that stops at the yield runs the finally blocks around it. What they do to a copy that it was given, they do a second time; nothing else is said of that way.</summary>
+    private void NoteAbandoned(BasicBlock block, List<State> states)
+    {
+        var finallies = new List<ControlFlowRegion>();
+        for (var region = block.EnclosingRegion; region.EnclosingRegion is { } outer; region = outer)
+        {
+            if (region.Kind == ControlFlowRegionKind.Try && outer.Kind == ControlFlowRegionKind.TryAndFinally)
+                finallies.Add(outer.NestedRegions[1]);
+        }
+
+        if (!finallies.Exists(Frame.Body.IsHandWritten))
+            return;
+        var verdict = Verdict;
+        var abandoned = Verdict = new Verdict();
+        finallies.Aggregate(states.ConvertAll(state => state.Clone()), (left, region) => RunRegion(region, left));
+        Verdict = verdict;
+        foreach (var (site, record) in abandoned.Records)
+        {
+            foreach (var again in record.ReportedTwice.Values)
+                Verdict.Note(Verdict.Of(site).ReportedTwice, again.Place, again.Path, again.Portion, again.Note);
+            foreach (var again in record.ReleasedTwice.Values)
+                Verdict.Note(Verdict.Of(site).ReleasedTwice, again.Place, again.Path, again.Portion, again.Note);
+        }
     }
 
     /// <summary>Every way through code that is not there leads to the same; a <c>throw</c> in it leads nowhere.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Generic;
+using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -8,6 +9,9 @@ namespace MemTrace.Analyzers.Flow;
 /// <param name="cycleOf">Of how many turns the cycle is that code tells by the number.</param>
 internal sealed class Turns(System.Func<ISymbol, long?> cycleOf)
 {
+    /// <summary>Longer cycles would keep too many states apart: of these it is only known whether one is just complete.</summary>
+    private const int Longest = 12;
+
     private readonly Dictionary<ISymbol, long?> _cycles = new(SymbolEqualityComparer.Default);
 
     /// <summary>What is known of the number's turn, to be learned of the one that stands for any; null where that is nothing.</summary>
@@ -20,6 +24,14 @@ internal sealed class Turns(System.Func<ISymbol, long?> cycleOf)
         if (cycle is not { } length)
             return null;
         var turn = new TermValue(TermKind.Operator, BinaryOperatorKind.Remainder, any, new ConstantValue(length));
+        // Code that counts first and asks then has found out by itself.
+        var isComplete = number is ConstantValue { Content: long count } ? (length > Longest ? count % length == 0 : null)
+            : Assumptions.Decide(state, Assumptions.EqualTerm(new TermValue(TermKind.Operator, BinaryOperatorKind.Remainder, number, turn[1]), Value.Zero));
+        if (isComplete is { } isZero)
+            return (turn, isZero ? Fact.Nothing with { Exactly = Value.Zero, Minimum = 0, Maximum = 0 } : Fact.Nothing with { Excluded = ImmutableArray.Create<Value>(Value.Zero) });
+        if (length > Longest)
+            return null;
+
         var (origin, steps) = Value.StepsFrom(number);
         var before = number is ConstantValue { Content: long and >= 0 and var first } ? first
             : origin.Equals(any) && steps > 0 && state.FactOf(turn) is { Minimum: >= 0 and var last } known && known.Maximum == last ? last + steps

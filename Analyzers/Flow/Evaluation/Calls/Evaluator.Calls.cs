@@ -64,9 +64,9 @@ internal sealed partial class Evaluator
         var isFollowed = contract == MemberContract.None && (method.MethodKind == MethodKind.DelegateInvoke || IsFollowed(method, receiver));
         if (!Discharges(contract) && !DisposesOwner(method, receiver) && (!invocation.IsImplicit || MayFailUnseen(invocation, receiver)) && !isFollowed && !IsSafe(invocation, method, receiver, arguments))
         {
-            if (receiver is TermValue { Kind: TermKind.Task } waited && method.Name is "GetResult" or "Wait")
+            if (receiver is TermValue { Kind: TermKind.Task } waited && method.Name is "GetResult" or "Wait" && method.Parameters.All(parameter => parameter.Type.Name != "CancellationToken"))
                 MayFail(waited, invocation);
-            else if (receiver is TermValue { Kind: TermKind.Task } limited && method.Name == "WaitAsync")
+            else if (receiver is TermValue { Kind: TermKind.Task } limited && method.Name is "WaitAsync" or "Wait")
                 MayGiveUp(limited, invocation);
             else
                 MayThrow(invocation, receiver);

@@ -55,11 +55,12 @@ internal sealed partial class Evaluator
     /// <summary>A source that was taken out of an owned field to be completed had no result; who waits for its task gets the one that it is given.</summary>
     private ConstantValue CompleteWaiter(IInvocationOperation call, Value source, Value[] values)
     {
+        var portion = CopiesIn(source).Find(copy => copy.Site.Kind == SiteKind.OwnedField)?.Site.Portion ?? MemoryPortion.All;
         Assumptions.BecomeEmpty(S, source);
         if (call.TargetMethod.Name == "TrySetResult" && !_choices.Either())
             return Value.False;
         if (call.TargetMethod.Name.EndsWith("Result", StringComparison.Ordinal))
-            Move(values.FirstOrDefault(), MemoryPortion.All, call.Syntax.GetLocation());
+            Move(values.FirstOrDefault(), portion, call.Syntax.GetLocation());
         return Value.True;
     }
 

@@ -103,7 +103,7 @@ internal sealed partial class Evaluator
     {
         foreach (var parameter in S.IsDead || !AnyCallMayFail ? ImmutableArray<IParameterSymbol>.Empty : call.TargetMethod.Parameters)
         {
-            if (Context.Compilation.GetTypeByMetadataName(parameter.Type.Name == "CancellationToken" ? "System.OperationCanceledException" : "System.TimeoutException") is { } type && parameter.Type.Name is "CancellationToken" or "TimeSpan")
+            if (Context.Compilation.GetTypeByMetadataName(parameter.Type.Name == "CancellationToken" ? "System.OperationCanceledException" : "System.TimeoutException") is { } type && (parameter.Type.Name == "CancellationToken" || (parameter.Type.Name == "TimeSpan" && call.TargetMethod.Name == "WaitAsync")))
                 _throws.Add((S.Clone(), new Thrown(false, type, call.Syntax, ImmutableArray<ControlFlowRegion>.Empty)));
         }
 

@@ -162,6 +162,10 @@ internal sealed partial class Evaluator
                 return new TermValue(TermKind.Task, null, Unknown(call));
             S = succeeded;
         }
+        else if (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && Assumptions.IsPlain(task) && Choose(Is(TaskStatus.Canceled)))
+        {
+            return new TermValue(TermKind.Task, null, Unknown(call));
+        }
         else
         {
             given = outcome is ConstantValue ? task : Completed(task);

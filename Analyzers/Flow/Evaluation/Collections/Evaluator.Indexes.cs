@@ -60,6 +60,8 @@ internal sealed partial class Evaluator
         if (AdvanceDrain(kind, right, at) is { } isLeft)
             return isLeft;
 
+        right = StoppedBefore(left, right, at);
+
         // An index that an earlier loop has brought to the end, or to the last element.
         if (left.Equals(right) || (right.Equals(Value.OneAbove(left)) && kind == BinaryOperatorKind.LessThan && !Loops.IsInLoop(at.Syntax)))
             return null;

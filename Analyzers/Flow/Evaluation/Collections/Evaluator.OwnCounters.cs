@@ -73,7 +73,7 @@ internal sealed partial class Evaluator
 
         bool IsPosition(string counter)
         {
-            var uses = loop.Parent!.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == counter).ToArray();
+            var uses = (loop.Parent!.Parent as TryStatementSyntax ?? loop.Parent).DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == counter).ToArray();
             var taken = uses.Where(name => loop.Span.Contains(name.Span)).Select(TakenBy).OfType<ElementAccessExpressionSyntax>().ToArray();
             return !taken.Any(IsStored) && (taken.Length > 0 || uses.Any(IsAsked) || uses.Any(name => name.SpanStart > loop.Span.End && IsStartAt(name)));
         }

@@ -1,4 +1,7 @@
+using System.Linq;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
@@ -7,9 +10,17 @@ namespace MemTrace.Analyzers.Flow;
 internal sealed partial class Evaluator
 {
     /// <summary>The index of such a loop, behind it, as a position like any other; any other number as it is.</summary>
-    private Value Stopped(Value index, IOperation at)
+    private Value Stopped(Value index, IOperation at) => LoopAround(at) is null ? AsPosition(index, at) : index;
+
+    /// <summary>A later loop goes up to where such a one has stopped: <c>for (var j = 0; j &lt; split; j++)</c>.</summary>
+    private Value StoppedBefore(Value index, Value bound, IOperation at) =>
+        index is ConstantValue && bound is TermValue { Kind: TermKind.Index } && IsLoopCondition(at) && LoopAround(at) is { } loop && Frame.PlacesLeadingTo(loop).All(place => !place.Ancestors().Any(around => around is CommonForEachStatementSyntax || Loops.ConditionOf(around) is not null))
+            ? AsPosition(bound, at)
+            : bound;
+
+    private Value AsPosition(Value index, IOperation at)
     {
-        if (index is not TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int id, Arguments.Length: 0 } stands || LoopAround(at) is not null ||
+        if (index is not TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int id, Arguments.Length: 0 } stands ||
             S.Object(id) is not IterationObject { IsPart: false, IsDown: false, IsFromPast: false, Width: null, Copies: 0 } iteration || !IsWhole(iteration.Source) ||
             S.Object<CopyObject>(Underlying(iteration.Source)) is null || S.Object<CopyObject>(iteration.Current) is not { } current)
         {

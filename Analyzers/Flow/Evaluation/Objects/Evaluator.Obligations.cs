@@ -97,7 +97,7 @@ internal sealed partial class Evaluator
 
         var record = Verdict.Of(copy.Site);
         NoteFinally(record, copy);
-        if ((copy.Release & ReleaseStates.Released) != 0 && (copy.Release & ReleaseStates.Open) == 0)
+        if ((copy.Release & ReleaseStates.Released) != 0 && (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0)
             Verdict.Note(record.UsedAfterRelease, Where(at, copy.Site), S.Path, portion, string.Empty);
         if (!asNumber)
             NoteMeanwhile(copy);
@@ -238,7 +238,7 @@ internal sealed partial class Evaluator
             copy = copy.With(portion, s => (s & (PortionStates.Pending | PortionStates.Owned)) != 0
                 ? (s & ~(PortionStates.Pending | PortionStates.Owned)) | target | (isPart && copy.IsMany ? s & PortionStates.Pending : PortionStates.None)
                 : s);
-            if (movesRelease && !isPart && (copy.Release & ReleaseStates.Released) != 0 && (copy.Release & ReleaseStates.Open) == 0 && copy.Site.HasReleaseHalf)
+            if (movesRelease && !isPart && (copy.Release & ReleaseStates.Released) != 0 && (copy.Release & (ReleaseStates.Open | ReleaseStates.Owned)) == 0 && copy is { IsImprecise: false, Site.HasReleaseHalf: true })
                 Verdict.Note(record.UsedAfterRelease, Where(at, copy.Site), S.Path, portion, string.Empty);
             if (movesRelease)
             {

@@ -126,14 +126,14 @@ internal sealed partial class Evaluator
 
     private bool IsStruct(Value? value) => S.Object<InstanceObject>(value) is { Type: INamedTypeSymbol { TypeKind: TypeKind.Struct, IsReadOnly: false } };
 
-    /// <summary>A method that writes is called on a copy of a struct that may not be written: one in a readonly field, behind a property or passed by <c>in</c>.</summary>
+    /// <summary>A method that writes is called on a copy of a struct that may not be written: one in a readonly field, behind a property or passed by <c>in</c>. An asynchronous one always is.</summary>
     private Value AsCalled(Value receiver, IOperation instance, IMethodSymbol method, IOperation at)
     {
         var isCopied = instance switch
         {
             IFieldReferenceOperation { Field.IsReadOnly: true } => Frame.Method is { MethodKind: not (MethodKind.Constructor or MethodKind.StaticConstructor) },
-            IPropertyReferenceOperation { Property.ReturnsByRef: false, Arguments.IsEmpty: true } or IParameterReferenceOperation { Parameter.RefKind: RefKind.In } => true,
-            _ => false,
+            IPropertyReferenceOperation { Property.ReturnsByRef: false } or IParameterReferenceOperation { Parameter.RefKind: RefKind.In } => true,
+            _ => method.IsAsync,
         };
         if (!isCopied || instance.Type is not INamedTypeSymbol type || !IsLookedInto(type) || IsMarked(type) || !IsInlined(method) || !ChangesItself(method.OriginalDefinition))
             return receiver;
