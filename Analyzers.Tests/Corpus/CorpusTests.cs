@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Corpus;
 public sealed class CorpusTests
 {
     /// <summary>The display names of all cases.</summary>
-    public static TheoryData<string> Cases => [.. CorpusFile.All.Select(@case => RowOf(@case, @case.DisplayName))];
+    public static TheoryData<string> Cases => [.. CorpusFile.All.Select(@case => new TheoryDataRow<string>(@case.DisplayName) { TestDisplayName = @case.DisplayName }.SlowIf(SlowCases.Include(@case)))];
 
     /// <summary>A finding for each mark, a mark for each finding, and no crash.</summary>
     [Theory]
@@ -20,11 +20,4 @@ public sealed class CorpusTests
 
     [Fact]
     public void SlowCases_AreCasesOfTheCorpus() => Assert.Empty(SlowCases.Names.Except(CorpusFile.All.Select(@case => @case.DisplayName)));
-
-    /// <summary>The row of a theory about the case; that of a slow one bears the trait.</summary>
-    internal static TheoryDataRow<string> RowOf(CorpusCase @case, string? shownAs = null) => new(@case.DisplayName)
-    {
-        TestDisplayName = shownAs,
-        Traits = SlowCases.Names.Contains(@case.DisplayName) ? new() { ["Speed"] = ["Slow"] } : [],
-    };
 }

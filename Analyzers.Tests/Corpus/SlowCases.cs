@@ -6,4 +6,6 @@ internal static class SlowCases
     /// <summary>Their display names.</summary>
     public static IReadOnlySet<string> Names { get; } =
         File.ReadLines(Path.Combine(CorpusFile.Folder, "Slow.txt")).Where(line => !line.StartsWith("//", StringComparison.Ordinal)).ToHashSet(StringComparer.Ordinal);
+
+    public static bool Include(CorpusCase @case) => Names.Contains(@case.DisplayName);
 }

@@ -12,10 +12,13 @@ public sealed class ProofTests
     private const int ProgramsPerGrammar = 40;
 
     /// <summary>The first seed of each test.</summary>
-    public static TheoryData<int> FirstSeeds => [.. Enumerable.Range(0, 20).Select(i => 1 + (i * ProgramsPerTest))];
+    public static TheoryData<int> FirstSeeds => [.. Hundreds(20)];
 
     /// <summary>The first seed of each test of the wider grammar.</summary>
-    public static TheoryData<int> FirstWideSeeds => [.. Enumerable.Range(0, 3).Select(i => 1 + (i * ProgramsPerTest))];
+    public static TheoryData<int> FirstWideSeeds => SlowRows.AfterFirst(1, Hundreds(3));
+
+    /// <summary>The first seed of each test of chains, and of divided lists.</summary>
+    public static TheoryData<int> FirstListSeeds => SlowRows.AfterFirst(1, Hundreds(2));
 
     public static TheoryData<string> Grammars => [.. Grammar.Names];
 
@@ -28,13 +31,11 @@ public sealed class ProofTests
     public Task ProgramsOfTheWiderGrammar_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ProgramGenerator.GenerateWide);
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(1 + ProgramsPerTest)]
+    [MemberData(nameof(FirstListSeeds))]
     public Task ChainsOfCollectionsAndQueries_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, ChainGenerator.Generate);
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(1 + ProgramsPerTest)]
+    [MemberData(nameof(FirstListSeeds))]
     public Task ListsThatAreDivided_AnalyzedAndRun_Agree(int firstSeed) => AgreeAsync(firstSeed, PartGenerator.Generate);
 
     [Theory]
@@ -129,6 +130,8 @@ public sealed class ProofTests
         Assert.Equal("MT1002", Assert.Single(judgement.Findings).Id);
         Assert.Empty(judgement.Disagreements);
     }
+
+    private static IEnumerable<int> Hundreds(int count) => Enumerable.Range(0, count).Select(i => 1 + (i * ProgramsPerTest));
 
     private static async Task AgreeAsync(int firstSeed, Func<int, ProofProgram> generate, int count = ProgramsPerTest)
     {

@@ -12,7 +12,7 @@ public sealed class BrokenProgramTests
     private const int PrefixStride = 193;
     private const int TokenStride = 31;
 
-    private static readonly CorpusCase[] Cases = [.. AnyCode.Corpus.Where(@case => AnyCode.IsThorough || (@case.Number % CaseStride == 0 && !SlowCases.Names.Contains(@case.DisplayName)))];
+    private static readonly CorpusCase[] Cases = [.. AnyCode.Corpus.Where(@case => AnyCode.IsThorough || (@case.Number % CaseStride == 0 && !SlowCases.Include(@case)))];
 
     [Fact]
     public async Task Prefixes_OfPrograms_CrashNothing()

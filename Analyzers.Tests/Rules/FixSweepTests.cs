@@ -6,7 +6,8 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>What is offered for the findings of the corpus, a sample of its cases: programs that no fix was written for.</summary>
 public sealed class FixSweepTests
 {
-    public static TheoryData<string> Cases => [.. FixSweep.Sample().Select(item => CorpusTests.RowOf(item))];
+    /// <summary>Of all areas alike, the slow programs last.</summary>
+    public static TheoryData<string> Cases => SlowRows.AfterFirst(200, FixSweep.Sample().OrderBy(SlowCases.Include).ThenBy(item => item.Number % 1009).Select(item => item.DisplayName));
 
     [Theory]
     [MemberData(nameof(Cases))]

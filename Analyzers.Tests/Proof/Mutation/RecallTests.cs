@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Tests.Proof.Mutation;
 public sealed class RecallTests
 {
     private const int CaseStride = 23;
+    private const int Parts = 4;
+
+    public static TheoryData<int> PartsOfTheSample => SlowRows.AfterFirst(1, Enumerable.Range(0, Parts));
 
     [Fact]
     public async Task Mutants_OfGeneratedPrograms_AreFoundWhereARunIsWrong()
@@ -21,12 +24,13 @@ public sealed class RecallTests
         Assert.True(recall.Missed.Count == 0, string.Concat(recall.Missed.Select(Listing.Of)));
     }
 
-    [Fact]
-    public async Task Mutants_OfCorpusPrograms_AreFoundWhereTheyAreWrongByConstruction()
+    [Theory]
+    [MemberData(nameof(PartsOfTheSample))]
+    public async Task Mutants_OfCorpusPrograms_AreFoundWhereTheyAreWrongByConstruction(int part)
     {
         var recall = new ConstructedRecall();
 
-        foreach (var one in CorpusFile.All.Where(one => one.Expected.Count == 0 && one.Directives.Known is null && one.Number % CaseStride == 0))
+        foreach (var one in CorpusFile.All.Where(one => one.Expected.Count == 0 && one.Directives.Known is null && one.Number % (CaseStride * Parts) == CaseStride * part))
             await recall.AddAsync(one, TestContext.Current.CancellationToken);
 
         Assert.True(recall.Wrong > 30, recall.ToString());
