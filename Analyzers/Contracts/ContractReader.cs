@@ -221,8 +221,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
     {
         foreach (var attribute in parameter.GetAttributes())
         {
-            if (attribute is { AttributeClass: { Name: "NotNullWhenAttribute", ContainingNamespace: { Name: "CodeAnalysis", ContainingNamespace.Name: "Diagnostics" } }, ConstructorArguments: [{ Value: bool value }] })
-                return value;
+            if (attribute is { AttributeClass: { Name: "NotNullWhenAttribute" or "MaybeNullWhenAttribute", ContainingNamespace: { Name: "CodeAnalysis", ContainingNamespace.Name: "Diagnostics" } }, ConstructorArguments: [{ Value: bool value }] })
+                return value == (attribute.AttributeClass.Name == "NotNullWhenAttribute");
         }
 
         if (parameter.ContainingSymbol is not IMethodSymbol { ReturnType.SpecialType: SpecialType.System_Boolean } method)

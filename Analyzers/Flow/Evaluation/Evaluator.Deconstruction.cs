@@ -84,7 +84,12 @@ internal sealed partial class Evaluator
             return FollowDeconstruct(value, method, offset, at);
         Use(value, at);
         if (contract == MemberContract.None)
-            return null;
+        {
+            return S.Object<CopyObject>(value) is { Site.Type: var wrapped } && SymbolEqualityComparer.Default.Equals(Context.Shapes.WrappedIn(method.ContainingType), wrapped)
+                ? new TermValue(TermKind.Tuple, null, [.. parameters.Select((part, i) => SymbolEqualityComparer.Default.Equals(part.Type, wrapped) ? value : Borrow(part.Type, null, places[i], at))])
+                : null;
+        }
+
         if (contract.ReportsReceiver is { } reports)
             Report(value, reports.Portion, at);
         return new TermValue(TermKind.Tuple, null, parameters.Select((parameter, i) => contract.Parameter(parameter.Ordinal).Tracks is { } tracks

@@ -67,7 +67,7 @@ internal sealed partial class Evaluator
                 // A filter that does not hold passes it on at its end.
                 if (catches == true)
                     return;
-                thrown = thrown with { OtherThan = thrown.OtherThan.Add(handler.ExceptionType!) };
+                thrown = thrown.Tested(handler.ExceptionType!, outcome: false);
             }
         }
         else if (group.Kind == ControlFlowRegionKind.TryAndFinally)
@@ -156,8 +156,13 @@ internal sealed partial class Evaluator
 
         var exception = Unknown(caught);
         MarkNotNull(exception);
-        if (S.InFlight?.Type is { } type)
-            S.Learn(new TermValue(TermKind.IsType, type, exception), Fact.Nothing with { Truth = true });
+        if (S.InFlight is not { } thrown)
+            return exception;
+        S.InFlight = thrown with { CaughtAs = exception };
+        if (thrown.Type is { } type)
+            S.Learn(new TermValue(TermKind.IsType, type, exception), true);
+        foreach (var other in thrown.OtherThan)
+            S.Learn(new TermValue(TermKind.IsType, other, exception), false);
         return exception;
     }
 

@@ -147,7 +147,7 @@ internal sealed partial class Evaluator
         if (contract.Owns is null && AnyCallMayFail && MayRefuse(property))
             MayThrow(at);
 
-        if (contract.Owns is { } owns && !IsOwnField(property))
+        if (contract.Owns is { } owns && !IsOwnField(property) && !IsStillStored(instance, property))
         {
             // The setter may discharge what the property held before, or leave that to whoever took it out.
             foreach (var old in CopiesIn(S.Get(Variable.Of(instance, property))))
@@ -173,8 +173,7 @@ internal sealed partial class Evaluator
 
     /// <summary>To its own type, and to those that derive from it, an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
-        property.BackingField is not null && property is { IsVirtual: false, IsOverride: false } && (property.SetMethod is not { } setter || !HasBody(setter)) &&
-        new[] { Frame.Root, Frame }.Any(code => code.Owner.ContainingType is { } type && IsOwn(property, type));
+        IsOnlyStored(property) && new[] { Frame.Root, Frame }.Any(code => code.Owner.ContainingType is { } type && IsOwn(property, type));
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>

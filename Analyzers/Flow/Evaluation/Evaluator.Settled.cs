@@ -1,3 +1,4 @@
+using System;
 using System.Diagnostics.CodeAnalysis;
 using System.Linq;
 using Microsoft.CodeAnalysis;
@@ -85,6 +86,17 @@ internal sealed partial class Evaluator
         S.Learn(AsFound(task, completed), true);
         if (PropertyOf(type, HasSucceededName) is { } succeeded)
             S.Learn(AsFound(task, succeeded), true);
+    }
+
+    /// <summary>Runs what comes after the end of a task, and finds it complete; the code here does not.</summary>
+    private Value? AsComplete(Value task, ITypeSymbol? type, Func<Value?> run)
+    {
+        if (!IsAskable(task) || PropertyOf(type, IsCompletedName) is not { } completed || AsFound(task, completed) is var isComplete && S.FactOf(isComplete).Truth == true)
+            return run();
+        S.Learn(isComplete, true);
+        var result = run();
+        S.Forget(isComplete.Equals);
+        return result;
     }
 
     /// <summary>Calls after which a token or task has come to its end, <c>source.Cancel()</c>, <c>task.Wait()</c>, or that tell whether it has, <c>task.Wait(100)</c>.</summary>

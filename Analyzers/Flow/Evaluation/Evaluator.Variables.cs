@@ -358,8 +358,10 @@ internal sealed partial class Evaluator
     {
         if (!SetPlace(S.Get(variable), value, at))
             S.Set(variable, value);
-        if (_hasStarted && variable.Owner is ILocalSymbol local)
-            S.Remove(new Variable(StillRunning, local));
+        if (!_hasStarted || variable.Owner is not ILocalSymbol local)
+            return;
+        S.Remove(new Variable(StillRunning, local));
+        WriteShared(local, at);
     }
 
     /// <summary>Stores where a <c>ref</c> leads to; false where the value is none.</summary>

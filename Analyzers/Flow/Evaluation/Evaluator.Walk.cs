@@ -210,16 +210,11 @@ internal sealed partial class Evaluator
 
         if (!finallies.Exists(Frame.Body.IsHandWritten))
             return;
-        var verdict = Verdict;
-        var abandoned = Verdict = new Verdict();
-        finallies.Aggregate(states.ConvertAll(state => state.Clone()), (left, region) => RunRegion(region, left));
-        Verdict = verdict;
+        var abandoned = Try(() => finallies.Aggregate(states.ConvertAll(state => state.Clone()), (left, region) => RunRegion(region, left)));
         foreach (var (site, record) in abandoned.Records)
         {
-            foreach (var again in record.ReportedTwice.Values)
-                Verdict.Note(Verdict.Of(site).ReportedTwice, again.Place, again.Path, again.Portion, again.Note);
-            foreach (var again in record.ReleasedTwice.Values)
-                Verdict.Note(Verdict.Of(site).ReleasedTwice, again.Place, again.Path, again.Portion, again.Note);
+            Verdict.NoteAll(Verdict.Of(site).ReportedTwice, record.ReportedTwice);
+            Verdict.NoteAll(Verdict.Of(site).ReleasedTwice, record.ReleasedTwice);
         }
     }
 
@@ -335,7 +330,7 @@ internal sealed partial class Evaluator
                 EndOfHandler(walk, from, state);
                 return;
             case ControlFlowBranchSemantics.Rethrow:
-                Raise(state, from.EnclosingRegion, new Thrown(true, state.InFlight?.Type, Syntax(from), ImmutableArray<ControlFlowRegion>.Empty));
+                Raise(state, from.EnclosingRegion, new Thrown(true, state.InFlight?.Type, Syntax(from), []) { OtherThan = state.InFlight?.OtherThan ?? [] });
                 return;
             case ControlFlowBranchSemantics.Throw:
                 Raise(state, from.EnclosingRegion, new Thrown(true, null, Syntax(from), ImmutableArray<ControlFlowRegion>.Empty));
@@ -364,15 +359,7 @@ internal sealed partial class Evaluator
     /// </summary>
     private bool IsHandedOutLast(Frame frame, ControlFlowBranch branch) =>
         branch.Semantics == ControlFlowBranchSemantics.Return && frame is { Caller: null, Method: { } method } && branch.FinallyRegions.Any(frame.Body.IsHandWritten) &&
-        ((!IsPrivate(method) && RootContract(frame).Tracks is null) || branch.FinallyRegions.Any(region => MayFail(frame.Graph, region)));
-
-    /// <summary>One that has a marked call and no <c>throw</c> does not count: what that does to the result shows at the call.</summary>
-    private bool MayFail(ControlFlowGraph graph, ControlFlowRegion region)
-    {
-        var blocks = graph.Blocks.Skip(region.FirstBlockOrdinal).Take(region.LastBlockOrdinal - region.FirstBlockOrdinal + 1).ToArray();
-        var calls = blocks.SelectMany(block => block.Operations).SelectMany(step => step.Descendants()).OfType<IInvocationOperation>().Where(call => !call.IsImplicit).ToArray();
-        return blocks.Any(block => block.FallThroughSuccessor?.Semantics == ControlFlowBranchSemantics.Throw) || (calls.Length > 0 && !calls.Any(call => Discharges(Contracts.For(call.TargetMethod))));
-    }
+        ((!IsPrivate(method) && RootContract(frame).Tracks is null) || branch.FinallyRegions.Any(region => frame.Body.MayFail(region, called => Discharges(Contracts.For(called)))));
 
     /// <summary>A struct that is declared in a loop is another one in each round, also where it is filled field by field; nobody else has been given a new variable.</summary>
     private static void ForgetLeft(Frame frame, ControlFlowBranch branch, State state)

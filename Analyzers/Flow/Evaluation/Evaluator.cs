@@ -68,6 +68,34 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         return results.Count > 1 ? [.. results.Distinct()] : results;
     }
 
+    /// <summary>A trial: what it finds and what it throws does not count.</summary>
+    /// <returns>What it has found.</returns>
+    private Verdict Try(Action trial)
+    {
+        var (verdict, throws, found) = (Verdict, _throws, new Verdict());
+        (Verdict, _throws) = (found, []);
+        trial();
+        (Verdict, _throws) = (verdict, throws);
+        return found;
+    }
+
+    /// <summary>Whether a trial from the current state says yes in one of its outcomes; the state stays as it is.</summary>
+    private bool MayHappen(Func<bool> trial) => Outcomes(() => Value.Boolean(trial())).Contains(Value.True);
+
+    /// <summary>What a trial from the current state gives, in all of its outcomes; the state stays as it is.</summary>
+    private List<Value> Outcomes(Func<Value> trial)
+    {
+        var values = new List<Value>();
+        Try(() => values.AddRange(Explore(S, () =>
+        {
+            var mark = _held;
+            var value = trial();
+            Drop(mark);
+            return value;
+        }).Select(outcome => outcome.Value)));
+        return values;
+    }
+
     /// <summary>Runs an evaluation of our own, with all its outcomes, from the current state.</summary>
     private List<(State State, Value Value)> Explore(State from, Func<Value> evaluate)
     {
@@ -375,7 +403,9 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
     private bool IsFilledByFields(Variable variable, ITypeSymbol type) =>
         variable.Owner is ILocalSymbol { IsRef: false } local && IsLookedInto(type) && !IsMarked((INamedTypeSymbol)type) && SymbolEqualityComparer.Default.Equals(local.ContainingSymbol, Frame.Method);
 
+    /// <summary>Where something is done to each of many copies, those that are null are none of them.</summary>
     private Value IsNull(Value value) =>
+        _everyElement && S.Object<CopyObject>(value) is { IsMany: true, IsBorrowed: false } ? Value.False :
         Assumptions.DecideNull(S, value) is { } known ? Value.Boolean(known) : new TermValue(TermKind.IsNull, null, value);
 
     private Value IsNullOrEmpty(Value text) => Or(IsNull(text), Equality(text, Assumptions.EmptyText));

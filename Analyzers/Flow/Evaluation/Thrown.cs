@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 
@@ -16,8 +17,16 @@ internal sealed record Thrown(bool IsExplicit, ITypeSymbol? Type, SyntaxNode Sou
     /// <summary>The types of the handlers that have not taken it: it is of none of them, nor of one derived from them.</summary>
     public ImmutableArray<ITypeSymbol> OtherThan { get; init; } = ImmutableArray<ITypeSymbol>.Empty;
 
+    /// <summary>What stands for it in the handler that has it: what a test finds out about the type of that holds where it goes on.</summary>
+    public Value? CaughtAs { get; init; }
+
     /// <summary>It has ended a task that had a copy to discharge.</summary>
     public bool LeavesUndone { get; init; }
+
+    /// <summary>It was found to be of the type, or not to be.</summary>
+    public Thrown Tested(ITypeSymbol type, bool outcome) =>
+        outcome ? Type?.SelfAndBases().Contains(type, SymbolEqualityComparer.Default) == true || type.TypeKind != TypeKind.Class ? this : this with { Type = type }
+        : OtherThan.Contains(type, SymbolEqualityComparer.Default) ? this : this with { OtherThan = OtherThan.Add(type) };
 
     public bool Equals(Thrown? other) =>
         other is not null && other.IsExplicit == IsExplicit && other.IsCaught == IsCaught && SymbolEqualityComparer.Default.Equals(other.Type, Type) &&

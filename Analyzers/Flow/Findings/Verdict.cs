@@ -197,6 +197,12 @@ internal sealed class Verdict
             events[place.Location] = known with { Place = Place.Earlier(known.Place, place), Portion = known.Portion | portion };
     }
 
+    public static void NoteAll(Dictionary<Location, Event> events, Dictionary<Location, Event> more)
+    {
+        foreach (var happened in more.Values)
+            Note(events, happened.Place, happened.Path, happened.Portion, happened.Note);
+    }
+
     public void Lose(AcquisitionSite site, Loss loss)
     {
         var losses = Of(site).Losses;

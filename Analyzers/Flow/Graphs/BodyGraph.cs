@@ -1,4 +1,5 @@
 using System;
+using System.Collections.Concurrent;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
@@ -20,7 +21,8 @@ internal sealed class BodyGraph
     private readonly Lazy<bool[]> _endsProcess;
     private readonly bool[] _neverLeaves;
     private readonly Lazy<bool[]> _neverReturns;
-    private readonly Dictionary<ControlFlowRegion, bool> _handWritten = new();
+    private readonly ConcurrentDictionary<ControlFlowRegion, bool> _handWritten = new(concurrencyLevel: 1, capacity: 1);
+    private readonly ConcurrentDictionary<ControlFlowRegion, bool> _failing = new(concurrencyLevel: 1, capacity: 1);
     private readonly Lazy<VariableUses> _uses;
     private readonly Lazy<ImmutableArray<YieldPoint>> _yields;
     private readonly Lazy<HashSet<ISymbol>> _callees;
@@ -122,6 +124,9 @@ internal sealed class BodyGraph
     /// <summary>It computes an argument of a call that the compiler leaves out.</summary>
     public bool IsCompiledOut(IOperation? operation) => _compiledOut.Length > 0 && operation is not null && _compiledOut.Any(call => call.Contains(operation.Syntax.Span));
 
+    /// <summary>The body has a finally that somebody wrote.</summary>
+    public bool HasFinally => Graph.Blocks.Any(block => ObserversOf(block).Contains(Graph.Blocks.Length - 1));
+
     public bool HasLoop => _isLoopHead.Contains(true);
 
     /// <summary>A few branches, or one expression, and no loop: little to follow.</summary>
@@ -156,21 +161,8 @@ internal sealed class BodyGraph
     public bool IsLoopHead(int block) => _isLoopHead[block];
 
     /// <summary>Whether somebody wrote the finally block; else it comes from <c>using</c>, <c>lock</c> or <c>foreach</c>.</summary>
-    public bool IsHandWritten(ControlFlowRegion region)
-    {
-        lock (_handWritten)
-        {
-            if (!_handWritten.TryGetValue(region, out var result))
-            {
-                result = BlocksIn(region)
-                    .SelectMany(OperationsOf)
-                    .Any(o => o.DescendantsAndSelf().Any(d => !d.IsImplicit && d is not ILocalReferenceOperation and not IFlowCaptureReferenceOperation));
-                _handWritten[region] = result;
-            }
-
-            return result;
-        }
-    }
+    public bool IsHandWritten(ControlFlowRegion region) => _handWritten.TryGetValue(region, out var known) ? known : _handWritten[region] =
+        BlocksIn(region).SelectMany(OperationsOf).SelectMany(o => o.DescendantsAndSelf()).Any(d => !d.IsImplicit && d is not ILocalReferenceOperation and not IFlowCaptureReferenceOperation);
 
     /// <summary>What the block runs: its operations and the value that it branches on or returns.</summary>
     public static IEnumerable<IOperation> OperationsOf(BasicBlock block) =>
@@ -214,6 +206,13 @@ internal sealed class BodyGraph
             .OfType<IInvocationOperation>()
             .Where(i => contracts.For(i.TargetMethod) is { Bytes: null } and ({ Reports: true } or { Releases: true }))
             .Any(i => i.Syntax.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == local.Name || name.Meant.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(meant => meant.Identifier.ValueText == local.Name)));
+
+    /// <summary>The region has a <c>throw</c>, or calls. One that discharges something and has no <c>throw</c> does not count: what that does shows at its call.</summary>
+    public bool MayFail(ControlFlowRegion region, Func<IMethodSymbol, bool> discharges) => _failing.GetOrAdd(region, _ =>
+    {
+        var calls = BlocksIn(region).SelectMany(block => block.Operations).SelectMany(step => step.Descendants()).OfType<IInvocationOperation>().Where(call => !call.IsImplicit).ToArray();
+        return BlocksIn(region).Any(block => block.FallThroughSuccessor?.Semantics == ControlFlowBranchSemantics.Throw) || (calls.Length > 0 && !calls.Any(call => discharges(call.TargetMethod)));
+    });
 
     /// <summary>There is a loop in the region.</summary>
     public bool Repeats(ControlFlowRegion region) =>

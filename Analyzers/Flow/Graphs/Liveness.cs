@@ -177,11 +177,8 @@ internal sealed class Liveness
                 case IPatternOperation when ((current as IDeclarationPatternOperation)?.DeclaredSymbol ?? (current as IRecursivePatternOperation)?.DeclaredSymbol) is { } declared:
                     written.Add(declared);
                     break;
-                case IFieldReferenceOperation field:
-                    reads.Add(field.Field.OriginalDefinition);
-                    break;
-                case IPropertyReferenceOperation property:
-                    reads.Add(property.Property.OriginalDefinition);
+                case IMemberReferenceOperation { Member: not IMethodSymbol and var member }:
+                    reads.Add(member.OriginalDefinition);
                     break;
                 case IInvocationOperation { TargetMethod.DeclaredAccessibility: Accessibility.Private } call:
                     reads.Add(call.TargetMethod.OriginalDefinition);

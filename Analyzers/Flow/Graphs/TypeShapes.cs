@@ -129,10 +129,15 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
     {
         var members = type.SelfAndBases().SelectMany(part => part.GetMembers()).Where(member => member is IFieldSymbol or IPropertySymbol { IsIndexer: false } && !member.IsStatic).ToArray();
         return !members.Any(member => contracts.For(member) != MemberContract.None) &&
-               members.Where(member => member.DeclaredAccessibility != Accessibility.Private).Select(member => Of(member.HeldType())).Where(shape => shape.HasCopies).ToArray() is [{ Kind: ShapeKind.Copy } only]
+               members.Where(member => member.DeclaredAccessibility != Accessibility.Private).Where(member => Of(member.HeldType()).HasCopies).OrderBy(member => member.Name.Length).ToArray() is [var first, ..] shown &&
+               Of(first.HeldType()) is { Kind: ShapeKind.Copy } only && shown.Skip(1).All(other => other.Name == first.Name + "OrDefault" || other.Name == first.Name + "OrNull")
             ? only.Type
             : null;
     }
+
+    /// <summary>The wrapper stores a copy that is never null, whatever else it says: <c>class Page { public Batch Entries { get; init; } public bool HasMore { get; init; } }</c>.</summary>
+    public static bool AlwaysHas(ITypeSymbol wrapper, ITypeSymbol copy) => wrapper.OriginalDefinition.GetMembers().Any(member =>
+        member is { IsStatic: false, DeclaredAccessibility: not Accessibility.Private, Field.Type: { NullableAnnotation: NullableAnnotation.NotAnnotated, IsReferenceType: true } held } && SymbolEqualityComparer.Default.Equals(held, copy));
 
     private static Shape Empty(ITypeSymbol type) => new(ShapeKind.None, type, null, ImmutableArray<(string, Shape)>.Empty);
 
@@ -181,7 +186,7 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
             return OfParts(type, named.TypeArguments.Select((item, i) => ("Item" + (i + 1), item)), depth);
         if (IsHolder(named))
             return Around(ShapeKind.Collection, type, Find(ElementOf(named)!, depth + 1));
-        if ((SequenceElement(named) ?? (plain is null || IsSystem(named) ? null : EnumerationOf(named).Current?.Type)) is { } element && !(plain is not null && IsOwner(named)))
+        if ((SequenceElement(named) ?? (IsSystem(named) || (plain is null && IsOwner(named)) ? null : EnumerationOf(named).Current?.Type)) is { } element && !(plain is not null && IsOwner(named)))
         {
             var inner = element is INamedTypeSymbol { MetadataName: "KeyValuePair`2" } pair ? InPair(pair, depth + 1) : Find(element, depth + 1);
             return Around(IsLazy(named) ? ShapeKind.Sequence : ShapeKind.Collection, type, inner);
@@ -250,10 +255,10 @@ internal sealed partial class TypeShapes(MemoryContracts contracts, bool isRelea
     private static bool IsLazy(INamedTypeSymbol type) =>
         type.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_IEnumerable_T ||
         type.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "IQueryable`1" or "ParallelQuery`1" or "ConfiguredCancelableAsyncEnumerable`1" || IsEnumerator(type) ||
-        (type.TypeKind == TypeKind.Interface && type.AllInterfaces.Any(parent => parent.MetadataName == "IAsyncEnumerable`1"));
+        (type.AllInterfaces.Any(parent => parent.MetadataName == "IAsyncEnumerable`1") && !type.AllInterfaces.Any(parent => parent.MetadataName is "ICollection`1" or "IReadOnlyCollection`1"));
 
-    /// <summary>An enumerator that is known by its interface alone.</summary>
-    public static bool IsEnumerator(ITypeSymbol type) => type.TypeKind == TypeKind.Interface && type.SelfAndBases().Any(part => part.MetadataName is "IEnumerator`1" or "IAsyncEnumerator`1");
+    /// <summary>An enumerator that is known by its interface alone, or is somebody's own and nothing else.</summary>
+    public static bool IsEnumerator(ITypeSymbol type) => (type.TypeKind == TypeKind.Interface || (!IsSystem(type) && EnumerationOf(type).Start is null)) && type.SelfAndBases().Any(part => part.MetadataName is "IEnumerator`1" or "IAsyncEnumerator`1");
 
     /// <summary>What the slots of an inline array hold, and how many there are.</summary>
     public static (ITypeSymbol Element, long Length)? InlineArray(ITypeSymbol? type) =>

@@ -117,6 +117,8 @@ internal static partial class Assumptions
             case TermValue { Kind: TermKind.IsType } isType:
                 if (outcome)
                     AssumeNull(state, isType[0], false);
+                if (isType[0].Equals(state.InFlight?.CaughtAs))
+                    state.InFlight = state.InFlight!.Tested((ITypeSymbol)isType.Data!, outcome);
                 state.Learn(condition, outcome);
                 break;
             case TermValue { Kind: TermKind.Equal } equal:
@@ -316,6 +318,10 @@ internal static partial class Assumptions
             BecomeNull(state, other);
             return;
         }
+
+        // `page == Page.Empty`: what a type keeps for good nobody has copied.
+        if (outcome && equal.Arguments.Any(side => state.Object<CopyObject>(side) is { IsBorrowed: true, Site.Symbol: IFieldSymbol { IsStatic: true, IsReadOnly: true } or IPropertySymbol { IsStatic: true, SetMethod: null } }))
+            WaiveAll(state, equal.Arguments.Where(side => state.Object<CopyObject>(side) is { IsBorrowed: false, IsMany: false }), []);
 
         if (right is ConstantValue constant)
         {

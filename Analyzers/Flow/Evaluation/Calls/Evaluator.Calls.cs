@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -313,25 +314,12 @@ internal sealed partial class Evaluator
 
         if (!contract.ReleasesReceiver && (!contract.SharesReceiver || contract.ChangesReceiver) && receiver is not null)
             Use(receiver, at);
+        ShowToOthers(receiver, arguments);
         foreach (var argument in arguments)
         {
             var part = contract.Parameter(argument.Ordinal);
             var number = part is { Reports: null, Releases: false } ? null : NumberIn(argument.Value, method.Parameters[Math.Min(argument.Ordinal, method.Parameters.Length - 1)].Type, at);
-            if (part.Reports is { } reports && Holds(reports))
-            {
-                if (number is not null)
-                    ReportAmount(number, reports.Portion, argument.Operation);
-                else
-                    Report(Enumerated(argument.Value, at), reports.Portion, at);
-            }
-
-            if (part.Releases)
-            {
-                if (number is not null)
-                    ReleaseAmount(number, argument.Operation);
-                else if (!LeavesElements(method, argument.Value))
-                    Release(argument.Value, at);
-            }
+            Discharge(part.Reports, part.Releases, number, argument.Operation, argument.Value, isReceiver: false);
 
             if (part.Owns is { } owns && Holds(owns) && !KeepInBase(method, receiver, argument, at))
                 Move(Enumerated(argument.Value, at), owns.Portion, location);
@@ -345,18 +333,7 @@ internal sealed partial class Evaluator
             ForgetMembersOf(receiver);
         // The receiver of an extension block may be a number of bytes.
         var bytes = receiver is not null && ExtensionBlocks.Receiver(method) is { } extended && contract is { ReportsReceiver: not null } or { ReleasesReceiver: true } ? NumberIn(receiver, extended.Type, at) : null;
-        if (contract.ReportsReceiver is { } reportsReceiver && Holds(reportsReceiver))
-        {
-            if (bytes is not null)
-                ReportAmount(bytes, reportsReceiver.Portion, at);
-            else
-                Report(receiver, reportsReceiver.Portion, at);
-        }
-
-        if (contract.ReleasesReceiver && bytes is not null)
-            ReleaseAmount(bytes, at);
-        else if (contract.ReleasesReceiver && !LeavesElements(method, receiver))
-            Release(receiver, at);
+        Discharge(contract.ReportsReceiver, contract.ReleasesReceiver, bytes, at, receiver, isReceiver: true);
         // An extension block may take its receiver over.
         if (contract.Owns is { } ownsReceiver && receiver is not null && ExtensionBlocks.Receiver(method) is not null && Holds(ownsReceiver))
             Move(Enumerated(receiver, at), ownsReceiver.Portion, location);
@@ -377,6 +354,23 @@ internal sealed partial class Evaluator
         }
 
         return ResultOf(method, contract, at, receiver, arguments, returnType, returned);
+
+        // As a number where it is one, else as the copies in it.
+        void Discharge(PortionContract? reports, bool releases, Value? number, IOperation written, Value? copies, bool isReceiver)
+        {
+            if (reports is { } report && Holds(report))
+            {
+                if (number is not null)
+                    ReportAmount(number, report.Portion, written);
+                else
+                    Report(isReceiver ? copies : Enumerated(copies!, at), report.Portion, at);
+            }
+
+            if (releases && number is not null)
+                ReleaseAmount(number, written);
+            else if (releases && !LeavesElements(method, copies))
+                Release(copies, at);
+        }
     }
 
     /// <summary>What is said of a member of the framework, of every <c>Dispose</c> or of a pool's <c>Return</c>, does not reach into a collection.</summary>
@@ -420,6 +414,8 @@ internal sealed partial class Evaluator
             shared.Insert(0, receiver);
         if (shared is [ReferenceValue wrapped] && at is IInvocationOperation { TargetMethod.MethodKind: MethodKind.Constructor } && Frame.Caller is null)
             S.Set(ThisOf(Frame), wrapped);
+        if (shared.Count > 0 && MayShareNothing(method, contract) && !at.Syntax.Parent.IsKind(SyntaxKind.SuppressNullableWarningExpression) && shared.Exists(one => CopiesIn(one).Exists(copy => !copy.IsBorrowed)) && _choices.Either())
+            return Value.Null;
         if (shared.Count > 0)
             return Share(method, shared, arguments, returnType, at);
         if (contract.Tracks is { } tracks && !(method.ReturnsVoid && method.MethodKind != MethodKind.Constructor))
@@ -434,6 +430,11 @@ internal sealed partial class Evaluator
     /// <summary>A marked enumerator makes a copy at each step, as one of a marked sequence does.</summary>
     private Value AsEnumerator(Value acquired, ITypeSymbol type, IOperation at) =>
         TypeShapes.IsEnumerator(type) && S.Object<ContainerObject>(acquired) is { Acquires: not null } ? BeginEnumeration(acquired, at) : acquired;
+
+    /// <summary><c>Page? After(long index)</c>: that the result is null says nothing of what it would have stood for, which is never null.</summary>
+    private static bool MayShareNothing(IMethodSymbol method, MemberContract contract) =>
+        !IsSystem(method.ContainingType) && method.OriginalDefinition.ReturnType is { TypeKind: TypeKind.Class or TypeKind.Interface, NullableAnnotation: NullableAnnotation.Annotated } &&
+        method.OriginalDefinition.Parameters.All(parameter => !contract.Parameter(parameter.Ordinal).Shares || parameter.NullableAnnotation == NullableAnnotation.NotAnnotated);
 
     /// <summary>One obligation, two names; a slice stands for the same copy but counts part of its bytes.</summary>
     private Value Share(IMethodSymbol method, List<Value> shared, Passed[] arguments, ITypeSymbol returnType, IOperation at)

@@ -224,6 +224,8 @@ internal sealed partial class Evaluator
             return CallByContract(method, call, receiver, passed, method.ReturnType, operations);
         }
 
+        if (DisposeMarkedOwner(method, receiver, call) is { } disposed)
+            return disposed;
         if (!IsFollowed(method, receiver))
         {
             Use(receiver, call);

@@ -38,23 +38,32 @@ internal sealed partial class Evaluator
 
     /// <summary>The call runs nothing that could fail before what it is given is kept, reported or computed from.</summary>
     private bool IsSafe(IInvocationOperation call, IMethodSymbol method, Value? receiver, Passed[] arguments) =>
-        NeverFails(method) || IsThrowIf(method) || OnlyStarts(method, arguments) || IsStepOfIterator(receiver) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
+        NeverFails(method) || IsThrowIf(method) || OnlyStarts(call, method, arguments) || IsStepOfIterator(receiver) || RunsOnlyFollowed(method, receiver, arguments) || OnlyHolds(method, receiver ?? arguments.FirstOrDefault().Value) || OnlyComputes(method, receiver, arguments) || FailsOnlyEmpty(call, method, receiver, arguments);
 
     /// <summary><c>batches.ForEach(batch => …)</c> fails where its lambda does, as the loop would that it stands for.</summary>
     private bool RunsOnlyFollowed(IMethodSymbol method, Value? receiver, Passed[] arguments) =>
-        method is { Name: "ForEach", ContainingType.Name: "List" or "Array" } && IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver ?? arguments[0].Value) is { } elements && elements.AllItems.Any(item => CopiesIn(item).Count > 0) &&
+        method is { Name: "ForEach", ContainingType.Name: "List" or "Array" } or { Name: "ForEach", ContainingType.Name: "Parallel", Parameters.Length: 2 } && IsSystem(method.ContainingType) && S.Object<ContainerObject>(receiver ?? arguments[0].Value) is { } elements && elements.AllItems.Any(item => CopiesIn(item).Count > 0) &&
         arguments[arguments.Length - 1].Value is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol { MethodKind: MethodKind.LambdaMethod } };
 
     /// <summary><c>Task.Run(() => …)</c> runs its lambda, unless a token holds it back, and <c>Task.WhenAll(batches.Select(ApplyAsync))</c> starts one for each copy; what these throw is their tasks'.
-    /// Where the work has no call that could fail, the start is a call like any other.</summary>
-    private bool OnlyStarts(IMethodSymbol method, Passed[] arguments) =>
+    /// Where the work may leave all copies as they are, the start is a call like any other.</summary>
+    private bool OnlyStarts(IOperation call, IMethodSymbol method, Passed[] arguments) =>
         IsSystem(method.ContainingType) && (method.ContainingType.Name, method.Name, arguments) switch
         {
-            ("Task", "Run", [var work]) => IsOwnCode(work.Value) && Context.Graphs.Of((IMethodSymbol)((TermValue)work.Value).Data!, Context.CancellationToken)?.Callees.Any() == true,
-            ("Task", "WhenAll", [{ Value: TermValue { Kind: TermKind.Projection, Arguments: [var all, var work] } }]) => IsOwnCode(work) && CopiesIn(all).Count > 0,
-            ("Enumerable", "Select", [var all, var work]) => IsOwnCode(work.Value) && IsTask(method.TypeArguments[1]) && CopiesIn(all.Value).Count > 0,
+            ("Task", "Run", [var work]) => IsOwnCode(work.Value) && AnyCallMayFail && !MayLeaveAllAlone(work.Value, call),
+            ("Task", "WhenAll", [{ Value: TermValue { Kind: TermKind.Projection, Arguments: [var all, var work] } }]) => IsKnownWork(work) && CopiesIn(all).Count > 0,
+            ("Enumerable", "Select", [var all, var work]) => IsKnownWork(work.Value) && IsTask(method.TypeArguments[1]) && CopiesIn(all.Value).Count > 0,
             _ => false,
         };
+
+    private bool MayLeaveAllAlone(Value work, IOperation at) => MayHappen(() =>
+    {
+        var before = S.Clone();
+        InvokeClosure(work, [], at);
+        return !HasTreatedAny(before);
+    });
+
+    private bool IsKnownWork(Value work) => IsOwnCode(work) || (work is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol named } && Discharges(Contracts.For(named)));
 
     private static bool IsOwnCode(Value work) => work is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } && IsPrivate(function);
 

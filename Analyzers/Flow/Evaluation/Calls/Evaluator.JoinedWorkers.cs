@@ -16,7 +16,7 @@ internal sealed partial class Evaluator
     /// <returns>What the member holds; null where that is no worker, or is not waited for here.</returns>
     private Value? JoinWorker(Value? instance, ISymbol member, ITypeSymbol type, IOperation at)
     {
-        if (!Frame.Root.IsOwnerRun || !Value.This.Equals(instance) || (TypeShapes.SequenceElement(type) ?? type).Name is not ("Task" or "Thread") || !(IsPrivate(member) || member.Field is { IsReadOnly: true }) ||
+        if (!Frame.Root.IsOwnerRun || !Value.This.Equals(instance) || Contracts.For(member).Owns is not null || (TypeShapes.SequenceElement(type) ?? type).Name is not ("Task" or "Thread") || !(IsPrivate(member) || member.Field is { IsReadOnly: true }) ||
             Frame.Depth >= MaximumDepth || !IsWaitedForEver(at.Syntax) || OnlyWriteOf(member) is not var (source, write) || !IsStart(write) || Frame.IsAround(write) || (IsCancelledBefore(at.Syntax) && !ExpectsCancellation(write)) ||
             EvaluateWritten(instance, member, source, write, at, mayRun: _ => true) is not { } made || made is ConstantValue)
         {

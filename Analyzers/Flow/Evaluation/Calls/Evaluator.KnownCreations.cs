@@ -43,6 +43,7 @@ internal sealed partial class Evaluator
                 return Unstarted(type.Name == "Thread" ? values.Take(1).ToArray() : values);
             case "Memory`1" or "ReadOnlyMemory`1" or "Span`1" or "ReadOnlySpan`1" or "ArraySegment`1" when values.Length > 0:
                 return values.Length == 1 ? values[0] : SliceOf(values[0], values, 1, creation);
+            case "ReadOnlyCollection`1" when S.Object<ContainerObject>(values[0]) is { Acquires: null }:
             case "MemoryStream" when values.Length > 0 && values[0] is TermValue { IsView: true }:
                 return values[0];
         }

@@ -21,16 +21,12 @@ internal sealed partial class Evaluator
         var gone = new HashSet<AcquisitionSite>(S.Copies.Where(IsGone).Select(copy => copy.Site));
         if (gone.Count == 0)
             return;
-        var (verdict, throws, current) = (Verdict, _throws, _currentOperation);
-        (Verdict, _throws, _currentOperation) = (new Verdict(), new(), at);
-        Explore(S, () => RunLater(value, at));
-        var run = Verdict;
-        (Verdict, _throws, _currentOperation) = (verdict, throws, current);
+        var current = _currentOperation;
+        _currentOperation = at;
+        var run = Try(() => Explore(S, () => RunLater(value, at)));
+        _currentOperation = current;
         foreach (var (site, record) in run.Records.Where(seen => gone.Contains(seen.Site)))
-        {
-            foreach (var used in record.UsedAfterRelease.Values)
-                Verdict.Note(Verdict.Of(site).UsedAfterRelease, used.Place, used.Path, used.Portion, used.Note);
-        }
+            Verdict.NoteAll(Verdict.Of(site).UsedAfterRelease, record.UsedAfterRelease);
     }
 
     /// <summary>It stays released: a field may have another copy by the time that somebody looks.</summary>

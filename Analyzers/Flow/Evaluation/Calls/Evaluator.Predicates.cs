@@ -159,12 +159,8 @@ internal sealed partial class Evaluator
     {
         if (!MayAct(predicate) && !(source is TermValue { Kind: TermKind.Projection or TermKind.Slice } && source.Contains(MayAct)))
             return false;
-        var acts = false;
-        var throws = _throws;
-        _throws = new();
-        Explore(S, () =>
+        return MayHappen(() =>
         {
-            var mark = _held;
             var element = S.Object<ContainerObject>(Underlying(source)) is { Acquires: null } container ? SomeItem(container, null, at) ?? Unknown(at, "element") : MadeElement(source, at);
             Hold(element);
 
@@ -172,21 +168,20 @@ internal sealed partial class Evaluator
             var before = S.Clone();
             element = ProjectThrough(source, element);
             Hold(element);
-            acts |= !S.IsDead && S.Copies.Any(copy => !copy.IsBorrowed && before.Object(copy.Id) is not null && IsTreated(copy, before));
+            var acts = !S.IsDead && HasTreatedAny(before);
             before = S.Clone();
             if (predicate is not null)
                 InvokeClosure(predicate, new[] { element }, at);
-            acts |= !S.IsDead && (S.Copies.Any(copy => !copy.IsBorrowed && IsTreated(copy, before)) || before.Variables.Any(variable => IsSummedUp(variable.Value, S.Get(variable.Key))));
-            Drop(mark);
-            return Value.Null;
+            return acts || (!S.IsDead && (S.Copies.Any(copy => !copy.IsBorrowed && IsTreated(copy, before)) || before.Variables.Any(variable => IsSummedUp(variable.Value, S.Get(variable.Key)))));
         });
-        _throws = throws;
-        return acts;
     }
 
     /// <summary>By the names in it the function may do more than look.</summary>
     private bool MayAct(Value? closure) => closure is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } &&
         (Contracts.For(function) != MemberContract.None || (SyntaxOf(function, Context.CancellationToken) is { } body && Contracts.MayMatter(body)));
+
+    /// <summary>One of the copies that were there has been reported, handed over or released since.</summary>
+    private bool HasTreatedAny(State before) => S.Copies.Any(copy => !copy.IsBorrowed && before.Object(copy.Id) is not null && IsTreated(copy, before));
 
     /// <summary>Reported, handed over or released since, or made since.</summary>
     private static bool IsTreated(CopyObject copy, State before) => before.Object(copy.Id) is CopyObject earlier

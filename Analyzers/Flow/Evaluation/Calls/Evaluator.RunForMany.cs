@@ -35,6 +35,15 @@ internal sealed partial class Evaluator
         MayAct(closure) && UsedBy((IMethodSymbol)((TermValue)closure).Data!).Select(symbol => S.Get(Variable.Of(symbol))).OfType<ReferenceValue>().Where(IsOneCopy).ToArray() is { Length: > 0 } captured &&
         Shows(closure, () => Unknown(at, "element"), at, before => captured.Any(copy => S.Object<CopyObject>(copy) is { } now && IsTreated(now, before)));
 
+    /// <summary>
+    /// One run for all elements does not show what the selector does: it leaves something to the next run, in a variable or collection around it or with another copy, has a finally for its
+    /// own element, or goes by keys.
+    /// </summary>
+    private bool NeedsRounds(Value selector, Value elements, IOperation at) => selector is TermValue { Kind: TermKind.Closure, Data: IMethodSymbol function } && !Acquires(selector) &&
+        BodiesFrom(function).ToArray() is var bodies &&
+        (UsedBy(function).Any(captured => S.Object<ContainerObject>(S.Get(Variable.Of(captured))) is not null || (MayAct(selector) && bodies.Any(part => part.Body.WritesOf(captured).Any()))) ||
+         ActsOnCaptured(selector, at) || (MayAct(selector) && (IsOfKeys(elements) || function.Parameters is [{ Type.MetadataName: "KeyValuePair`2" }] && !Context.Shapes.Of(function.ReturnType).HasCopies && !IsNumeric(function.ReturnType) || bodies.Any(part => part.Body.HasFinally))));
+
     /// <summary>The selector reports the entries of a copy as they pass, or adds their sizes up: <c>batch.Select(entry => { bytes += entry.Size; return entry.Index; })</c>.</summary>
     private bool ActsOnEntries(TermValue projection, Value entries, IOperation at) =>
         projection.Data is null && S.Object<CopyObject>(Underlying(entries)) is { IsBorrowed: false } copy && MayAct(projection[1]) && !Acquires(projection[1]) &&
@@ -42,23 +51,13 @@ internal sealed partial class Evaluator
             S.Copies.Any(entry => entry.Whole == copy.Id && before.Object(entry.Id) is not null && IsTreated(entry, before)) || before.Variables.Any(variable => IsSummedUp(variable.Value, S.Get(variable.Key))));
 
     /// <summary>Whether a trial run of the delegate has such an effect, compared with the state before it; the state stays as it is.</summary>
-    private bool Shows(Value closure, Func<Value> element, IOperation at, Func<State, bool> effect)
+    private bool Shows(Value closure, Func<Value> element, IOperation at, Func<State, bool> effect) => MayHappen(() =>
     {
-        var throws = _throws;
-        _throws = [];
-        var runs = Explore(S, () =>
-        {
-            var mark = _held;
-            var passed = Hold(element());
-            var before = S.Clone();
-            InvokeClosure(closure, [S.Get(passed)!], at);
-            var shows = effect(before);
-            Drop(mark);
-            return Value.Boolean(shows);
-        });
-        _throws = throws;
-        return runs.Exists(run => run.Value.Equals(Value.True));
-    }
+        var passed = Hold(element());
+        var before = S.Clone();
+        InvokeClosure(closure, [S.Get(passed)!], at);
+        return effect(before);
+    });
 
     /// <summary>What the run has made is in a collection: <c>all.Add(batch)</c>.</summary>
     private bool IsKept(CopyObject copy) => !copy.IsMany && S.Objects.Values.OfType<ContainerObject>().Any(c => c.Present.Contains(new ReferenceValue(copy.Id)));

@@ -84,9 +84,11 @@ internal sealed partial class Evaluator
     /// <summary>What a task reads that runs the delegate beside the code here.</summary>
     private Value? InvokeApart(Value closure, Value[] arguments, IOperation call)
     {
+        var shared = SharedWith(closure, call);
         _startsApart = true;
         var result = RunBeside(() => InvokeClosure(closure, arguments, call));
         _startsApart = false;
+        NoteShared(shared, call);
         return result;
     }
 
@@ -110,9 +112,9 @@ internal sealed partial class Evaluator
         return found;
     }
 
-    /// <summary>The task of <c>StartNew(async () => …)</c> is complete at the lambda's first await: the task that is its result goes on.</summary>
+    /// <summary>The task of <c>StartNew(async () => …)</c> or <c>ContinueWith(async _ => …)</c> is complete at the lambda's first await: the task that is its result goes on.</summary>
     private static Value WithoutInner(Value task, IOperation? waited) =>
-        waited is IInvocationOperation { TargetMethod.Name: "StartNew" } && task is TermValue { Kind: TermKind.Task, Arguments: [TermValue { Kind: TermKind.Task }, ..] } outer
+        waited is IInvocationOperation { TargetMethod.Name: "StartNew" or "ContinueWith" } && task is TermValue { Kind: TermKind.Task, Arguments: [TermValue { Kind: TermKind.Task }, ..] } outer
             ? new TermValue(TermKind.Task, outer.Data, outer.Arguments.SetItem(0, Value.Null))
             : task;
 

@@ -51,11 +51,11 @@ internal sealed partial class Evaluator
             S.Remove(running);
     }
 
-    /// <summary><c>thread.Join()</c>, <c>Task.WaitAll(tasks)</c>, <c>SpinWait.SpinUntil(() => done)</c>, and whatever is passed a task.</summary>
+    /// <summary><c>thread.Join()</c>, <c>Task.WaitAll(tasks)</c>, <c>SpinWait.SpinUntil(() => done)</c>, and whatever is passed a task, but for a collection.</summary>
     private void EndRunningBy(IMethodSymbol method, Value? receiver, Passed[] arguments)
     {
         if (_hasStarted && (method.Name.StartsWith("Wait", StringComparison.Ordinal) || method.Name is "Join" or "SpinUntil" or "Signal" or "SignalAndWait" or "Take" or "GetConsumingEnumerable" && IsSystem(method.ContainingType) ||
-            arguments.Select(argument => argument.Value).Append(receiver).Any(value => value is TermValue { Kind: TermKind.Task })))
+            (!(IsSystem(method.ContainingType) && method.Name is "Add" or "Enqueue" or "Push") && arguments.Select(argument => argument.Value).Append(receiver).Any(value => value is TermValue { Kind: TermKind.Task }))))
         {
             EndRunning();
         }

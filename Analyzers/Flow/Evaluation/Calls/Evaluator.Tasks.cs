@@ -156,7 +156,7 @@ internal sealed partial class Evaluator
         }
         else if (options.HasFlag(TaskContinuationOptions.NotOnFaulted))
         {
-            if (Assumptions.IsPlain(task) && Choose(Is(TaskStatus.Faulted)))
+            if (Assumptions.IsPlain(task) && (Choose(Is(TaskStatus.Faulted)) || (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && Choose(Is(TaskStatus.Canceled)))))
                 return new TermValue(TermKind.Task, null, Unknown(call));
             if (Assumptions.Assume(S.Clone(), hasSucceeded, outcome: true).FirstOrDefault() is not { } succeeded)
                 return new TermValue(TermKind.Task, null, Unknown(call));
@@ -173,7 +173,7 @@ internal sealed partial class Evaluator
 
         if (outcome is ConstantValue)
             NoteEnded(task);
-        return RunAfter(task, () => InvokeApart(arguments[0], WithState(arguments, given), call), out var earlier) is { } result
+        return RunAfter(task, () => AsComplete(task, call.Instance?.Type, () => InvokeApart(arguments[0], WithState(arguments, given), call)), out var earlier) is { } result
             ? AsStarted(new TermValue(TermKind.Task, null, result), call, earlier)
             : null;
 

@@ -15,6 +15,7 @@ internal sealed partial class Evaluator
         if (!at.IsImplicit || !IsDisposal(method))
             Use(receiver, at);
         PassOnRunning(method, receiver, arguments, at);
+        ShowToOthers(receiver, arguments);
         var question = Question.Of(at);
         foreach (var argument in arguments)
         {

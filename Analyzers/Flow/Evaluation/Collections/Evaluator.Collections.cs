@@ -395,6 +395,8 @@ internal sealed partial class Evaluator
             if (groups.IsEmpty || _choices.From(() => groups) is not { } template)
                 return null;
             one = IsSingle(template) ? template : Instantiate(template, Ids.Of(Frame, at.Syntax, "taken"), "item");
+            if (!one.Equals(template))
+                EnterElsewhere(new ReferenceValue(container.Id), template, one);
         }
 
         if (S.Object(container.Id) is ContainerObject now)

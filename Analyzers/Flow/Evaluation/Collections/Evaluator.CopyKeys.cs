@@ -20,11 +20,24 @@ internal sealed partial class Evaluator
     private bool IsCopyKey(Value key) => S.Object<CopyObject>(key is TermValue { Kind: TermKind.Task } task ? task[0] : key) is not null;
 
     /// <summary>Copies become keys; null where the elements are numbers of their bytes, each of which stays with its copy.</summary>
-    private Value? ByCopies(IInvocationOperation call, IMethodSymbol method, Value source, Value[] values) =>
-        method.Name is "ToDictionary" or "ToFrozenDictionary" or "ToImmutableDictionary" && values.Length >= 3 && IsClosure(values[1]) && IsClosure(values[2]) && IsByCopies(method.ReturnType) &&
-        !IsOfNumbers(new TermValue(TermKind.Projection, null, source, values[2]), call)
-            ? Materialize(call, new TermValue(TermKind.Projection, null, source, values[1]))
-            : null;
+    private Value? ByCopies(IInvocationOperation call, IMethodSymbol method, Value source, Value[] values)
+    {
+        if (method.Name is not ("ToDictionary" or "ToFrozenDictionary" or "ToImmutableDictionary") || values.Length < 3 || !IsClosure(values[1]) || !IsClosure(values[2]) || !IsByCopies(method.ReturnType) ||
+            IsOfNumbers(new TermValue(TermKind.Projection, null, source, values[2]), call))
+        {
+            return null;
+        }
+
+        // The values are not kept, but what their selector does is done.
+        if (MayAct(values[2]))
+        {
+            var elements = Hold(Enumerate(source, call));
+            Enumerate(new TermValue(TermKind.Projection, null, S.Get(elements)!, values[2]), call);
+            source = S.Get(elements) ?? source;
+        }
+
+        return Materialize(call, new TermValue(TermKind.Projection, null, source, values[1]));
+    }
 
     /// <summary>A task that is stored as a key; a copy that is one mostly has another name, and what is kept of it tells more.</summary>
     private bool StoresKey(Value dictionary, Value key, Value value, IOperation at)

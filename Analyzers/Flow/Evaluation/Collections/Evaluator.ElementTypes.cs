@@ -50,7 +50,7 @@ internal sealed partial class Evaluator
     /// <summary>Of equal sizes a set keeps one: <c>batch.Select(r => r.Size).ToHashSet().Sum()</c></summary>
     private TermValue? AsSetOfSizes(IOperation call, Value source) =>
         call.Type is INamedTypeSymbol { Name: var kind, TypeArguments: [var element] } && kind.EndsWith("Set", System.StringComparison.Ordinal) && IsNumeric(element) &&
-        Explore(S, () => Sum(source, null, call) ?? Unknown(call)).Exists(sum => sum.Value is AmountValue)
+        Outcomes(() => Sum(source, null, call) ?? Unknown(call)).Exists(sum => sum is AmountValue)
             ? new TermValue(TermKind.Slice, SliceKind.Part, Materialize(call, source))
             : null;
 

@@ -56,6 +56,9 @@ internal sealed partial class Evaluator
                 return MakeContainer(at.Syntax, all, isExact: false, "projected");
             }
 
+            if (!container.IsExact && projection.Data is null && CopiesIn(inner).Exists(copy => !copy.IsBorrowed) && NeedsRounds(projection[1], inner, at))
+                return Passing(before is null ? new TermValue(TermKind.Projection, null, inner, projection[1]) : source, null, at);
+
             // Each element and each result waits within reach: the next one may come from the same place.
             var mark = _held;
             var places = new List<Variable>();
@@ -98,7 +101,7 @@ internal sealed partial class Evaluator
 
     /// <summary>It holds of all that a query or an iterator would give, whichever way that goes; nothing is made by asking.</summary>
     private bool OnceMade(Value source, IOperation at, Func<Value, bool> holds) => source is TermValue && (IsProjected(source) || MakesCopies(source)) &&
-        Explore(S, () => Value.Boolean(Enumerate(source, at) is var all && (S.IsDead || holds(all)))) is { Count: > 0 } ways && ways.TrueForAll(way => way.Value.Equals(Value.True));
+        Outcomes(() => Value.Boolean(Enumerate(source, at) is var all && (S.IsDead || holds(all)))) is { Count: > 0 } ways && ways.TrueForAll(Value.True.Equals);
 
     private bool IsNone(Value collection) => S.Object<ContainerObject>(collection) is { Acquires: null, IsExact: true } none && !none.AllItems.Any();
 

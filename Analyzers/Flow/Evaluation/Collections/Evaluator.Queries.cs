@@ -352,7 +352,7 @@ internal sealed partial class Evaluator
 
     private Value Materialize(IOperation call, Value source)
     {
-        if (IsOfKeys(source))
+        if (IsOfKeys(source) && !(source is TermValue { Kind: TermKind.Projection, Data: null } keyed && MayAct(keyed[1])))
             return source;
         if (IsOfNumbers(source, call))
             return AsWritten(source);
@@ -400,8 +400,7 @@ internal sealed partial class Evaluator
             return false;
         }
 
-        var results = Explore(S, () => InvokeClosure(projection[1], new[] { sample }, at) ?? Unknown(at));
-        return results is [var (_, value)] && value is AmountValue;
+        return Outcomes(() => InvokeClosure(projection[1], [sample], at) ?? Unknown(at)) is [AmountValue];
     }
 
     private Value Concatenate(IInvocationOperation call, string name, Value source, Value other)

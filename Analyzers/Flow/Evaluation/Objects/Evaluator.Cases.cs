@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -14,12 +16,31 @@ internal sealed partial class Evaluator
     /// <returns>The flag; null of any other member.</returns>
     private Value? AskWrapper(Value? instance, IMemberReferenceOperation read)
     {
+        if (TellsPresence(instance, read.Member) is { } told)
+            return told;
         if (read.Type is not { } asked || IsNumeric(asked) || WrappedBy(instance, read.Instance) is not { } copy || Context.Shapes.Of(asked).HasCopies)
             return null;
         if (FlagOfResult(read.Member.Name, asked, instance!) is { } flag)
             return flag;
-        S.Put(copy with { IsImprecise = true });
+        if (!TypeShapes.AlwaysHas(read.Instance!.Type!, copy.Site.Type))
+            S.Put(copy with { IsImprecise = true });
         return null;
+    }
+
+    /// <summary><c>[MemberNotNullWhen(true, nameof(Value))] bool IsSuccess</c>: on the other side a result has no copy. Null of any other member.</summary>
+    private Value? TellsPresence(Value? result, ISymbol flag)
+    {
+        if (result is null || flag is not IPropertySymbol { Type.SpecialType: SpecialType.System_Boolean, ContainingType: var type } || IsSystem(type) || !CopiesIn(result).Exists(copy => !copy.IsBorrowed) || Contracts.IsReportable(type))
+            return null;
+        return (from attribute in flag.GetAttributes()
+                where attribute is { AttributeClass.Name: "MemberNotNullWhenAttribute", ConstructorArguments: [{ Value: bool }, _] }
+                let names = attribute.ConstructorArguments[1]
+                from name in names.Kind == TypedConstantKind.Array ? names.Values : [names]
+                from member in type.GetMembers(name.Value as string ?? string.Empty)
+                where member is IFieldSymbol or IPropertySymbol && Context.Shapes.Of(member.HeldType()).HasCopies
+                let held = TupleElement(result, member) ?? (S.Object<CopyObject>(result) is null ? null : result)
+                where held is ReferenceValue
+                select attribute.ConstructorArguments[0].Value is true ? Not(IsMissing(held)) : IsMissing(held)).FirstOrDefault();
     }
 
     /// <summary>What a flag of such a name says of the copy beside it; null of any other member.</summary>

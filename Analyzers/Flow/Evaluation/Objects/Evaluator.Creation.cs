@@ -41,7 +41,7 @@ internal sealed partial class Evaluator
         {
             if (!Discharges(contract) && !OnlyHolds(constructor, null))
                 MayThrow(creation);
-            return CallByContract(constructor, creation, null, arguments, type, creation.Arguments);
+            return KeptIn(CallByContract(constructor, creation, null, arguments, type, creation.Arguments), constructor, arguments);
         }
 
         if ((KnownCreation(creation, type, arguments) ?? CreateByChain(creation, constructor, arguments)) is { } known)

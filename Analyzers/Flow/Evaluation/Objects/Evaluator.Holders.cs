@@ -25,7 +25,7 @@ internal sealed partial class Evaluator
             return;
         var definition = constructor.OriginalDefinition;
         if (!_carried.TryGetValue(definition, out var carried))
-            _carried.Add(definition, carried = definition.ContainingType.GetMembers().Select(member => (Member: member, Ordinal: StoredIn(member, definition))).Where(found => found.Ordinal >= 0).ToArray());
+            _carried.Add(definition, carried = definition.ContainingType.GetMembers().Where(member => Contracts.For(member).Owns is null).Select(member => (Member: member, Ordinal: StoredIn(member, definition))).Where(found => found.Ordinal >= 0).ToArray());
         // Of `public Batch Page => page;` it is the parameter that an owned field holds the object for.
         var captured = carried.Where(found => found.Member is IPropertySymbol { BackingField: null }).Select(found => ((ISymbol)definition.Parameters[found.Ordinal], found.Ordinal));
         foreach (var (member, ordinal) in carried.Concat(captured))
@@ -40,10 +40,26 @@ internal sealed partial class Evaluator
         member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null } && SymbolEqualityComparer.Default.Equals(member.HeldType().OriginalDefinition, member.ContainingType) &&
         (value is ConstantValue { IsNull: true } || S.Object<InstanceObject>(value) is not null);
 
+    /// <summary><c>new Job(cache.Take())</c>: where the source of a constructor shows the owned member in which a copy stays for good, that member is another name for it.</summary>
+    private Value KeptIn(Value owner, IMethodSymbol constructor, Passed[] arguments)
+    {
+        foreach (var member in S.Object<InstanceObject>(owner) is null || IsPrivate(constructor.ContainingType) ? [] : OwnedFieldsOf(constructor.ContainingType).Where(field => field.IsReadOnly).Select(Storing))
+        {
+            var ordinal = StoredIn(member, constructor.OriginalDefinition);
+            if (arguments.FirstOrDefault(argument => argument.Ordinal == ordinal).Value is { } kept && S.Object<CopyObject>(kept) is { IsBorrowed: false, IsMany: false } &&
+                Contracts.For(constructor).Parameter(ordinal).Owns?.Portion == Contracts.For(member).Owns?.Portion)
+            {
+                S.Set(Variable.Of(owner, member), kept);
+            }
+        }
+
+        return owner;
+    }
+
     /// <summary>Which parameter the member has once the constructor is through; -1 where none, or not surely.</summary>
     private int StoredIn(ISymbol member, IMethodSymbol constructor)
     {
-        if (member is not (IFieldSymbol { IsStatic: false, IsImplicitlyDeclared: false } or IPropertySymbol { IsStatic: false, IsIndexer: false }) || Contracts.For(member).Owns is not null)
+        if (member is not (IFieldSymbol { IsStatic: false, IsImplicitlyDeclared: false } or IPropertySymbol { IsStatic: false, IsIndexer: false }))
             return -1;
         var stored = SyntaxOf(constructor, Context.CancellationToken) switch
         {

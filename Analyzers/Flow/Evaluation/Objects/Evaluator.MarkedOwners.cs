@@ -3,7 +3,6 @@ using System.Linq;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -13,9 +12,9 @@ namespace MemTrace.Analyzers.Flow;
 internal sealed partial class Evaluator
 {
     /// <returns>What the disposal gives; null of any other call.</returns>
-    private Value? DisposeMarkedOwner(IMethodSymbol method, Value? receiver, IInvocationOperation call)
+    private Value? DisposeMarkedOwner(IMethodSymbol method, Value? receiver, IOperation call)
     {
-        if (S.Object<CopyObject>(receiver) is not { IsBorrowed: false } owner || MemberNames.LastPart(method.Name) is not ("Dispose" or "DisposeAsync") || !IsDischargedByDisposal(owner.Site.Type))
+        if (S.Object<CopyObject>(receiver) is not { IsBorrowed: false } owner || MemberNames.LastPart(method.Name) is not ("Dispose" or "DisposeAsync") || !(IsDischargedByDisposal(owner.Site.Type) || (owner.Site.HasReleaseHalf && IsOnlyDisposable(owner.Site.Type))))
             return null;
         foreach (var portion in AmountValue.Split(MemoryPortion.All).Where(portion => (owner[portion] & (PortionStates.Pending | PortionStates.Owned)) != 0))
             Report(receiver, portion, call);
@@ -27,6 +26,11 @@ internal sealed partial class Evaluator
     private bool IsDischargedByDisposal(ITypeSymbol type) =>
         type is INamedTypeSymbol { DeclaringSyntaxReferences.IsEmpty: false } owner && !Contracts.IsReportable(owner) && !Contracts.HasReleaseHalf(owner) && OwnedFieldsOf(owner).Any() &&
         owner.AllInterfaces.Any(disposable => disposable.Name is nameof(IDisposable) or "IAsyncDisposable");
+
+    /// <summary><c>[OwnsMemory(None)] IDisposable pin</c>: only the release is left, and nothing but a disposal can be that.</summary>
+    private static bool IsOnlyDisposable(ITypeSymbol type) => type is ITypeParameterSymbol { ConstraintTypes: [var bound] }
+        ? IsOnlyDisposable(bound)
+        : type.Name is nameof(IDisposable) or "IAsyncDisposable" && IsSystem(type);
 
     private bool ReleasesWhatItOwns(ITypeSymbol type) =>
         IsDischargedByDisposal(type) && OwnedFieldsOf((INamedTypeSymbol)type).Any(field => Contracts.HasReleaseHalf(Context.Shapes.OfOwned(field.Type).Innermost.Type));

@@ -175,7 +175,7 @@ internal sealed partial class Evaluator
         var number = Ids.Of(Frame, source.Place, source.Kind, part + (source.Symbol?.Name ?? string.Empty));
         var id = Fresh(number);
         var cases = Context.Shapes.CarryingCases(type);
-        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) || IsBookedToBeTakenBack(type) || (source.Contract.Portion == MemoryPortion.None && ReleasesWhatItOwns(type)) ||
+        var hasReleaseHalf = source.IsTakenBack || Contracts.HasReleaseHalf(type) || IsBookedToBeTakenBack(type) || (source.Contract.Portion == MemoryPortion.None && (ReleasesWhatItOwns(type) || (source.Kind != SiteKind.Borrowed && IsOnlyDisposable(type)))) ||
             (!cases.IsEmpty && cases.All(one => CalledMembers.SourceTypes(one).SelectMany(part => Context.Shapes.PartsOf(part)).Any(held => Contracts.HasReleaseHalf(held.HeldType()))));
         if (source.Kind == SiteKind.Expression)
             S.Path = new PathNode(S.Path, PathNodeKind.Acquisition, source.Place);

@@ -358,7 +358,8 @@ internal sealed partial class Evaluator
         record.IsLeftToLast |= _hasCountedAtomically && LastOut.IsLeftTo(S.Path, copy.Site);
         if (_finallies.IsEmpty)
             return;
-        var isOneOfMany = !copy.IsMany && S.Objects.Values.OfType<IterationObject>().Any(i => i.Current is { } current && CopiesIn(current).Any(c => c.Id == copy.Id));
+        var isOneOfMany = !copy.IsMany &&
+            (S.Objects.Values.OfType<IterationObject>().Any(i => i.Current is { } current && CopiesIn(current).Any(c => c.Id == copy.Id)) || (copy.Site.IsElement && S.Copies.Any(other => other.IsMany && other.Site == copy.Site)));
         foreach (var (frame, region) in _finallies)
             (isOneOfMany && !frame.Body.Repeats(region) ? record.FinalliesOfOne : record.Finallies).Add(region);
     }

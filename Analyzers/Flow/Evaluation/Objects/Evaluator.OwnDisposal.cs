@@ -26,5 +26,5 @@ internal sealed partial class Evaluator
 
     /// <summary>The one copy in an owned member after a disposal that releases it by name; null where that is not known of it.</summary>
     private CopyObject? AsReleasedBy(IMethodSymbol disposal, ISymbol owned, CopyObject copy) =>
-        copy is { IsMany: false, Release: ReleaseStates.Owned } && Context.Graphs.DisposedBy(disposal).Contains(owned.Name) ? copy.LeftToOwner() with { Release = ReleaseStates.Released } : null;
+        copy is { IsMany: false, Release: ReleaseStates.Owned or ReleaseStates.Moved } && Context.Graphs.DisposedBy(disposal).Contains(owned.Name) ? copy.LeftToOwner() with { Release = ReleaseStates.Released } : null;
 }
