@@ -255,7 +255,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
     {
         if (Assumptions.Bounds(state, count) is var (least, most) && least == most && state.Variables.Keys.Any(v => v.Owner is ISymbol local && limitOf?.Invoke(local) == least))
             return new ConstantValue(least);
-        if (state.Variables.Values.Any(v => v.Equals(count) || IsNext(v, count) || count.Equals(Value.OneAbove(v))) || IsAsked(count) || count is ConstantValue { Content: long and <= DistinctCounts } || IsOfRound(count is TermValue { Kind: TermKind.Subtract } left ? left[1] : count))
+        if (state.Variables.Values.Any(v => v.Equals(count) || IsNext(v, count) || count.Equals(Value.OneAbove(v))) || IsAsked(count) || IsLength(count) || count is ConstantValue { Content: long and <= DistinctCounts } || IsOfRound(count is TermValue { Kind: TermKind.Subtract } left ? left[1] : count))
             return count;
         var limits = state.Facts.Keys.OfType<TermValue>().Where(fact => fact.Kind == TermKind.Less && fact.Arguments.Contains(count)).Select(fact => fact[0].Equals(count) ? fact[1] : fact[0]).Where(IsAsked);
         var same = state.Variables.Values.Select(v => Value.OneAbove(v) ?? v).Where(v => v is UnknownValue).Concat(limits)
@@ -266,6 +266,7 @@ internal sealed class Disjuncts(int bound, Func<Variable, Value> unknownFor, Fun
 
         bool IsAsked(Value value) => value is TermValue { Kind: TermKind.Member } member && (member.Arguments.IsEmpty || member[0] is TermValue { Kind: TermKind.This } || state.Variables.Values.Contains(member[0]));
 
+        bool IsLength(Value value) => value is TermValue { Kind: TermKind.Member } && state.Objects.Values.Any(array => array is ContainerObject { Length: { } length } && length.Equals(value));
         static bool IsOfRound(Value number) => number is TermValue { Kind: TermKind.Index or TermKind.NextIndex };
 
         static bool IsNext(Value number, Value next) =>

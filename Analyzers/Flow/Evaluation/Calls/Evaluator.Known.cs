@@ -251,7 +251,7 @@ internal sealed partial class Evaluator
     private Value? WhenAll(IInvocationOperation call, Value[] values)
     {
         IEnumerable<Value> tasks = values;
-        var (isExact, length) = (true, (Value?)null);
+        var (isExact, length, count) = (true, (Value?)null, (Value?)null);
         if (values.Length == 1 && values[0] is not TermValue { Kind: TermKind.Task })
         {
             // Enumerating may follow calls, after which the state is another.
@@ -259,8 +259,9 @@ internal sealed partial class Evaluator
             if (S.Object<ContainerObject>(all) is not { } container)
                 return null;
             tasks = container.AllItems;
-            isExact = container.IsExact;
-            length = isExact ? null : container.Length ?? container.Count ?? (values[0] is TermValue { Kind: TermKind.Projection } query && !IsPartial(query) && !IsFiltered(query) ? SizeOfUnknown(call, Underlying(query)) : null);
+            (isExact, count) = (container.IsExact, container.Count);
+            length = isExact ? null : container.Length ?? container.Count ?? (values[0] is TermValue { Kind: TermKind.Projection } query && !IsPartial(query) && !IsFiltered(query) ? SizeOfUnknown(call, Underlying(query)) : null) ??
+                (values[0] is ReferenceValue && NamesAfter(call.Syntax).Overlaps(s_sizeQuestions) ? SizeOf(all) : null);
         }
 
         if (tasks.FirstOrDefault(task => FaultIn(task) is not null) is { } failed)
@@ -274,8 +275,7 @@ internal sealed partial class Evaluator
         }
 
         var gathered = MakeContainer(call.Syntax, results, isExact, "when all");
-        if (length is not null)
-            S.Put((ContainerObject)S.Object(gathered.Id)! with { Length = length });
+        S.Put((ContainerObject)S.Object(gathered.Id)! with { Length = length, Count = length is null ? count : null });
         return WithReads(new TermValue(TermKind.Task, null, gathered), reads);
     }
 

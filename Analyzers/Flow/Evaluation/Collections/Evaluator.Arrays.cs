@@ -22,7 +22,7 @@ internal sealed partial class Evaluator
             return made;
         }
 
-        return MakeArray(array.Syntax, (array.Type as IArrayTypeSymbol)?.ElementType, sizes);
+        return MakeArray(array.Syntax, (array.Type as IArrayTypeSymbol)?.ElementType, sizes, isComputed: array.DimensionSizes.Any(size => !size.ConstantValue.HasValue));
 
         Value MakeFrom(Value[] items) => AsTally(MakeContainer(array.Syntax, items, items.Length <= MaximumExactItems), (array.Type as IArrayTypeSymbol)?.ElementType);
     }
@@ -42,7 +42,7 @@ internal sealed partial class Evaluator
             ? CellsOf(inner, place)
             : new[] { (new TermValue(TermKind.Tuple, "key", place), value) });
 
-    private Value MakeArray(SyntaxNode place, ITypeSymbol? element, Value[] sizes)
+    private Value MakeArray(SyntaxNode place, ITypeSymbol? element, Value[] sizes, bool isComputed = false)
     {
         if (element?.SpecialType == SpecialType.System_Boolean && sizes is [ConstantValue { Content: long and <= MaximumTallies and var flags }] && SlotWrites.AreNamedByConstants(place))
         {
@@ -53,8 +53,8 @@ internal sealed partial class Evaluator
 
         _hasFlags |= element?.SpecialType == SpecialType.System_Boolean;
 
-        // Rounds of a loop are summed up from the third on, and with them the slots that they fill.
-        if (sizes is [ConstantValue { Content: long and >= 0 and <= MaximumExactItems and var count }] && Context.Shapes.HoldsOrCounts(element) && !SlotWrites.AreFilledByCounter(place, isOfMany: count > 2) && !SlotWrites.OnlyCount(place))
+        // Rounds of a loop are summed up from the third on, and with them the slots that they fill; so they are where the length is that of something else.
+        if (sizes is [ConstantValue { Content: long and >= 0 and <= MaximumExactItems and var count }] && Context.Shapes.HoldsOrCounts(element) && !SlotWrites.AreFilledByCounter(place, isOfMany: count > 2 || (isComputed && count > 0)) && !SlotWrites.OnlyCount(place))
             return AsTally(MakeContainer(place, Enumerable.Repeat<Value>(IsNumeric(element) ? Value.Zero : Value.Null, (int)count)), element);
         return MakeSized(place, sizes switch
         {
@@ -126,7 +126,7 @@ internal sealed partial class Evaluator
     {
         var array = Evaluate(element.ArrayReference);
         if (!IsRented(array))
-            return array is TermValue { IsView: true } ? Unknown(element) : SliceBy(array, Evaluate(range), element);
+            return array is TermValue { IsView: true } ? Unknown(element) : RangeBy(array, Evaluate(range), element);
         Use(array, element);
         return Unknown(element);
     }

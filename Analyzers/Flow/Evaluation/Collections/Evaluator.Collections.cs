@@ -102,7 +102,7 @@ internal sealed partial class Evaluator
             return made;
         }
 
-        return IsRange(operation.Argument.Type) ? AsShared(SliceBy(instance, Evaluate(operation.Argument), operation)) : ElementAt(instance, Evaluate(operation.Argument), operation);
+        return IsRange(operation.Argument.Type) ? AsShared(RangeBy(instance, Evaluate(operation.Argument), operation)) : ElementAt(instance, Evaluate(operation.Argument), operation);
     }
 
     private Value ElementAt(Value collection, Value key, IOperation at, bool isProjected = false)

@@ -20,11 +20,23 @@ internal sealed partial class Evaluator
         : (before.Count ?? SizeOf(new ReferenceValue(before.Id)) as ConstantValue) is { } count ? Arithmetic(BinaryOperatorKind.Add, count, Value.One, at)
         : null;
 
+    /// <summary>Another collection with the same elements: as many as code has found in the first, if it has kept that number.</summary>
+    private ReferenceValue Snapshot(ContainerObject source, IOperation call)
+    {
+        var made = MakeContainer(call.Syntax, source.AllItems, source.IsExact);
+        if (SizeOf(new ReferenceValue(source.Id)) is TermValue { Kind: TermKind.Size } size && S.Variables.Values.Any(kept => kept.Contains(size.Equals)))
+            S.Put(S.Object<ContainerObject>(made)! with { Count = size });
+        return made;
+    }
+
     /// <summary>Code that counted along has counted so many.</summary>
     private bool IsCounted(Value source, Value count) => S.Object<ContainerObject>(source) is { Length: null } && HasCounted(source, count);
 
     private bool HasCounted(Value source, Value count) =>
-        S.Object<ContainerObject>(source)?.Count is { } counted && IsSameKey(counted, count is TermValue { Kind: TermKind.Size } size && S.Object<ContainerObject>(size[0])?.Count is { } same ? same : count);
+        S.Object<ContainerObject>(source)?.Count is { } counted && (counted.Equals(count) || IsSameKey(counted, AsCounted(count)));
+
+    /// <summary>The size of a collection as code has counted it along.</summary>
+    private Value AsCounted(Value count) => count is TermValue { Kind: TermKind.Size } size && S.Object<ContainerObject>(size[0])?.Count is { } same ? same : count;
 
     /// <summary>A loop over a sequence of which nothing else is known comes to its next element, or to its end: what got one element each round has as many.</summary>
     private void CountRound(IterationObject iteration, Value source, IOperation at, bool isOver)

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Flow;
 
@@ -19,8 +20,13 @@ internal sealed partial class Evaluator
         var model = Context.Graphs.ModelOf(loop.SyntaxTree);
         if (!_filledParts.TryGetValue(loop, out var array))
             _filledParts.Add(loop, array = CountingLoop.Of(loop) is { } counting ? FilledParts.UsedBy(counting, Context.Graphs, Context.CancellationToken) : null);
-        return array is not null && Indexed(array, model) is { } slots && S.Object<ContainerObject>(slots) is { Acquires: null } container && !IteratesExactly(container) ? slots : null;
+        return array is not null && Indexed(array, model) is { } slots && S.Object<ContainerObject>(slots) is { Acquires: null } container && !IteratesExactly(container) && !ComesToOthers(slots, at) ? slots : null;
     }
+
+    /// <summary>By the same index the loop takes copies out of a collection that was not filled in that part alone.</summary>
+    private bool ComesToOthers(Value slots, IOperation at) =>
+        (at as IBinaryOperation)?.Subject is ILocalReferenceOperation counter &&
+        IndexedIn(Variable.Of(counter.Local), at).Exists(other => !other.Equals(slots) && S.Object<ContainerObject>(other) is { Length: null, Owner: null } && CopiesIn(other).Count > 0);
 
     /// <summary><c>pages[id - first]</c> in a loop from the first: the element that the loop stands at.</summary>
     private TermValue? FromStartOfPart(ContainerObject container, Value key) =>

@@ -271,7 +271,7 @@ internal sealed partial class Evaluator
 
     /// <summary>So many elements the collection holds, or the array is filled with.</summary>
     private bool IsSizeOf(Value count, Value source) =>
-        count.Equals(SizeOf(source)) || count.Equals(S.Object<ContainerObject>(source)?.Filled) || IsCounted(source, count);
+        (SizeOf(source) is { } size && (count.Equals(size) || AsCounted(count).Equals(size))) || count.Equals(S.Object<ContainerObject>(source)?.Filled) || IsCounted(source, count);
 
     private static bool IsPast(Value value) =>
         value is TermValue { Kind: TermKind.Add } past && past[0] is TermValue { Kind: TermKind.Index } && past[1] is ConstantValue { Content: 1L };

@@ -163,6 +163,7 @@ internal sealed partial class Evaluator
             return Value.False;
         }
 
+        ForgetKeysOfRound(iteration.Id);
         S.Put(iteration with { Position = iteration.Position + 1, Current = items[iteration.Position], HasPassed = true });
         Project(iteration.Id);
         return Value.True;
@@ -342,12 +343,10 @@ internal sealed partial class Evaluator
             return;
         var id = iteration.Id;
         var inner = (source as ReferenceValue)?.Id ?? 0;
-        S.Forget(IsOfRound);
-        S.RemoveMembersOf(IsOfRound);
+        S.Forget(key => IsOfRound(key, id));
+        S.RemoveMembersOf(owner => IsOfRound(owner, id));
 
-        // What stands under the index is known until the index is another one.
-        foreach (var container in S.Objects.Values.OfType<ContainerObject>().Where(c => c.IsUnder(IsOfRound)).ToArray())
-            S.Put(container.WithoutKeys(IsOfRound));
+        ForgetKeysOfRound(id);
         PutBack(iteration, source, loop);
         if (iteration.Group is { } left && !IsDraining(iteration.Source) && S.Object<ContainerObject>(source) is { } remaining && (IsReplaced(iteration, left) || !remaining.AllItems.Contains(CurrentOf(left, id))))
         {
@@ -404,8 +403,15 @@ internal sealed partial class Evaluator
         }
 
         S.Put(iteration);
+    }
 
-        bool IsOfRound(Value value) => value.Contains(v => v is TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int data } && data == id);
+    private static bool IsOfRound(Value value, int loop) => value.Contains(v => v is TermValue { Kind: TermKind.Index or TermKind.NextIndex, Data: int data } && data == loop);
+
+    /// <summary>What stands under the index is known until the index is another one.</summary>
+    private void ForgetKeysOfRound(int loop)
+    {
+        foreach (var container in S.Objects.Values.OfType<ContainerObject>().Where(c => c.IsUnder(key => IsOfRound(key, loop))).ToArray())
+            S.Put(container.WithoutKeys(key => IsOfRound(key, loop)));
     }
 
     /// <summary>

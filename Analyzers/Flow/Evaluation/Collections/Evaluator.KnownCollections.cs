@@ -229,10 +229,10 @@ internal sealed partial class Evaluator
             case "Clone":
                 return Cloned(container, call);
             case "ToArray" or "ToList" or "AsSpan" or "AsMemory" or "AsReadOnly" when method.Name is not ("AsSpan" or "AsMemory") || values.Length == 0:
-                return method.Name is "ToArray" or "ToList" ? MakeContainer(call.Syntax, container.AllItems, container.IsExact) : target;
+                return method.Name is "ToArray" or "ToList" ? Snapshot(container, call) : target;
             // Another list, which keeps what it holds where the first lets it go.
-            case "GetRange" when values.Length == 2 && SliceOf(target, values, 0, call) is ReferenceValue range && S.Object<ContainerObject>(range) is { } cut:
-                return MakeContainer(call.Syntax, cut.AllItems, cut.IsExact);
+            case "GetRange" or "Slice" when values.Length == 2 && (method.Name == "GetRange" || method.ContainingType.Name == "List"):
+                return Detached(SliceOf(target, values, 0, call), call);
             case "Slice" or "GetRange" or "AsSpan" or "AsMemory" when values.Length > 0:
                 return SliceOf(target, values, 0, call);
             case "FindAll" when values.Length == 1 && PassingOf(call, target, values[0]) is { } found:
@@ -241,8 +241,12 @@ internal sealed partial class Evaluator
                 return passing;
             case "FindAll" or "GetViewBetween":
                 return new TermValue(TermKind.Slice, SliceKind.Part, target);
-            case "ToImmutable" or "DrainToImmutable" or "MoveToImmutable":
-                return target;
+            case "ToImmutable":
+                return Snapshot(container, call);
+            case "DrainToImmutable" or "MoveToImmutable":
+                var moved = Hold(Snapshot(container, call));
+                ClearItems(target, call);
+                return S.Get(moved);
             case "CopyTo" when values.Length is 1 or 2 && !method.ContainingType.Name.Contains("Stack") && CopiesFew(container, values[0], values.ElementAtOrDefault(1) ?? Value.Zero, call):
                 return Value.Null;
             case "CopyTo" when values.Length >= 1:

@@ -26,6 +26,13 @@ internal sealed partial class Evaluator
         static IOperation Bound(IOperation bound) => bound is IConversionOperation { Type.Name: "Index" } conversion ? conversion.Operand : bound;
     }
 
+    /// <summary><c>source[from..to]</c>: of an array or list it is another one, also where it has all of the copies.</summary>
+    private Value RangeBy(Value source, Value range, IOperation at) =>
+        SliceBy(source, range, at) is var slice && slice.Equals(source) && at.Type is IArrayTypeSymbol or { Name: "List" } && CopiesIn(slice).Count > 0 ? Detached(slice, at) : slice;
+
+    /// <summary>Another collection with the elements of the slice, which keeps them where the first lets them go.</summary>
+    private Value Detached(Value slice, IOperation at) => S.Object<ContainerObject>(slice) is { Acquires: null } cut ? MakeContainer(at.Syntax, cut.AllItems, cut.IsExact) : slice;
+
     /// <summary>A slice by a <c>Range</c>; some part where nothing is known of that.</summary>
     private Value SliceBy(Value source, Value range, IOperation at)
     {
