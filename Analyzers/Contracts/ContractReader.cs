@@ -97,8 +97,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
         // A delegate is marked where it is declared; its Invoke has no place for an attribute.
         if (method.MethodKind == MethodKind.DelegateInvoke)
             marks = marks.Or(MemoryMarks.Read(method.ContainingType.GetAttributes())).Or(annotations.For(method.ContainingType, -1));
-        // The block's receiver stands in front of all its members.
-        if (ExtensionBlocks.Receiver(method) is { } receiver)
+        // The block's receiver stands in front of all its instance members.
+        if (!method.IsStatic && ExtensionBlocks.Receiver(method) is { } receiver)
             marks = marks.Or(MemoryMarks.Read(receiver.GetAttributes()) with { Tracks = null });
         return marks;
     }

@@ -177,6 +177,8 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     /// <summary>Follows the root from each entry. What owned fields hold is not lost by a finalizer.</summary>
     public static void Follow(Evaluator evaluator, Frame frame, IReadOnlyList<State> entries, Verdict verdict)
     {
+        if (frame.Method is null && evaluator.GoesOnInConstructors(frame, entries))
+            return;
         var (disposing, finalizing) = FinalizerSide.Part(frame.Method, entries);
         if (finalizing.Length > 0)
         {

@@ -41,29 +41,17 @@ internal sealed partial class Evaluator
 
     private void RaiseFrom(State state, ControlFlowRegion group, Thrown thrown, ControlFlowRegion? after)
     {
-        var states = new List<State> { state };
         if (group.Kind == ControlFlowRegionKind.TryAndCatch)
         {
-            var skips = after is not null;
-            foreach (var handler in group.NestedRegions.Skip(1))
+            foreach (var handler in group.NestedRegions.Skip(after is null ? 1 : group.NestedRegions.IndexOf(after) + 1))
             {
-                if (skips)
-                {
-                    skips = !ReferenceEquals(handler, after);
-                    continue;
-                }
-
                 var catches = Catches(handler, thrown);
                 if (catches == false)
                     continue;
-                var entered = state.Clone();
-                entered.InFlight = thrown with { Type = thrown.Type ?? handler.ExceptionType, Finallies = ImmutableArray<ControlFlowRegion>.Empty };
-                if (handler.Locals.IsEmpty && handler.NestedRegions.All(part => part.Kind != ControlFlowRegionKind.Filter))
-                    entered.Remove(Carrier);
-                entered.Unwinding = WalkOf(_walk!, handler.FirstBlockOrdinal).Unwinding;
-                entered.Path = new PathNode(entered.Path, PathNodeKind.Exception, thrown.Source);
-                Enter(_walk!, handler.FirstBlockOrdinal, entered);
-
+                if (handler.Kind == ControlFlowRegionKind.FilterAndHandler)
+                    EnterHandler(state.Clone(), handler, thrown);
+                else
+                    Unwind(state.Clone(), thrown).ForEach(unwound => EnterHandler(unwound, handler, thrown with { Passed = [] }));
                 // A filter that does not hold passes it on at its end.
                 if (catches == true)
                     return;
@@ -72,24 +60,80 @@ internal sealed partial class Evaluator
         }
         else if (group.Kind == ControlFlowRegionKind.TryAndFinally)
         {
-            var region = group.NestedRegions[1];
-
-            // What is lost while the finally runs is lost in it.
-            if (Frame.Body.IsHandWritten(region))
-                thrown = thrown with { Finallies = thrown.Finallies.Add(region) };
-            var unwinding = state.Clone();
-            unwinding.Unwinding = thrown with { IsCaught = MayBeCaught(group.EnclosingRegion, thrown), Finallies = thrown.Finallies.AddRange(FinalliesAround(group)) };
-            if (unwinding.Unwinding is { IsExplicit: false, IsCaught: false } && Frame.Body.IsHandWritten(region))
-                Within(unwinding, NoteThoseToCome);
-            states = RunRegion(region, new List<State> { unwinding });
+            thrown = thrown with { Passed = thrown.Passed.Add(group) };
         }
 
+        var states = new List<State> { state };
+        if (!thrown.Passed.IsEmpty && !HandlersAround(group.EnclosingRegion, thrown).Any(handler => handler.Kind == ControlFlowRegionKind.FilterAndHandler && _walk!.Contains(handler.FirstBlockOrdinal)))
+            (states, thrown) = (Unwind(state, thrown), thrown.Passed.Aggregate(thrown with { Passed = [] }, Through));
         foreach (var result in states)
         {
             if (group.EnclosingRegion is { } enclosing)
                 Raise(result, enclosing, thrown);
             else
                 LeaveBody(result, thrown);
+        }
+    }
+
+    private void EnterHandler(State state, ControlFlowRegion handler, Thrown thrown)
+    {
+        state.InFlight = thrown with { Type = thrown.Type ?? handler.ExceptionType, Finallies = ImmutableArray<ControlFlowRegion>.Empty };
+        if (handler.Locals.IsEmpty && handler.Kind != ControlFlowRegionKind.FilterAndHandler)
+            state.Remove(Carrier);
+        state.Unwinding = WalkOf(_walk!, handler.FirstBlockOrdinal).Unwinding;
+        state.Path = new PathNode(state.Path, PathNodeKind.Exception, thrown.Source);
+        Enter(_walk!, handler.FirstBlockOrdinal, state);
+    }
+
+    /// <summary>Runs the finally blocks that the exception has passed.</summary>
+    private List<State> Unwind(State state, Thrown thrown)
+    {
+        var (states, passed) = (new List<State> { state }, thrown.Passed);
+        thrown = thrown with { Passed = [] };
+        foreach (var group in passed)
+        {
+            var region = group.NestedRegions[1];
+            thrown = Through(thrown, group);
+            states = states.ConvertAll(before => before.Clone());
+            foreach (var unwinding in states)
+            {
+                unwinding.Unwinding = thrown with { IsCaught = HandlersAround(group.EnclosingRegion, thrown).Any(), Finallies = thrown.Finallies.AddRange(FinalliesAround(group)) };
+                if (unwinding.Unwinding is { IsExplicit: false, IsCaught: false } && Frame.Body.IsHandWritten(region))
+                    Within(unwinding, NoteThoseToCome);
+            }
+
+            states = RunRegion(region, states);
+        }
+
+        return states;
+    }
+
+    /// <summary>What is lost while a finally runs is lost in it.</summary>
+    private Thrown Through(Thrown thrown, ControlFlowRegion group) =>
+        Frame.Body.IsHandWritten(group.NestedRegions[1]) ? thrown with { Finallies = thrown.Finallies.Add(group.NestedRegions[1]) } : thrown;
+
+    /// <summary>A filter that holds leads to its catch through the finally blocks that have waited for it; what it has declared outlives them.</summary>
+    private List<State> BehindFilter(State state, ControlFlowBranch branch)
+    {
+        if (state.InFlight is not { Passed.IsEmpty: false } thrown || branch.LeavingRegions.FirstOrDefault(region => region.Kind == ControlFlowRegionKind.Filter)?.EnclosingRegion is not { } handler)
+            return [state];
+        foreach (var local in handler.Locals)
+            Shift(state, Variable.Of(local), new Variable(handler, local));
+        var states = Unwind(state, thrown);
+        foreach (var unwound in states)
+        {
+            (unwound.InFlight, unwound.Unwinding) = (thrown with { Passed = [] }, state.Unwinding);
+            foreach (var local in handler.Locals)
+                Shift(unwound, new Variable(handler, local), Variable.Of(local));
+        }
+
+        return states;
+
+        static void Shift(State state, Variable from, Variable to)
+        {
+            if (state.Get(from) is { } value)
+                state.Set(to, value);
+            state.Remove(from);
         }
     }
 
@@ -114,16 +158,16 @@ internal sealed partial class Evaluator
         }
     }
 
-    /// <summary>Whether a catch around the region, in the same body, may take the exception.</summary>
-    private bool MayBeCaught(ControlFlowRegion? region, Thrown thrown)
+    /// <summary>The catches around the region, in the same body, that may take the exception.</summary>
+    private IEnumerable<ControlFlowRegion> HandlersAround(ControlFlowRegion? region, Thrown thrown)
     {
         for (; region is not null; region = region.EnclosingRegion)
         {
-            if (region.Kind == ControlFlowRegionKind.Try && region.EnclosingRegion is { Kind: ControlFlowRegionKind.TryAndCatch } group && group.NestedRegions.Skip(1).Any(handler => Catches(handler, thrown) != false))
-                return true;
+            if (region is not { Kind: ControlFlowRegionKind.Try, EnclosingRegion: { Kind: ControlFlowRegionKind.TryAndCatch } group })
+                continue;
+            foreach (var handler in group.NestedRegions.Skip(1).Where(handler => Catches(handler, thrown) != false))
+                yield return handler;
         }
-
-        return false;
     }
 
     /// <summary>The exception on its way, where its members are known: <c>throw new FullException(batch);</c></summary>

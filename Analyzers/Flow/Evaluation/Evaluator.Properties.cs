@@ -44,7 +44,7 @@ internal sealed partial class Evaluator
         if (contract.SharesReceiver && instance is not null)
             return instance;
         Use(instance, operation);
-        if (instance is not null && TupleElement(instance, property) is { } element)
+        if (instance is not null && TupleElement(instance, property) is { } element && !(contract.Bytes is not null && element is UnknownValue && CopiesIn(instance).Count > 0))
             return element;
         if (IsUnwrapped(instance, operation.Instance, property.Type))
             return instance!;
@@ -147,6 +147,7 @@ internal sealed partial class Evaluator
         if (contract.Owns is null && AnyCallMayFail && MayRefuse(property))
             MayThrow(at);
 
+        ForgetSetBy(property, instance, at);
         if (contract.Owns is { } owns && !IsOwnField(property) && !IsStillStored(instance, property))
         {
             // The setter may discharge what the property held before, or leave that to whoever took it out.

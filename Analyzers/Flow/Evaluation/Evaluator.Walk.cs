@@ -341,7 +341,7 @@ internal sealed partial class Evaluator
 
         if (branch.Destination is not { } destination)
             return;
-        var states = new List<State> { state };
+        var states = BehindFilter(state, branch);
         foreach (var region in branch.FinallyRegions)
             states = RunRegion(region, states);
         if (IsHandedOutLast(walk.Frame, branch))

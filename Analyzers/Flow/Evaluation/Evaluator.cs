@@ -388,7 +388,7 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         if (ReadMeanwhile(variable) is { } before)
             return before;
         if (S.Get(variable) is { } known)
-            return Dereferenced(known, at);
+            return Dereferenced(AsRest(variable, known, at), at);
         var value = IsFilledByFields(variable, type) ? DefaultOf(type, at) : Borrow(type, variable.Owner as ISymbol, at.Syntax, at);
         if (variable.Owner is ILocalSymbol { Type.MetadataName: "TaskCompletionSource`1" } source)
             KnownSource(value, SyntaxOf(source, Context.CancellationToken));

@@ -20,6 +20,9 @@ internal sealed record Thrown(bool IsExplicit, ITypeSymbol? Type, SyntaxNode Sou
     /// <summary>What stands for it in the handler that has it: what a test finds out about the type of that holds where it goes on.</summary>
     public Value? CaughtAs { get; init; }
 
+    /// <summary>The try statements that it has left, innermost first, whose finally blocks wait until a filter further out has been asked.</summary>
+    public ImmutableArray<ControlFlowRegion> Passed { get; init; } = ImmutableArray<ControlFlowRegion>.Empty;
+
     /// <summary>It has ended a task that had a copy to discharge.</summary>
     public bool LeavesUndone { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed record Thrown(bool IsExplicit, ITypeSymbol? Type, SyntaxNode Sou
         : OtherThan.Contains(type, SymbolEqualityComparer.Default) ? this : this with { OtherThan = OtherThan.Add(type) };
 
     public bool Equals(Thrown? other) =>
-        other is not null && other.IsExplicit == IsExplicit && other.IsCaught == IsCaught && SymbolEqualityComparer.Default.Equals(other.Type, Type) &&
+        other is not null && other.IsExplicit == IsExplicit && other.IsCaught == IsCaught && other.Passed.SequenceEqual(Passed) && SymbolEqualityComparer.Default.Equals(other.Type, Type) &&
         other.OtherThan.SequenceEqual<ITypeSymbol, ITypeSymbol>(OtherThan, SymbolEqualityComparer.Default);
 
     public override int GetHashCode() => IsExplicit ? 1 : 2;

@@ -189,6 +189,9 @@ internal sealed class Verdict
         return record;
     }
 
+    /// <summary>Forgets the copies of other roots, which are judged by themselves.</summary>
+    public void KeepThoseOf(Frame root) => _order.RemoveAll(site => site.Frame.Root != root && _records.Remove(site));
+
     public static void Note(Dictionary<Location, Event> events, Place place, PathNode? path, MemoryPortion portion, string note)
     {
         if (!events.TryGetValue(place.Location, out var known))

@@ -10,9 +10,9 @@ namespace MemTrace.Analyzers.Flow;
 /// </summary>
 internal static class Rows
 {
-    /// <summary>A number, a task that brings one, or a row of such that holds no object.</summary>
+    /// <summary>A number, a task that brings one, or a row of such that holds no object; what a delegate has captured in its round is a row.</summary>
     public static bool IsNumber(Value item) =>
-        item is AmountValue or TermValue { Kind: TermKind.Task, Arguments: [AmountValue] } || (item is TermValue { Kind: TermKind.Tuple } row && !Holds(row) && row.Contains(part => part is AmountValue));
+        item is AmountValue or TermValue { Kind: TermKind.Task, Arguments: [AmountValue] } || (item is TermValue { Kind: TermKind.Tuple or TermKind.Closure } row && !Holds(row) && row.Contains(part => part is AmountValue));
 
     /// <summary>One can be added to the other.</summary>
     public static bool AreAlike(Value one, Value other) => (one, other) switch
@@ -20,13 +20,14 @@ internal static class Rows
         (AmountValue, AmountValue) or (TermValue { Kind: TermKind.Task }, TermValue { Kind: TermKind.Task }) => true,
         (TermValue { Kind: TermKind.Tuple, Data: string[] names } row, TermValue { Kind: TermKind.Tuple, Data: string[] others } another) =>
             names.SequenceEqual(others) && row.Arguments.Length == another.Arguments.Length,
+        (TermValue { Kind: TermKind.Closure } function, TermValue { Kind: TermKind.Closure } another) => SymbolAwareComparer.Instance.Equals(function.Data, another.Data),
         _ => false,
     };
 
     public static Value Plus(Value one, Value other) => (one, other) switch
     {
         (AmountValue sum, AmountValue number) => AmountValue.Plus(sum, number),
-        (TermValue { Kind: TermKind.Tuple or TermKind.Task } row, TermValue another) when row.Kind == another.Kind && row.Arguments.Length <= another.Arguments.Length =>
+        (TermValue { Kind: TermKind.Tuple or TermKind.Task or TermKind.Closure or TermKind.Captured } row, TermValue another) when row.Kind == another.Kind && row.Arguments.Length <= another.Arguments.Length =>
             new TermValue(row.Kind, row.Data, row.Arguments.Select((column, i) => Plus(column, another[i])).ToImmutableArray()),
         (_, AmountValue) => other,
         _ => one,

@@ -25,7 +25,7 @@ internal sealed partial class Evaluator
             return new TermValue(TermKind.Closure, function);
         var captured = UsedBy(function).Where(symbol => IsFresh(symbol, syntax) || _kept.Contains(symbol, SymbolEqualityComparer.Default))
             .Select(symbol => (Value)new TermValue(TermKind.Captured, symbol, S.Get(Variable.Of(symbol)) ?? Value.Null)).ToImmutableArray();
-        if (!captured.Any(value => value.Contains(part => part is ReferenceValue or TermValue { Kind: TermKind.Closure })))
+        if (!captured.Any(value => value.Contains(part => part is ReferenceValue or AmountValue or TermValue { Kind: TermKind.Closure })))
             captured = ImmutableArray<Value>.Empty;
         return new TermValue(TermKind.Closure, function, BodiesFrom(function).Any(part => part.Body.UsesThis) ? captured.Insert(0, ThisValue()) : captured);
     }
@@ -90,7 +90,7 @@ internal sealed partial class Evaluator
     /// <summary>The function finds in its variables what they held when the delegate was made.</summary>
     private Value? WithCaptured(TermValue closure, Func<Value?> invoke)
     {
-        var (outer, kept) = (new List<(Variable Variable, Value? Held)>(), _kept);
+        var (outer, kept, mark) = (new List<(Variable Variable, Variable? Held)>(), _kept, _held);
         foreach (var captured in closure.Arguments.OfType<TermValue>().Where(a => a.Kind == TermKind.Captured))
         {
             var variable = Variable.Of((ISymbol)captured.Data!);
@@ -98,7 +98,7 @@ internal sealed partial class Evaluator
             // A variable that still is this round's stays as it is, for what the function finds out of what it holds.
             if (captured[0].Equals(S.Get(variable)))
                 continue;
-            outer.Add((variable, S.Get(variable)));
+            outer.Add((variable, S.Get(variable) is { } ofThisRound ? Hold(ofThisRound) : null));
             S.Set(variable, captured[0]);
         }
 
@@ -106,12 +106,13 @@ internal sealed partial class Evaluator
         _kept = kept;
         foreach (var (variable, held) in outer)
         {
-            if (held is not null)
-                S.Set(variable, held);
+            if (held is { } aside && S.Get(aside) is { } value)
+                S.Set(variable, value);
             else
                 S.Remove(variable);
         }
 
+        Drop(mark);
         return result;
     }
 

@@ -30,6 +30,19 @@ internal sealed partial class Evaluator
         return null;
     }
 
+    /// <summary>A selector with a <c>throw</c> may come to it for a later element: what it has made for the earlier ones then gets to nobody.</summary>
+    /// <returns>That is the way which was followed.</returns>
+    private bool ThrowsForLater(Value selector, Value made, IOperation at)
+    {
+        if (selector is not TermValue { Data: IMethodSymbol { IsAsync: false } function } || CopiesIn(made).Count == 0 || !Context.Graphs.MayThrow(function, Context.CancellationToken) || !_choices.Either())
+            return false;
+        var mark = _held;
+        Hold(made);
+        InvokeClosure(selector, [Unknown(at, "later element")], at);
+        Drop(mark);
+        return true;
+    }
+
     /// <summary>The delegate reports, releases or hands over a copy that a variable around it holds: <c>peers.Select(peer => peer.SendAsync(batch))</c>.</summary>
     private bool ActsOnCaptured(Value closure, IOperation at) =>
         MayAct(closure) && UsedBy((IMethodSymbol)((TermValue)closure).Data!).Select(symbol => S.Get(Variable.Of(symbol))).OfType<ReferenceValue>().Where(IsOneCopy).ToArray() is { Length: > 0 } captured &&

@@ -16,6 +16,7 @@ internal sealed partial class Evaluator
             Use(receiver, at);
         PassOnRunning(method, receiver, arguments, at);
         ShowToOthers(receiver, arguments);
+        ForgetUnsetFlags(method, receiver, arguments, at);
         var question = Question.Of(at);
         foreach (var argument in arguments)
         {

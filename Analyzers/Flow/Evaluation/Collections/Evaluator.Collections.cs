@@ -34,7 +34,7 @@ internal sealed partial class Evaluator
             case TermValue { Kind: TermKind.Projection } projection:
                 return SizeOf(projection[0]);
             default:
-                return null;
+                return SizeOfRest(value);
         }
     }
 
@@ -109,6 +109,8 @@ internal sealed partial class Evaluator
     {
         if (DrainAhead(collection) is { Current: { } ahead })
             return ahead;
+        if (key.Equals(Value.Zero) && RestOf(collection) is { } rest)
+            return FrontOf(rest, Value.One);
         key = InRing(collection, InGrid(collection, key));
         if (S.Object<ContainerObject>(collection) is { } sums && RunningSumAt(sums, key, at) is { } sum)
             return sum;

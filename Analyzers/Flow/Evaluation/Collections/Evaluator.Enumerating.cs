@@ -50,6 +50,8 @@ internal sealed partial class Evaluator
                 if (projection.Data is Flattened)
                     return Enumerate(made, at);
 
+                if (ThrowsForLater(projection[1], made, at))
+                    return Impossible();
                 // Beside a task that fails others may bring their copies.
                 Value[] all = FaultIn(made) is not null && _choices.Either() && RunForMany(projection[1], Unknown(at, "element"), at, isOneThere: true) is { } other && !other.Equals(made) ? [made, other] : [made];
                 BecomeMany(all[all.Length - 1]);

@@ -50,6 +50,8 @@ internal sealed partial class Evaluator
         var isPart = IsPartial(all);
         foreach (var item in Shown(container, all, at))
             AddItem(target, item, at);
+        if (!isPart)
+            _storedInWhole.UnionWith(CopiesIn(all).Select(copy => Where(at, copy.Site).Location));
         if ((!container.IsExact || isPart) && S.Object<ContainerObject>(target) is { } filled)
             S.Put(filled with { IsExact = false, IsEmpty = container.IsEmpty == false ? false : null, Count = null });
     }

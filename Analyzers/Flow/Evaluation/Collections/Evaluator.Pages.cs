@@ -48,7 +48,12 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>A loop, a range or a call that goes on from where the name stands: the element there is not meant.</summary>
-    private static bool IsStartAt(SyntaxNode name)
+    private bool IsStartAt(SyntaxNode name) => IsStartHere(name) ||
+        (name.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax } passed &&
+         Context.Graphs.ModelOf(name.SyntaxTree).GetOperation(passed, Context.CancellationToken) is IArgumentOperation { Parameter: { ContainingSymbol: IMethodSymbol callee } start } && IsInlined(callee) &&
+         SyntaxOf(callee.OriginalDefinition, Context.CancellationToken) is { } code && Locals.NamesIn(code, start.Name).Any(IsStartHere));
+
+    private static bool IsStartHere(SyntaxNode name)
     {
         return name.Ancestors().TakeWhile(node => node is not StatementSyntax).Any(IsStart);
 

@@ -184,7 +184,7 @@ internal sealed partial class Evaluator
             case "Sum" or "SumAsync":
                 var sum = Sum(source, values.Length > 1 ? values[1] : null, call);
                 return method.Name == "SumAsync" && sum is not null ? new TermValue(TermKind.Task, null, sum) : sum;
-            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1]) || !IsOneExpression(values[1]) || (IsProjected(source) && !Context.Shapes.Of(call.Type).HasCopies)) && !IsFew(source):
+            case "Aggregate" when values.Length == 2 && IsClosure(values[1]) && (IsNumeric(call.Type) || Acquires(values[1]) || MakesCopies(source) || !IsOneExpression(values[1]) || (IsProjected(source) && !Context.Shapes.Of(call.Type).HasCopies)) && !IsFew(source):
                 // The first number, or copy, is what the others are added to.
                 return Accumulate(source, call, Value.Null, (sum, element) => sum is ConstantValue { IsNull: true } ? element : InvokeClosure(values[1], new[] { sum, element }, call) ?? Unknown(call));
             case "Aggregate" when values.Length == 2 && IsClosure(values[1]):

@@ -59,7 +59,7 @@ internal sealed partial class Evaluator
 
     private Value SliceOf(Value source, Value from, Value? to, IOperation at)
     {
-        if (PageAt(source, from, to) is { } page)
+        if ((SliceOfRest(source, from, to) ?? PageAt(source, from, to)) is { } page)
             return page;
         source = AsEntries(source);
         (from, to) = (Stopped(from, at), to is null ? null : Stopped(to, at));

@@ -15,6 +15,9 @@ internal sealed partial class Evaluator
 {
     private static readonly string[] s_unrepeating = ["Distinct", "DistinctBy", "Union", "UnionBy", "UnionWith", "TryAdd", "Remove"];
 
+    /// <summary>Where all elements of one collection were put into another.</summary>
+    private readonly HashSet<Location> _storedInWhole = [];
+
     private bool _hasRepeats;
 
     /// <summary>A list, queue or stack is given what it holds already.</summary>
@@ -23,7 +26,10 @@ internal sealed partial class Evaluator
 
     /// <summary>An owned one is given once more a copy that was made here: it has that twice.</summary>
     private bool IsStoredAgain(ContainerObject list, Value value, IOperation at) =>
-        list.Owner is not null && IsMadeHere(S.Object<CopyObject>(value)) && TakesAgain(at) && list.Items.Count(item => item.Equals(value)) == 1 && !ComesRound(at);
+        list.Owner is not null && (IsMadeHere(S.Object<CopyObject>(value)) || S.Object<CopyObject>(value) is { IsMany: true, IsOwned: true, IsPending: false }) && TakesAgain(at) && list.Items.Count(item => item.Equals(value)) == 1 && !ComesRound(at);
+
+    /// <summary>Each of the many is stored a second time, <c>_pending.AddRange(snapshot)</c>, and not just one of them.</summary>
+    private bool IsStoredAgainInWhole(CopyObject many) => many.StoredAgain is { } again && _storedInWhole.Contains(again);
 
     private static bool IsMadeHere(CopyObject? copy) => copy is { IsMany: false, IsBorrowed: false, Site.Kind: not SiteKind.OwnedField };
 

@@ -35,7 +35,7 @@ internal sealed partial class Evaluator
         {
             if (value is AmountValue number && number.Terms.Any(t => t.Copy == id))
                 numbers.Add((Ids.Of(null, place, "counter"), number, set));
-            if (value is not TermValue { Kind: TermKind.Tuple } row || !Rows.IsNumber(row))
+            if (value is not TermValue { Kind: TermKind.Tuple or TermKind.Closure or TermKind.Captured } row || (row.Kind != TermKind.Captured && !Rows.IsNumber(row)))
                 return;
             foreach (var (column, i) in row.Arguments.Select((column, i) => (column, i)))
                 Add(column, (place, i), part => set(new TermValue(row.Kind, row.Data, ((TermValue)now()).Arguments.SetItem(i, part))), () => ((TermValue)now())[i]);

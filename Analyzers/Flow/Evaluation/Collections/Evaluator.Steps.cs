@@ -48,7 +48,7 @@ internal sealed partial class Evaluator
     private static bool TakesEverySecond(Variable index, IOperation at) =>
         index.Owner is ILocalSymbol { Name: var name } && CountingLoop.StepOf(at.Syntax.Parent) is { By: 2 } step && PageSteps.BodyOf((StatementSyntax)at.Syntax.Parent!) is { } body &&
         !Locals.NamesIn(body, name).Any(used => !step.Target.Parent!.Contains(used) &&
-            (used.Parent is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } or PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax or AssignmentExpressionSyntax || IsStartAt(used)));
+            (used.Parent is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression or (int)SyntaxKind.SubtractExpression } or PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax or AssignmentExpressionSyntax || IsStartHere(used)));
 
     /// <summary>
     /// <c>for (int i = 0, j = pages.Length - 1; i &lt;= j; i++, j--)</c>: one from the start and, where another is left, one from the end. Nothing but their order tells this from a loop that takes two neighbours a round.

@@ -113,6 +113,37 @@ internal sealed partial class Evaluator
         }
     }
 
+    /// <summary>A setter that is not followed has written the plain fields that its source writes.</summary>
+    private void ForgetSetBy(IPropertySymbol property, Value? instance, IOperation at)
+    {
+        if (property.SetMethod is not { } setter || !HasBody(setter))
+            return;
+        var sources = CalledMembers.Reached([setter.OriginalDefinition], property.ContainingType, Context.CancellationToken).ToArray();
+        foreach (var field in FieldsOf(property.ContainingType).Where(field => field.IsStatic == property.IsStatic && PlainTypes.IsScalar(field.Type) && sources.Any(source => Writes.In(source, Storing(field).Name).Any())))
+            S.Set(Variable.Of(instance, Storing(field)), Unknown(at, field.Name));
+    }
+
+    /// <summary>The flags of an object under construction are false only until code that is not followed has had it: its own other members, or who is passed it.</summary>
+    private void ForgetUnsetFlags(IMethodSymbol called, Value? receiver, Passed[] arguments, IOperation at)
+    {
+        if (Frame.Root is not { IsOwnerRun: false, Method: { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor } constructor } ||
+            !(arguments.Any(argument => argument.Value.Equals(Value.This)) || (called.MethodKind != MethodKind.Constructor && (Value.This.Equals(receiver) || (called.IsStatic && IsOwn(called, constructor.ContainingType) && !IsSystem(called.ContainingType))))))
+        {
+            return;
+        }
+
+        var instance = constructor.IsStatic ? null : Value.This;
+        foreach (var flag in CalledMembers.SourceTypes(constructor.ContainingType).SelectMany(type => type.GetMembers()).OfType<IFieldSymbol>())
+        {
+            if (flag is { Type.SpecialType: SpecialType.System_Boolean, IsReadOnly: false, IsConst: false } && flag.IsStatic == constructor.IsStatic && S.Get(Variable.Of(instance, flag)) is null && MaySet(flag))
+                S.Set(Variable.Of(instance, flag), Unknown(at, flag.Name));
+        }
+
+        bool MaySet(IFieldSymbol flag) => called is { IsVirtual: false, IsAbstract: false, IsOverride: false, DeclaringSyntaxReferences.IsEmpty: false } && !arguments.Any(argument => argument.Value.Equals(Value.This))
+            ? CalledMembers.Reached([called.OriginalDefinition], constructor.ContainingType, Context.CancellationToken).Any(source => Writes.In(source, flag.Name).Any())
+            : flag.DeclaredAccessibility != Accessibility.Private || Writes.Of(flag.ContainingType, flag.Name, Context.CancellationToken).Any(write => !write.IsInitial);
+    }
+
     /// <summary>Where the member's type names it.</summary>
     private static IEnumerable<IdentifierNameSyntax> NamedInType(ISymbol member) =>
         Declarations.Of(member.ContainingType).SelectMany(type => Locals.NamesIn(type, member.Name));

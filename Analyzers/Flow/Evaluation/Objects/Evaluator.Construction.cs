@@ -125,7 +125,7 @@ internal sealed partial class Evaluator
         (Frame.Caller is not null && Frame.Method is { MethodKind: MethodKind.Constructor } chained && method.MethodKind == MethodKind.Constructor && Value.This.Equals(instance) && !CallsOwnConstructor(chained)) ||
         (method.MethodKind == MethodKind.Constructor && Value.This.Equals(instance) && !(CallsOwnConstructor(method) && HasInitializer(symbol) && IsPrimary(symbol.ContainingType)) &&
          (SymbolEqualityComparer.Default.Equals(symbol.ContainingType.OriginalDefinition, method.ContainingType.OriginalDefinition) || IsLeftEmptyByBases(method.ContainingType, symbol)) ||
-         (method.MethodKind == MethodKind.StaticConstructor && instance is null));
+         (method.MethodKind == MethodKind.StaticConstructor && instance is null && SymbolEqualityComparer.Default.Equals(symbol.ContainingType.OriginalDefinition, method.ContainingType)));
 
     /// <summary>An <c>init</c> accessor finds the member empty where neither its declaration nor a constructor has filled it.</summary>
     private bool IsInitialized(Value? instance, ISymbol member) =>

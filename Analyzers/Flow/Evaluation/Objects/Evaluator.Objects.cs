@@ -353,6 +353,9 @@ internal sealed partial class Evaluator
         Frame = Frame.Root;
         var value = Make(shape, source, "owned" + Ids.Of(null, instance ?? Value.Null, "instance"), isMany: false);
         Frame = frame;
+        // Whether the declaration has left something to report shows where that is followed into the constructor.
+        if (IsUnderConstruction(instance, symbol) && ConstructorsAfter(symbol).Length > 0)
+            CopiesIn(value).ForEach(copy => S.Put(copy with { IsImprecise = true }));
         if (isCollection && S.Object<ContainerObject>(value) is { } container)
             S.Put(container with { IsNotNull = symbol.Field is { IsReadOnly: true }, Owner = place, Filled = FillCountOf(instance, symbol), Length = OwnedLengthOf(instance, symbol, type, at) });
         if (!ReferenceEquals(type, declared) && IsHolding(value))

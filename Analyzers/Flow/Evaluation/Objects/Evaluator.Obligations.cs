@@ -53,7 +53,7 @@ internal sealed partial class Evaluator
     {
         var found = CopiesIn(value);
         if ((S.Object<ContainerObject>(value) is { IsExact: true } exact ? exact.AllItems : value is TermValue { Kind: TermKind.Tuple } tuple ? tuple.Arguments : null) is { } items)
-            found.AddRange(items.Where(IsOneCopy).GroupBy(i => i).SelectMany(same => same.Skip(1)).Select(again => S.Object<CopyObject>(again)!));
+            found.AddRange(items.Where(item => IsOneCopy(item) || S.Object<ContainerObject>(item) is { IsMany: false }).GroupBy(i => i).SelectMany(same => same.Skip(1)).SelectMany(CopiesIn));
         return found;
     }
 

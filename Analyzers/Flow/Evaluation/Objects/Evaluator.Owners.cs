@@ -202,7 +202,7 @@ internal sealed partial class Evaluator
 
     /// <summary><c>_queue.Enqueue(_queue.Peek());</c> Of a list whose elements move from index to index it is not known closely enough.</summary>
     private bool IsTwiceIn(Variable field, CopyObject copy) =>
-        !copy.IsMany && (IsMadeHere(copy) || !((ISymbol)field.Member!).HeldType().SelfAndBases().Any(type => type.Name == "IList")) && TimesIn(S.Get(field), copy, depth: 0) > 1;
+        (copy.IsMany ? IsStoredAgainInWhole(copy) : IsMadeHere(copy) || !((ISymbol)field.Member!).HeldType().SelfAndBases().Any(type => type.Name == "IList")) && TimesIn(S.Get(field), copy, depth: 0) > 1;
 
     /// <summary>How often the value holds the copy, itself or in the collections within it.</summary>
     private int TimesIn(Value? value, CopyObject copy, int depth) => value is ReferenceValue held && held.Id == copy.Id ? 1
