@@ -2,6 +2,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Threading;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -36,7 +37,7 @@ internal sealed class GuardFlags(INamedTypeSymbol type, ISymbol owned, Cancellat
     {
         for (var node = left.Path; node is not null; node = node.Previous)
         {
-            if (node is { Kind: PathNodeKind.Branch, Outcome: false, Syntax: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "TrySetResult" or "TrySetCanceled" or "TryComplete" } completed } asked } &&
+            if (node is { Kind: PathNodeKind.Branch, Outcome: false, Syntax: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "TrySetResult" or "TrySetCanceled" or "TryComplete" } completed } asked } && !Loops.IsInLoop(asked) &&
                 !_methods.SelectMany(NodesOf).OfType<InvocationExpressionSyntax>().Any(call => call != asked && call.Expression is MemberAccessExpressionSyntax other && other.Expression.IsEquivalentTo(completed.Expression) &&
                     other.Name.Identifier.ValueText is "TrySetResult" or "TrySetCanceled" or "TryComplete" or "SetResult" or "SetCanceled" or "SetException" or "TrySetException" or "Complete"))
             {

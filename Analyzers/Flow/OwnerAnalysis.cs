@@ -237,7 +237,7 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
     {
         if (exits.Count == 0)
             return Discharge.Always;
-        var open = exits.Where(e => !IsDischarged(e, member)).ToArray();
+        var open = exits.Where(e => !IsDischarged(e, member) && !IsBlurred(e, member)).ToArray();
         if (open.Length == 0)
             return Discharge.Always;
         var closed = exits.Where(e => IsDischarged(e, member)).ToArray();
@@ -245,6 +245,11 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
             return Discharge.Never;
         return open.All(o => IsExcused(type, method, member, o, closed)) ? Discharge.Always : Discharge.Sometimes;
     }
+
+    /// <summary>Paths were joined on which the member's copies are discharged and on which they are still to come: that says nothing.</summary>
+    private static bool IsBlurred(State exit, ISymbol member) =>
+        exit.Copies.Where(copy => SymbolEqualityComparer.Default.Equals(copy.Site.Symbol, member)).ToArray() is var contents && contents.All(copy => copy.IsImprecise || copy.IsDischarged) &&
+        contents.Any(copy => copy.IsImprecise) && contents.Any(copy => (copy.Site.Portion != MemoryPortion.None && copy.HasReport) || (copy.Release & ReleaseStates.Released) != 0);
 
     private bool IsDischarged(State exit, ISymbol member)
     {

@@ -172,9 +172,9 @@ internal sealed partial class Evaluator
         property.ContainingType.SelfAndBases().Any(type => type is { Name: "Stream", ContainingNamespace.Name: "IO" }) ||
         (property.SetMethod is { } setter && HasBody(setter) && Context.Graphs.Of(setter, Context.CancellationToken) is { Throws: true });
 
-    /// <summary>To its own type, and to those that derive from it, an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
+    /// <summary>To its own type, to those that derive from it, and to all who know a private type, an auto-property is a field: everybody there knows that its setter does nothing else.</summary>
     private bool IsOwnField(IPropertySymbol property) =>
-        IsOnlyStored(property) && new[] { Frame.Root, Frame }.Any(code => code.Owner.ContainingType is { } type && IsOwn(property, type));
+        IsOnlyStored(property) && (IsPrivate(property.ContainingType) || new[] { Frame.Root, Frame }.Any(code => code.Owner.ContainingType is { } type && IsOwn(property, type)));
 
     /// <summary>Where an owner is disposed through its own setter, what that discharges counts.</summary>
     private bool IsOwnSetter(IMethodSymbol setter) =>

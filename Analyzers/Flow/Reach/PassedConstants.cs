@@ -185,7 +185,7 @@ internal sealed class PassedConstants(AnalysisContext context)
         if (argument.Parameter is not { } parameter || !Decides(parameter))
             yield break;
         var value = argument.Value;
-        while (value is IConversionOperation { OperatorMethod: null } conversion && !value.ConstantValue.HasValue)
+        while (value is IConversionOperation { OperatorMethod: null, IsTryCast: false } conversion && !value.ConstantValue.HasValue)
             value = conversion.Operand;
         if (value.ConstantValue is { HasValue: true } constant)
             yield return new PassedConstant(parameter, null, Evaluator.Constant(constant.Value));

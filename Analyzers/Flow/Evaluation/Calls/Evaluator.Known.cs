@@ -182,6 +182,7 @@ internal sealed partial class Evaluator
             case "MoveNextAsync" when source is TermValue { Kind: TermKind.Enumerator, Data: int id }:
                 return new TermValue(TermKind.Task, null, MoveNext(id, call));
             case "Dispose" when source is TermValue { Kind: TermKind.Enumerator, Data: int id }:
+                CutWhereStopped(id, call);
                 Abandon(id);
                 return Value.Null;
             case "DisposeAsync" when source is TermValue { Kind: TermKind.Enumerator, Data: int id }:

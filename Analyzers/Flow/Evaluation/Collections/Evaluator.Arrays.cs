@@ -143,16 +143,26 @@ internal sealed partial class Evaluator
             S.Put(Changed(array) with { Items = array.Items.Take((int)count).Concat(room).ToImmutableArray(), IsEmpty = count == 0 });
             CollectNow(at);
         }
-        else if (array is { Filled: null, Owner: null } && (length is ConstantValue || (length is TermValue { Kind: TermKind.Subtract } fewer && IsSizeOf(fewer[0], new ReferenceValue(array.Id)))) &&
+        else if (array is { Filled: null } && ((length is ConstantValue && array.Owner is null) || (length is TermValue { Kind: TermKind.Subtract } fewer && IsSizeOf(fewer[0], new ReferenceValue(array.Id)))) &&
                  array.AllItems.All(item => S.Object<CopyObject>(item) is { Site.IsElement: true }) && S.Object<ContainerObject>(SliceOf(new ReferenceValue(array.Id), Value.Zero, length, at)) is { } left)
         {
             // One that a marked member has handed out is full, and may be longer.
-            S.Put(Changed((ContainerObject)S.Object(array.Id)!) with { Items = left.AllItems.ToImmutableArray(), Keyed = default, Segments = default, IsExact = false, IsEmpty = null, Length = length });
+            var cut = (ContainerObject)S.Object(array.Id)!;
+            S.Put(Changed(cut) with { Items = left.AllItems.ToImmutableArray(), Keyed = default, Segments = default, IsExact = false, IsEmpty = null, Length = length });
+            foreach (var dropped in cut.AllItems.Except(left.AllItems))
+                Unown(dropped, at);
             CollectNow(at);
         }
         else
         {
+            // The slot behind the last one is new, by whichever end it is named.
+            var isLonger = length is TermValue { Kind: TermKind.Add } more && IsSizeOf(more[0], new ReferenceValue(array.Id)) && more[1] is ConstantValue { Content: long and > 0 };
             S.Put(Changed(array.Anonymize(_ => array.Filled is null)) with { IsExact = false, IsEmpty = null, Length = length });
+            if (isLonger && array.Owner is not null)
+            {
+                MarkAbsent(array.Id, ((TermValue)length)[0]);
+                MarkAbsent(array.Id, new TermValue(TermKind.Subtract, null, length, Value.One));
+            }
         }
     }
 

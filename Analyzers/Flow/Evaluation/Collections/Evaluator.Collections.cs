@@ -121,7 +121,7 @@ internal sealed partial class Evaluator
         if (collection is TermValue { Kind: TermKind.Slice or TermKind.Projection } view)
             return ProjectThrough(view, ElementAt(Underlying(view), view.Kind == TermKind.Slice && view.Data is not (SliceKind.Whole or SliceKind.Keys) ? Unknown(at, "sliced key") : key, at, IsProjected(view)));
         if (key is TermValue { Kind: TermKind.Index, Data: int id } && S.Object(id) is IterationObject { Current: { } current } iteration &&
-            RunsOver(iteration, collection) && (isProjected || !IsNumeric(EntryType(at)) || S.Object<CopyObject>(collection) is null))
+            RunsOver(iteration, collection) && !(at is IPropertyReferenceOperation { Instance.Type.Name: "List" or "IList" } && WasTakenOut(iteration)) && (isProjected || !IsNumeric(EntryType(at)) || S.Object<CopyObject>(collection) is null))
         {
             return current;
         }

@@ -196,6 +196,10 @@ internal sealed partial class Evaluator
             ? MakeContainer(at.Syntax, items, isExact: false, "head")
             : null;
 
+    /// <summary>The collections whose count the number is: of a few it is a constant.</summary>
+    private Value[] CollectionsCounting(Value count) => count is TermValue { Kind: TermKind.Size } size ? [size[0]]
+        : [.. S.Objects.Values.OfType<ContainerObject>().Where(few => few.IsExact).Select(few => new ReferenceValue(few.Id)).Where(few => count.Equals(SizeOf(few)))];
+
     /// <summary>Removes what stands between two positions.</summary>
     private void RemoveSlice(Value collection, ReferenceValue slice, IOperation at)
     {

@@ -49,7 +49,7 @@ internal sealed partial class Evaluator
     /// <summary>The same of a loop over a snapshot, <c>foreach (var page in queue.ToArray())</c>, which has them in the order in which they are taken.</summary>
     private Value? StoodAtInSnapshot(ContainerObject queue, IOperation take) =>
         take is IInvocationOperation { Instance.Syntax: ExpressionSyntax named } && Loops.AsEach(Loops.Around(take.Syntax))?.Sequence.Meant is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ToArray" or "ToList" } copied } &&
-        copied.Expression.IsSameAs(named) && !PathCondition.Of(take.Syntax).Any()
+        (copied.Expression is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Take" or "TakeWhile" } first } ? first : copied).Expression.IsSameAs(named) && !PathCondition.Of(take.Syntax).Any()
             ? S.Objects.Values.OfType<IterationObject>().Select(loop => loop.Current).FirstOrDefault(current => current is not null && queue.Items.Contains(current))
             : null;
 

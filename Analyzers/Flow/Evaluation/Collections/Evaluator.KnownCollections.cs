@@ -120,6 +120,8 @@ internal sealed partial class Evaluator
                 return Value.Null;
             case "ContainsKey" when values.Length == 1:
                 return ContainsKey(container, values[0], call);
+            case "IndexOfKey" or "IndexOf" when values.Length == 1 && IsByKey(method.ContainingType):
+                return !ContainsKey(container, values[0], call).Equals(Value.True) ? new ConstantValue(-1L) : PlaceOfElement(KnownAt((ContainerObject)S.Object(container.Id)!, values[0]) ?? Unknown(call));
             case "TryAdd" when values.Length == 2 && KnownAt(container, values[0]) is not null:
                 return Value.False;
             case "TryAdd" when values.Length == 2:
@@ -173,7 +175,7 @@ internal sealed partial class Evaluator
             case "RemoveAll" or "RemoveWhere" when values is [TermValue { Kind: TermKind.Closure } isRemoved]:
                 RemoveWhere(target, isRemoved, call);
                 return Unknown(call);
-            case "RemoveRange" when values is [var start, TermValue { Kind: TermKind.Size } count] && HeadOf(container, start, count[0], call) is { } head:
+            case "RemoveRange" when values is [var start, var count] && CollectionsCounting(count).Select(other => HeadOf(container, start, other, call)).FirstOrDefault(found => found is not null) is { } head:
                 RemoveSlice(target, head, call);
                 return Value.Null;
             case "SetCount" when values.Length == 1 && CopiesIn(target).Count > 0 && SliceOf(target, values[0], null, call) is ReferenceValue tail:
@@ -215,9 +217,7 @@ internal sealed partial class Evaluator
             case "IndexOf" or "LastIndexOf" when values.Length > 0 && values[0].Equals(Value.Null):
                 return IndexFound(call, target, Value.Null);
             case "IndexOf" when values is [var sought] && container.Items.Contains(sought) && CopiesIn(sought) is [{ IsMany: false }]:
-                var position = new TermValue(TermKind.KeyOf, null, sought);
-                S.Learn(position, S.FactOf(position) with { Minimum = 0 });
-                return position;
+                return PlaceOfElement(sought);
             case "Exists" or "TrueForAll" when values.Length > 0 && IsClosure(values[values.Length - 1]):
                 return OneByOne(call, target, values[values.Length - 1]);
             case "ConvertAll" when values.Length == 1 && values[0] is TermValue { Kind: TermKind.Closure }:
@@ -249,6 +249,10 @@ internal sealed partial class Evaluator
                 return S.Get(moved);
             case "CopyTo" when values.Length is 1 or 2 && !method.ContainingType.Name.Contains("Stack") && CopiesFew(container, values[0], values.ElementAtOrDefault(1) ?? Value.Zero, call):
                 return Value.Null;
+            case "CopyTo" when values is [var start, var array, _, var length] && CopiesIn(target).Count > 0:
+                AddAll(array, SliceOf(target, [start, length], 0, call), call);
+                FillAs(array, length);
+                return Value.Null;
             case "CopyTo" when values.Length >= 1:
                 if (container.AllItems.All(Assumptions.IsPlain))
                     ForgetNumbersIn(values[0], call);
@@ -272,6 +276,13 @@ internal sealed partial class Evaluator
             S.IsDead = true;
             return Value.Null;
         }
+    }
+
+    private TermValue PlaceOfElement(Value element)
+    {
+        var position = new TermValue(TermKind.KeyOf, null, element);
+        S.Learn(position, S.FactOf(position) with { Minimum = 0 });
+        return position;
     }
 
     /// <summary>Stands for the place that is taken from next: what was looked at there is what is taken.</summary>

@@ -381,7 +381,7 @@ internal sealed partial class Evaluator
 
         return container;
 
-        Value? Alike(ContainerObject all, Value item) => all.Items.FirstOrDefault(i => !i.Equals(item) && AreAlike(i, item));
+        Value? Alike(ContainerObject all, Value item) => all.Items.FirstOrDefault(i => !i.Equals(item) && AreAlike(i, item) && OthersWith(Value.Null, i).SequenceEqual(OthersWith(Value.Null, item)));
     }
 
     /// <summary>Some elements are known one by one, the others are in the summaries.</summary>

@@ -18,7 +18,7 @@ internal sealed partial class Evaluator
             return false;
         }
 
-        RemoveItem(container, item => CopiesIn(item).Exists(copy => copy.IsDoneInPlace || copy.IsDischarged || NumbersOf(copy.Id).Count > 0), at);
+        RemoveItem(container, item => CopiesIn(item).Exists(copy => copy.IsDoneInPlace || copy.IsDischarged || NumbersOf(copy.Id).Count > 0) || OthersWith(new ReferenceValue(container.Id), item).Any(other => IsNamed(other.Id)), at);
         CollectNow(at);
         return true;
     }
@@ -27,11 +27,12 @@ internal sealed partial class Evaluator
     private bool DealsWithEach(StatementSyntax pass, IdentifierNameSyntax keys, ExpressionSyntax map) =>
         pass.DescendantNodes().OfType<ElementAccessExpressionSyntax>().Any(found => found.Expression.IsSameAs(map) && found.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax key }] && IsEachOf(keys, key)) &&
         !pass.DescendantNodesAndSelf().Any(node => node is IfStatementSyntax or ConditionalExpressionSyntax or SwitchStatementSyntax) &&
-        pass.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } member && Contracts.MentionsIn(member).Any(place => pass.Span.Contains(place) && pass.FindToken(place).ValueText != map.Text);
+        (pass.DescendantTokens().Any(token => token.ValueText is "Dispose" or "DisposeAsync" or "Select") ||
+         (pass.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } member && Contracts.MentionsIn(member).Any(place => pass.Span.Contains(place) && pass.FindToken(place).ValueText != map.Text)));
 
     private static bool IsEachOf(IdentifierNameSyntax keys, IdentifierNameSyntax key) => key.Ancestors().Any(around => around switch
     {
-        SimpleLambdaExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Sum" or "ForEach" } query } } each =>
+        SimpleLambdaExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Sum" or "ForEach" or "Select" } query } } each =>
             each.Parameter.Identifier.ValueText == key.Text && query.Expression.IsSameAs(keys),
         _ => Loops.AsEach(around) is { } loop && loop.Sequence.IsSameAs(keys) && loop.IsElement(key),
     });

@@ -11,7 +11,7 @@ internal sealed partial class Evaluator
     /// <summary>The index at which a list's first or last element stands; null where the elements have no index.</summary>
     private Value? EndIndex(IInvocationOperation call, IMethodSymbol method, ContainerObject container)
     {
-        if (container.Length is not null || call.Arguments is not [var list] || (list.Value is IConversionOperation { Operand: var converted } ? converted : list.Value).Type is not INamedTypeSymbol { Name: "List" or "IList" or "IReadOnlyList" or "IGrouping" })
+        if (container.Length is not null || call.Arguments is not [var list] || (list.Value is IConversionOperation { Operand: var converted } ? converted : list.Value).Type is not INamedTypeSymbol { Name: "List" or "IList" or "IReadOnlyList" or "IGrouping" or "SortedList" or "OrderedDictionary" })
             return null;
         if (method.Name.StartsWith("First", StringComparison.Ordinal))
             return Value.Zero;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
@@ -34,6 +35,20 @@ internal sealed partial class Evaluator
         S.Rewrite(value => value.Equals(new TermValue(TermKind.Index, id)) ? position : value.Equals(new TermValue(TermKind.NextIndex, id)) ? next : null);
         EndAt((IterationObject)S.Object(id)!, isDone ? next : position, isDone, at);
         return stands.Kind == TermKind.Index ? position : next;
+    }
+
+    /// <summary>A <c>foreach</c> that is left has put the first elements into another list: they end at its count, <c>pages.RemoveRange(0, taken.Count)</c>.</summary>
+    private void CutWhereStopped(int id, IOperation at)
+    {
+        if (S.Object(id) is not IterationObject { IsPart: false, HasGroups: true, Current: { } current } iteration || S.Object<ContainerObject>(iteration.Source) is not { Keyed.Length: 0, Segments.Length: 0 } list ||
+            !NamesAfter(at.Syntax).Contains("RemoveRange"))
+        {
+            return;
+        }
+
+        var passed = iteration.Done.Append(current).ToArray();
+        if (passed.SelectMany(item => OthersWith(iteration.Source, item)).FirstOrDefault(other => iteration.Done.All(other.AllItems.Contains) && other.AllItems.All(passed.Contains)) is { } taken)
+            S.Put(list with { Segments = ImmutableArray.Create(new Segment(SizeOf(new ReferenceValue(taken.Id)), taken.AllItems.ToImmutableArray()), new Segment(null, list.Items.Except(taken.AllItems).ToImmutableArray())) });
     }
 
     /// <summary>The iteration has gone through the entries in front of the position, and goes no further.</summary>
