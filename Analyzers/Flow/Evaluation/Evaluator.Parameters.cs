@@ -69,8 +69,8 @@ internal sealed partial class Evaluator
             var part = contract.Parameter(parameter.Ordinal);
             var place = parameter.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(Context.CancellationToken) ?? frame.Graph.OriginalOperation.Syntax;
 
-            // What a primary constructor takes over its members discharge, unless the call of its base alone names it.
-            var owns = frame.Graph.OriginalOperation.Syntax is TypeDeclarationSyntax declared && !(declared is not RecordDeclarationSyntax && IsNamedOnlyIn(declared.BaseList, parameter)) ? null : part.Owns ?? (parameter.Ordinal == method.Parameters.Length - 1 ? propertyOwns : null);
+            // What a primary constructor takes over its members discharge, not the call of its base.
+            var owns = frame.Graph.OriginalOperation.Syntax is TypeDeclarationSyntax ? null : part.Owns ?? (parameter.Ordinal == method.Parameters.Length - 1 ? propertyOwns : null);
             Value value;
             if (onlyArgument is not null)
             {
@@ -128,17 +128,14 @@ internal sealed partial class Evaluator
             return S;
         foreach (var parameter in type.InstanceConstructors.Where(constructor => SyntaxOf(constructor, Context.CancellationToken) is TypeDeclarationSyntax).SelectMany(primary => primary.Parameters))
         {
-            if (Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is { Owns: { When: null } owned, Reports: null } && !IsNumeric(parameter.Type) && IsNamedOnlyIn(frame.Graph.OriginalOperation.Syntax, parameter))
+            if (Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal) is { Owns: { When: null } owned, Reports: null } && !IsNumeric(parameter.Type) &&
+                Declarations.Of(type).SelectMany(part => Locals.NamesIn(part, parameter.Name)).Where(name => !IsAskedByInitializer(name)).ToArray() is { Length: > 0 } names && names.All(frame.Graph.OriginalOperation.Syntax.Contains))
+            {
                 S.Set(Variable.Of(parameter), Owned(frame, parameter, owned));
+            }
         }
 
         return S;
-    }
-
-    /// <summary>Of a primary constructor's parameter: no other part of the type does more than ask for its length.</summary>
-    private static bool IsNamedOnlyIn(SyntaxNode? code, IParameterSymbol parameter)
-    {
-        return code is not null && Declarations.Of(parameter.ContainingType).SelectMany(part => Locals.NamesIn(part, parameter.Name)).Where(name => !IsAskedByInitializer(name)).ToArray() is { Length: > 0 } names && names.All(code.Contains);
 
         // `public int Count { get; } = batch.Count;`
         static bool IsAskedByInitializer(IdentifierNameSyntax name) =>
