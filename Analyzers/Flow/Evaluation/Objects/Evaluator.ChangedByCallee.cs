@@ -23,6 +23,9 @@ internal sealed partial class Evaluator
     /// <summary>The names of the collections that methods change, as far as somebody asked.</summary>
     private readonly Dictionary<ISymbol, HashSet<string>> _filledCollections = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The source that methods lead to, as far as somebody asked.</summary>
+    private readonly Dictionary<(IMethodSymbol Method, INamedTypeSymbol Type), SyntaxNode[]> _reached = [];
+
     /// <summary>What was found out about the members of an object is old where the callee writes one of them.</summary>
     private void ForgetChangedIn(IParameterSymbol parameter, Value passed)
     {
@@ -118,8 +121,7 @@ internal sealed partial class Evaluator
     {
         if (property.SetMethod is not { } setter || !HasBody(setter))
             return;
-        var sources = CalledMembers.Reached([setter.OriginalDefinition], property.ContainingType, Context.CancellationToken).ToArray();
-        foreach (var field in FieldsOf(property.ContainingType).Where(field => field.IsStatic == property.IsStatic && PlainTypes.IsScalar(field.Type) && sources.Any(source => Writes.In(source, Storing(field).Name).Any())))
+        foreach (var field in FieldsOf(property.ContainingType).Where(field => field.IsStatic == property.IsStatic && PlainTypes.IsScalar(field.Type) && IsWrittenBy(setter, property.ContainingType, Storing(field))))
             S.Set(Variable.Of(instance, Storing(field)), Unknown(at, field.Name));
     }
 
@@ -140,8 +142,16 @@ internal sealed partial class Evaluator
         }
 
         bool MaySet(IFieldSymbol flag) => called is { IsVirtual: false, IsAbstract: false, IsOverride: false, DeclaringSyntaxReferences.IsEmpty: false } && !arguments.Any(argument => argument.Value.Equals(Value.This))
-            ? CalledMembers.Reached([called.OriginalDefinition], constructor.ContainingType, Context.CancellationToken).Any(source => Writes.In(source, flag.Name).Any())
+            ? IsWrittenBy(called, constructor.ContainingType, flag)
             : flag.DeclaredAccessibility != Accessibility.Private || Writes.Of(flag.ContainingType, flag.Name, Context.CancellationToken).Any(write => !write.IsInitial);
+    }
+
+    /// <summary>The source of the method, or of what it calls on an object of the type, writes the member.</summary>
+    private bool IsWrittenBy(IMethodSymbol method, INamedTypeSymbol type, ISymbol member)
+    {
+        if (!_reached.TryGetValue((method.OriginalDefinition, type), out var sources))
+            _reached.Add((method.OriginalDefinition, type), sources = [.. CalledMembers.Reached([method.OriginalDefinition], type, Context.CancellationToken)]);
+        return sources.Any(source => Writes.In(source, member.Name).Any());
     }
 
     /// <summary>Where the member's type names it.</summary>
