@@ -29,8 +29,20 @@ internal sealed class AnnotationTable
     /// <summary>Whether a member of this name (see <see cref="MemberNames"/>) may be annotated; false is sure.</summary>
     public bool MayName(string name) => _names.Contains(name);
 
-    /// <summary>What is said about the member (<paramref name="parameter"/> -1) or one of its parameters.</summary>
+    /// <summary>What is said about the member (<paramref name="parameter"/> -1) or one of its parameters. A method of an extension block may be named by its static form, too.</summary>
     public MemoryMarks For(ISymbol definition, int parameter)
+    {
+        var marks = ById(definition, parameter);
+        if (ExtensionBlocks.StaticForm(definition) is not { } form)
+            return marks;
+        if (definition.IsStatic)
+            return marks.Or(ById(form, parameter));
+
+        // There the receiver is the first parameter.
+        return parameter < 0 ? marks.Or(ById(form, -1)).Or(ById(form, 0) with { Tracks = null }) : marks.Or(ById(form, parameter + 1));
+    }
+
+    private MemoryMarks ById(ISymbol definition, int parameter)
     {
         if (_byId.IsEmpty || definition.GetDocumentationCommentId() is not { } id || !_byId.TryGetValue(id, out var annotations))
             return MemoryMarks.None;

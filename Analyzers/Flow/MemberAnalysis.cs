@@ -73,9 +73,10 @@ internal sealed class MemberAnalysis(AnalysisContext context)
     /// <summary>Whether the finding at a call is said in the private code that is called, or one in private code is seen by none of its callers.</summary>
     public bool IsDropped(Finding finding, List<Finding> all) => _left.IsShownInCallee(finding) || _lost.IsRefuted(finding) || all.Exists(other => _lost.IsToldBetter(finding, other) || IsMoreTelling(other, finding));
 
-    /// <summary>That a copy is not reported says more than how long it is held, whichever root has seen it.</summary>
+    /// <summary>That a copy is not reported says more than how long it is held, and that a path does not release it more than that an exception does not, whichever root has seen it.</summary>
     private static bool IsMoreTelling(Finding one, Finding other) =>
-        one.Kind is FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath or FindingKind.PartlyReported && other.Kind == FindingKind.HeldAcrossSuspension && one.Location == other.Location;
+        (one.Kind, other.Kind) is (FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath or FindingKind.PartlyReported, FindingKind.HeldAcrossSuspension) or (FindingKind.NotReleasedOnEveryPath, FindingKind.NotReleasedOnException) &&
+        one.Location == other.Location;
 
     private Evaluator AnalyzeRoot(Frame frame, ImmutableArray<Finding>.Builder findings)
     {

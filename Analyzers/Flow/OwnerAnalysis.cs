@@ -50,7 +50,12 @@ internal sealed partial class OwnerAnalysis(AnalysisContext context, System.Func
     private static bool IsRepeat(Finding finding) => finding.Kind is FindingKind.ReportedTwice or FindingKind.ReleasedTwice;
 
     private ISymbol[] OwnedMembers(INamedTypeSymbol type) =>
-        type.GetMembers().Where(m => !m.IsStatic && !m.IsAbstract && IsOwned(m) && (!m.IsImplicitlyDeclared || IsUsedParameter(m))).ToArray();
+        type.GetMembers().Where(m => !m.IsStatic && !m.IsAbstract && IsOwned(m) && (!m.IsImplicitlyDeclared || IsUsedParameter(m)) && !IsOtherEnd(m)).ToArray();
+
+    /// <summary>Nothing comes out of a channel's writer: where the type owns the reading end too, that answers for what is written.</summary>
+    private bool IsOtherEnd(ISymbol member) => member.HeldType() is INamedTypeSymbol { MetadataName: "ChannelWriter`1" } writer &&
+        member.ContainingType.GetMembers().Any(other => !other.IsStatic && IsOwned(other) && other.HeldType() is INamedTypeSymbol { MetadataName: "ChannelReader`1" or "Channel`1" } reader &&
+            SymbolEqualityComparer.Default.Equals(reader.TypeArguments[0], writer.TypeArguments[0]));
 
     /// <summary>Of one that is only looked at, that is said where it is declared.</summary>
     private bool IsUsedParameter(ISymbol member) => member is IFieldSymbol field && CapturedParameters.In(field) is { } parameter && !new PrimaryConstructorAnalysis(context).IsOnlyLookedAt(parameter);

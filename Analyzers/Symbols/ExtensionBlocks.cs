@@ -17,6 +17,19 @@ internal static class ExtensionBlocks
     private static readonly PropertyInfo? ExtensionParameterProperty =
         typeof(INamedTypeSymbol).GetProperty("ExtensionParameter") ?? typeof(ITypeSymbol).GetProperty("ExtensionParameter");
 
+    /// <summary>The static method that the compiler makes of a method or accessor of an extension block; null for every other member.</summary>
+    public static IMethodSymbol? StaticForm(ISymbol member)
+    {
+        if (member is not IMethodSymbol method || Receiver(method) is null)
+            return null;
+
+        // Type parameters are other symbols there, of the same names.
+        var passed = TypesOf(method.IsStatic ? method.Parameters : PassedTo(method));
+        return method.ContainingType.ContainingType?.GetMembers(method.Name).OfType<IMethodSymbol>().FirstOrDefault(form => TypesOf(form.Parameters).SequenceEqual(passed));
+
+        static IEnumerable<string> TypesOf(IEnumerable<IParameterSymbol> parameters) => parameters.Select(parameter => parameter.Type.ToDisplayString());
+    }
+
     /// <summary>The receiver of the extension block that declares the member; null for every other member.</summary>
     public static IParameterSymbol? Receiver(ISymbol member) =>
         ExtensionParameterProperty is not null && member.ContainingType is { } type && type.TypeKind.ToString() == ExtensionTypeKind

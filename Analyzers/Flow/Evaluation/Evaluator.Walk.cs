@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -187,7 +188,7 @@ internal sealed partial class Evaluator
             if (states.Count == 0)
                 return;
             if (walk.Frame.Caller is null && block.Operations[i].Kind == OperationKind.YieldReturn)
-                NoteAbandoned(block, states);
+                NoteAbandoned(block, block.Operations[i].Syntax, states);
         }
 
         if (walk.Frame.Body.IsCompiledOut(block.BranchValue))
@@ -198,8 +199,11 @@ internal sealed partial class Evaluator
             FollowUnconditional(walk, block, states);
     }
 
-    /// <summary>A consumer that stops at the yield runs the finally blocks around it. What they do to a copy that it was given, they do a second time; nothing else is said of that way.</summary>
-    private void NoteAbandoned(BasicBlock block, List<State> states)
+    /// <summary>
+    /// A consumer that stops at the yield runs the finally blocks around it. What they do to a copy that it was given, they do a second time;
+    /// what they do not release stays unreleased, as where any call throws. Nothing else is said of that way.
+    /// </summary>
+    private void NoteAbandoned(BasicBlock block, SyntaxNode yield, List<State> states)
     {
         var finallies = new List<ControlFlowRegion>();
         for (var region = block.EnclosingRegion; region.EnclosingRegion is { } outer; region = outer)
@@ -208,13 +212,22 @@ internal sealed partial class Evaluator
                 finallies.Add(outer.NestedRegions[1]);
         }
 
-        if (!finallies.Exists(Frame.Body.IsHandWritten))
+        var missesReleases = Context.Options.AllExceptions && states.Exists(state => state.Copies.Any(copy => copy.NeedsRelease));
+        if (!missesReleases && !finallies.Exists(Frame.Body.IsHandWritten))
             return;
-        var abandoned = Try(() => finallies.Aggregate(states.ConvertAll(state => state.Clone()), (left, region) => RunRegion(region, left)));
+        var stop = new Thrown(false, null, yield, []);
+        var abandoned = Try(() =>
+        {
+            var ended = finallies.Aggregate(states.ConvertAll(state => state.Clone()), (left, region) => RunRegion(region, left));
+            foreach (var state in missesReleases ? ended : [])
+                Within(state, () => Settle(Frame, stop));
+        });
         foreach (var (site, record) in abandoned.Records)
         {
             Verdict.NoteAll(Verdict.Of(site).ReportedTwice, record.ReportedTwice);
             Verdict.NoteAll(Verdict.Of(site).ReleasedTwice, record.ReleasedTwice);
+            foreach (var loss in record.Losses.Where(loss => missesReleases && loss is { NeedsRelease: true, Missing: MemoryPortion.None, Thrown: null or { IsExplicit: false, IsCaught: false } }))
+                Verdict.Lose(site, loss with { Thrown = stop });
         }
     }
 

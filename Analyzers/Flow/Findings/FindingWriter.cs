@@ -126,8 +126,11 @@ internal sealed class FindingWriter(AnalysisContext context, Frame frame)
         if (First(record.ReleasedUnreported) is { } unreported && record.WrongAmounts.Count == 0 && !IsSubtractedForAdded(record))
             return At(FindingKind.ReleasedUnreported, site, unreported, string.Empty);
         if (context.Options.AllExceptions && losses.FirstOrDefault() is { } exceptional)
-            return Make(FindingKind.NotReleasedOnException, site.Location, site, MemoryPortion.All, $": `{BranchWords.Short(exceptional.Thrown!.Source)}` may throw", exceptional.Path, exceptional.End);
+            return Make(FindingKind.NotReleasedOnException, site.Location, site, MemoryPortion.All, WhatFails(exceptional.Thrown!.Source), exceptional.Path, exceptional.End);
         return null;
+
+        static string WhatFails(SyntaxNode source) =>
+            source is YieldStatementSyntax ? $": its consumer may stop or throw at `{BranchWords.Short(source).TrimEnd(';')}`" : $": `{BranchWords.Short(source)}` may throw";
     }
 
     private Finding At(FindingKind kind, AcquisitionSite site, Event happened, string reason) =>

@@ -63,7 +63,7 @@ internal sealed partial class Evaluator
             return Value.Null;
         // Private code throws where one of its own calls does.
         var isFollowed = contract == MemberContract.None && (method.MethodKind == MethodKind.DelegateInvoke || IsFollowed(method, receiver));
-        if (!Discharges(contract) && !DisposesOwner(method, receiver) && (!invocation.IsImplicit || MayFailUnseen(invocation, receiver)) && !isFollowed && !IsSafe(invocation, method, receiver, arguments))
+        if (!Discharges(contract) && !DisposesOwner(method, receiver) && (!invocation.IsImplicit || MayFailUnseen(invocation, receiver)) && !isFollowed && !BlocksOnStarted(invocation) && !IsSafe(invocation, method, receiver, arguments))
         {
             if (receiver is TermValue { Kind: TermKind.Task } waited && method.Name is "GetResult" or "Wait" && method.Parameters.All(parameter => parameter.Type.Name != "CancellationToken"))
                 MayFail(waited, invocation);

@@ -151,7 +151,7 @@ internal sealed partial class Evaluator
 
         bool IsOfCopy(Value? value) => value is not null && value.Contains(part => part switch
         {
-            ReferenceValue reference => S.Object(reference.Id) is not InstanceObject || S.Copies.Any(),
+            ReferenceValue reference => S.Object(reference.Id) is not InstanceObject || S.Copies.Any() || (method.IsAsync && HoldsCollection(reference)),
             TermValue { Kind: TermKind.Place or TermKind.ElementPlace } => true,
             UnknownValue or ConstantValue => false,
             TermValue term => term.Kind is TermKind.Closure or TermKind.Iterator or TermKind.Projection or TermKind.Enumerator or TermKind.Index or TermKind.NextIndex,
@@ -206,11 +206,16 @@ internal sealed partial class Evaluator
         var isWorker = GoesOnAsTask(frame);
         if (isWorker)
             ExpectFeeding(frame);
+        var fed = isWorker ? ExpectOwnedFeeding(frame) : [];
         var known = isWorker ? ExpectSetting(frame) : [];
         var result = Run(frame, new[] { entry });
         (_choices, S, Frame) = (outerChoices, outerState, outerFrame);
         foreach (var state in result.Normal.Concat(result.Thrown.Select(exit => exit.State)))
+        {
             TakeBack(known, state);
+            TakeBack(fed, state);
+        }
+
         var exits = new List<Exit>();
         var left = new List<State>();
         var seen = new HashSet<(State, Value)>();
@@ -382,11 +387,11 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>The acquisition as the caller sees it.</summary>
-    private AcquisitionSite AtCall(AcquisitionSite site, Frame frame, Location? argument, bool stays, string element = "")
+    private AcquisitionSite AtCall(AcquisitionSite site, Frame frame, Location? argument, bool stays, string element = "", bool isKnownToCaller = false)
     {
         var moved = Ids.Moved(new AcquisitionSite(
             site.Kind, argument ?? (stays ? site.Location : frame.PlaceInReceiver.GetLocation()), stays ? site.Origin : MemberWords.Of(frame.Made?.By ?? frame.Method!),
-            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, Cases = site.Cases, IsElement = site.IsElement, IsKnownToCaller = IsCapturedDelegate(frame), Element = element });
+            site.Type, site.HasReleaseHalf, site.Portion, frame.Receiver) { Symbol = site.Symbol, Cases = site.Cases, IsElement = site.IsElement, IsKnownToCaller = isKnownToCaller || IsCapturedDelegate(frame), Element = element });
         if (stays)
             moved.KeptBy ??= site.KeptBy;
         var inner = Verdict.Of(site);

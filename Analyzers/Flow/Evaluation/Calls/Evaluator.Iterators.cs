@@ -270,6 +270,10 @@ internal sealed partial class Evaluator
         Pass(frame, result);
         foreach (var state in states)
         {
+            // By itself the iterator comes to its releases: that it does not is seen here only.
+            foreach (var copy in state.Copies.Where(c => c is { NeedsRelease: true, IsPending: false } && IsWithin(c.Site.Frame, frame)).ToArray())
+                state.Put(copy with { Site = AtCall(copy.Site, frame, null, stays: true, isKnownToCaller: true) });
+
             // Reports that were to come after the yield are the iterator's own fault, whoever consumes it.
             foreach (var copy in state.Copies.Where(c => c.IsPending && (IsWithin(c.Site.Frame, frame) || _keptByIterators.Contains(c.Site))).ToArray())
                 state.Put(copy.With(MemoryPortion.All, s => (s & PortionStates.Pending) != 0 ? PortionStates.Moved : s));

@@ -65,6 +65,11 @@ internal sealed partial class Evaluator
         _ => false,
     };
 
+    /// <summary><c>writer.WriteAsync(batch).AsTask().Wait()</c> fails as the call does that starts the task, just as an await of it would.</summary>
+    private bool BlocksOnStarted(IInvocationOperation step) =>
+        step is { TargetMethod: { Name: "AsTask" or "ConfigureAwait" or "GetAwaiter" or "GetResult" } or { Name: "Wait", Parameters.IsEmpty: true }, Instance: IInvocationOperation before } && IsSystem(step.TargetMethod.ContainingType) &&
+        (BlocksOnStarted(before) || (IsTask(before.Type) && !IsInlined(before.TargetMethod) && before.Arguments.Any(argument => Contracts.For(before.TargetMethod).Parameter(argument.Parameter?.Ordinal ?? 0).Owns is not null || before.TargetMethod.Name == "WriteAsync")));
+
     private static bool HasCall(SyntaxNode? code) => code?.DescendantNodesAndSelf().Any(node => node is InvocationExpressionSyntax) == true;
 
     /// <summary>The task of a completion source that was given its result here, and is failed by nobody.</summary>

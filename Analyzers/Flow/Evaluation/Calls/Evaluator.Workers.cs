@@ -1,5 +1,7 @@
 using System.Collections.Generic;
+using System.Collections.Immutable;
 using System.Linq;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -17,6 +19,45 @@ internal sealed partial class Evaluator
     {
         foreach (var (variable, type) in NamedBy(worker).Where(named => (IsFedByOthers(named.Type) || named.Type.Name == "ChannelReader") && !Context.Shapes.Of(named.Type).HasCopies))
             ForgetFilled(S.Get(variable));
+    }
+
+    /// <summary>An owned channel or queue that is still empty, as a constructor has it, is filled by the other members while the worker reads it.</summary>
+    /// <returns>Where the copies are said to come from that it is given.</returns>
+    private List<AcquisitionSite> ExpectOwnedFeeding(Frame worker)
+    {
+        var fed = new List<AcquisitionSite>();
+        ImmutableHashSet<int>? named = null;
+        foreach (var variable in S.Variables.Where(variable => variable.Key.Member is ISymbol && variable.Value is ReferenceValue).ToArray())
+        {
+            var field = (ISymbol)variable.Key.Member!;
+            if (field is IFieldSymbol or IPropertySymbol && Value.This.Equals(variable.Key.Instance) && Contracts.For(field).Owns is { } owns && SyntaxOf(field, Context.CancellationToken) is { } declaration)
+                Feed(variable.Value, Context.Shapes.OfOwned(field.HeldType()), new Source(SiteKind.OwnedField, declaration, declaration.GetLocation(), string.Empty, owns, field, new OwnedPlace(field, owns.Portion)));
+        }
+
+        return fed;
+
+        void Feed(Value held, Shape shape, Source source)
+        {
+            if (S.Object<ContainerObject>(held) is not { Acquires: null } container || shape.Inner is not { } element)
+                return;
+            foreach (var item in container.AllItems.ToArray())
+                Feed(item, element, source);
+            if (container.AllItems.Any() || !(IsFedByOthers(shape.Type) || shape.Type.Name == "ChannelReader") || !(named ??= NamedBy(worker).Select(one => S.Get(one.Variable)).Append(S.Get(new Variable(worker, "this"))).OfType<Value>().SelectMany(ObjectsIn).ToImmutableHashSet()).Contains(container.Id))
+                return;
+            var frame = Frame;
+            Frame = Frame.Root;
+            var items = Make(element, source, "fed" + container.Id, isMany: true);
+            Frame = frame;
+            S.Put(Changed(container) with { Items = ImmutableArray.Create(items), IsExact = false, IsEmpty = null, Count = null, Owner = source.Owner });
+            fed.AddRange(CopiesIn(items).Select(copy => copy.Site));
+        }
+    }
+
+    /// <summary>What the worker has left of those is not there yet for its starter.</summary>
+    private static void TakeBack(List<AcquisitionSite> fed, State state)
+    {
+        foreach (var copy in state.Copies.Where(copy => fed.Contains(copy.Site) && copy.TakenAt is null && !copy.IsPending && !copy.NeedsRelease).ToArray())
+            state.Put(copy.With(MemoryPortion.All, _ => PortionStates.None) with { Release = ReleaseStates.None });
     }
 
     /// <summary>

@@ -239,8 +239,15 @@ internal sealed partial class Evaluator
     }
 
     /// <summary><c>batch => batch.Count > 3 &amp;&amp; batch.Term > 1</c>: there is no one condition on any element that tells those that pass.</summary>
-    private static bool AsksSeveral(Value closure) => IsOneExpression(closure) && ((IMethodSymbol)((TermValue)closure).Data!).DeclaringSyntaxReferences[0].GetSyntax()
-        .DescendantNodes().Any(node => node.IsKind(SyntaxKind.LogicalAndExpression) || node.IsKind(SyntaxKind.LogicalOrExpression));
+    private static bool AsksSeveral(Value closure) =>
+        closure is TermValue { Data: IMethodSymbol { DeclaringSyntaxReferences: [var declared, ..] } } && declared.GetSyntax() is var asked && (IsOneExpression(closure) || asked.Parent is WhereClauseSyntax) &&
+        asked.DescendantNodesAndSelf().Any(node => node.Kind() is SyntaxKind.LogicalAndExpression or SyntaxKind.LogicalOrExpression || node is PropertyPatternClauseSyntax { Subpatterns.Count: > 1 });
+
+    /// <summary><c>_windows.Keys.Where(peer => _windows[peer].Count == 0)</c>: the filter finds out what the collection or object under each key still holds.</summary>
+    private bool AsksUnderKeys(Value source, Value closure) =>
+        source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Keys } keys && S.Object<ContainerObject>(keys[0]) is { IsSummarized: true, Owner: not null } owned &&
+        owned.Present.All(item => S.Object<ContainerObject>(item) is not null || S.Object<InstanceObject>(item) is not null) &&
+        IsOneExpression(closure) && SyntaxOf((IMethodSymbol)((TermValue)closure).Data!, Context.CancellationToken)!.DescendantNodes().Any(node => node is ElementAccessExpressionSyntax);
 
     /// <summary>Those that pass as a collection of their own, each asked by itself.</summary>
     /// <param name="closure">What is asked; null where all pass.</param>

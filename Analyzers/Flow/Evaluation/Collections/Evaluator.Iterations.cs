@@ -358,6 +358,9 @@ internal sealed partial class Evaluator
         else if (iteration.Group is { } group)
         {
             var done = group;
+
+            // The collections in an element that was picked for later are not those of the others.
+            var mark = CurrentOf(group, id) is var holder && HoldsCollection(holder) && IsPicked(holder, inner) ? " picked" : string.Empty;
             foreach (var item in Rows.IsNumber(group) ? new() : ObjectsIn(group))
             {
                 // One that a loop around this one stands at, or has passed, stays itself.
@@ -365,11 +368,11 @@ internal sealed partial class Evaluator
                     continue;
                 var instance = Ids.Derived(id, item, Identities.Current);
                 var current = S.Object(instance) is null && S.Object(item) is { IsMany: false } ? item : instance;
-                var passed = DoneBy(id, item, current, inner, loop);
+                var passed = DoneBy(id, item, current, inner, loop, mark);
                 var kept = Ids.Derived(id, item, "kept");
                 var isRemembered = S.Object(current) is not null && (IsNamed(current) || IsUnderKept(current, id));
                 if (S.Object(kept) is not null && (isRemembered || (!IsNamed(kept) && !IsUnderKept(kept, id))))
-                    Recency.Fold(S, kept, DoneBy(id, item, kept, inner, loop), condition => IsAskedAfter(condition, loop));
+                    Recency.Fold(S, kept, DoneBy(id, item, kept, inner, loop, mark), condition => IsAskedAfter(condition, loop));
                 if (isRemembered)
                 {
                     // The loop remembers it, `previous = batch;`: it stays itself as long as it is the only one.
@@ -417,13 +420,13 @@ internal sealed partial class Evaluator
     /// <summary>
     /// The summary of the elements done that one belongs to: those that the same collections hold, of which the same is left to do, and which the same numbers count.
     /// </summary>
-    private int DoneBy(int iteration, int group, int element, int source, SyntaxNode loop)
+    private int DoneBy(int iteration, int group, int element, int source, SyntaxNode loop, string mark)
     {
         var passed = Of(element);
         MakeRoom(passed, held => S.Object(held) is CopyObject { IsImprecise: false } or InstanceObject ? Of(held) : held);
         return passed;
 
-        int Of(int id) => Ids.Done(iteration, group, MembershipOf(id, source) + DutiesOf(id) + FlagsOf(id) + ToldOf(id, loop), CountsOf(id));
+        int Of(int id) => Ids.Done(iteration, group, MembershipOf(id, source) + DutiesOf(id) + FlagsOf(id) + ToldOf(id, loop) + mark, CountsOf(id));
     }
 
     /// <summary>A variable refers to the object itself.</summary>

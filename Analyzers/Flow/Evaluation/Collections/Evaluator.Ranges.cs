@@ -183,10 +183,15 @@ internal sealed partial class Evaluator
         if (source is TermValue { Kind: TermKind.Slice, Data: SliceKind.Whole } whole)
             source = whole[0];
         var part = new TermValue(TermKind.Slice, SliceKind.Part, source);
+        if (asLimit is null && AsksUnderKeys(source, closure))
+            return Passing(source, closure, at);
         if (source is not ReferenceValue reference || closure is not TermValue { Kind: TermKind.Closure })
             return part;
-        if (PredicateOf(closure, at) is not { } predicate)
-            return asLimit is null && AsksSeveral(closure) && S.Object(reference.Id) is ContainerObject { IsSummarized: true } ? Passing(source, closure, at) : part;
+        var predicate = PredicateOf(closure, at);
+        if (asLimit is null && S.Object(reference.Id) is ContainerObject { IsSummarized: true } all && (predicate is null || all.Present.Any(HoldsCollection)) && AsksSeveral(closure))
+            return Passing(source, closure, at);
+        if (predicate is null)
+            return part;
         predicate = asLimit?.Invoke(predicate) ?? predicate;
         if (S.Object(reference.Id) is CopyObject || HasEntries(source))
             return new TermValue(TermKind.Slice, SliceKind.Part, source, predicate);

@@ -127,7 +127,7 @@ internal sealed partial class Evaluator
             S.Put(container = WithoutPast(container));
             if (!container.IsExact && container.Keyed.Any(IsUnderArithmetic))
                 S.Put(container = container.Anonymize(IsUnderArithmetic));
-            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().Where(item => !IsGoneThrough(item)).GroupBy(item => (KindOf(item), SegmentOf(item, container), AreAllEmpty(item))).Where(g => g.Skip(1).Any()).ToArray();
+            var nested = container.Items.Where(IsNested).Concat(container.Keyed.Where(IsForgotten).Select(k => k.Item)).Distinct().Where(item => !IsGoneThrough(item)).GroupBy(item => (KindOf(item), SegmentOf(item, container), AreAllEmpty(item), IsPicked(item, id))).Where(g => g.Skip(1).Any()).ToArray();
             if (nested.Length == 0)
                 continue;
             S.Put(container.Anonymize(IsForgotten) with { IsExact = false });
@@ -135,7 +135,7 @@ internal sealed partial class Evaluator
                 alike.OrderBy(v => S.Object(((ReferenceValue)v).Id) is { IsMany: true } ? 0 : 1).Aggregate(Unify);
         }
 
-        bool IsNested(Value item) => item is ReferenceValue reference && (S.Object(reference.Id) is ContainerObject || S.MembersOf(reference.Id).Any(m => S.Object<ContainerObject>(m.Value) is not null)) && !IsNamed(reference.Id);
+        bool IsNested(Value item) => item is ReferenceValue reference && (S.Object(reference.Id) is ContainerObject || HoldsCollection(item)) && !IsNamed(reference.Id);
 
         object KindOf(Value item) => S.Object<InstanceObject>(item)?.Type ?? (object)typeof(ContainerObject);
 
@@ -152,6 +152,12 @@ internal sealed partial class Evaluator
                 ? v.Value.Contains(part => part.Equals(computed))
                 : v.Value.Equals(computed) && (v.Key.Owner is not ISymbol local || isSteady(local)));
     }
+
+    private bool HoldsCollection(Value item) => item is ReferenceValue holder && S.MembersOf(holder.Id).Any(member => S.Object<ContainerObject>(member.Value) is not null);
+
+    /// <summary>Another collection has the element, or its key, for a second pass: <c>if (window.Count == 0) idle.Add(peer);</c></summary>
+    private bool IsPicked(Value element, int from) =>
+        S.Objects.Values.OfType<ContainerObject>().Any(other => other.Id != from && other.Present.Any(held => element.Equals(held is TermValue { Kind: TermKind.KeyOf } key ? key[0] : held)));
 
     /// <summary>How often the collection has changed tells nothing once none of its sizes is kept, nor does a part of it that was found to be empty.</summary>
     private ContainerObject WithoutPast(ContainerObject container)
