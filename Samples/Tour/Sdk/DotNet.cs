@@ -79,7 +79,7 @@ internal static class DotNet
         name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase) ||
         name.StartsWith("MemTrace", StringComparison.OrdinalIgnoreCase) ||
         name.StartsWith("TESTINGPLATFORM", StringComparison.OrdinalIgnoreCase) ||
-        name is "CI" or "Configuration" or "Platform";
+        name is "CI" or "Configuration" or "Platform" or "DOTNET_ReadyToRun";
 
     private static void Append(StringBuilder output, string? line, Action<string>? lineWritten)
     {
