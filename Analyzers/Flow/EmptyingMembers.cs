@@ -14,7 +14,7 @@ internal sealed class EmptyingMembers(AnalysisContext context)
 {
     private static readonly ConditionalWeakTable<Graphs, ConcurrentDictionary<ISymbol, Emptied>> s_known = new();
 
-    private static readonly Emptied s_nothing = new(ImmutableArray<IFieldSymbol>.Empty, ImmutableArray<(IFieldSymbol, IParameterSymbol)>.Empty);
+    private static readonly Emptied s_nothing = new([], [], []);
 
     /// <summary>What the member empties on every way to its end.</summary>
     /// <param name="method">A member of the type.</param>
@@ -34,10 +34,12 @@ internal sealed class EmptyingMembers(AnalysisContext context)
             return s_nothing;
         var fields = owned.Where(field => exits.All(exit => run.Evaluator.OwesNothing(exit, field))).ToImmutableArray();
         var places = owned.Except(fields, SymbolEqualityComparer.Default).OfType<IFieldSymbol>().SelectMany(field => keys.Where(key => exits.All(exit => run.Evaluator.HasNothingUnder(exit, field, key.Value!))).Select(key => (field, key.Parameter)));
-        return new Emptied(fields, places.ToImmutableArray());
+        var cleared = fields.Where(field => exits.All(exit => run.Evaluator.HasNoElements(exit, field)));
+        return new Emptied(fields, [.. cleared], [.. places]);
     }
 
     /// <param name="Fields">The owned fields in which nothing is left.</param>
+    /// <param name="Cleared">Those of them that are collections without an element: in the others the discharged copies may still stand.</param>
     /// <param name="Places">The owned collections with nothing left under a key, and the parameter that is the key.</param>
-    internal sealed record Emptied(ImmutableArray<IFieldSymbol> Fields, ImmutableArray<(IFieldSymbol Field, IParameterSymbol Key)> Places);
+    internal sealed record Emptied(ImmutableArray<IFieldSymbol> Fields, ImmutableArray<IFieldSymbol> Cleared, ImmutableArray<(IFieldSymbol Field, IParameterSymbol Key)> Places);
 }

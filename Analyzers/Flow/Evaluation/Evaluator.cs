@@ -127,11 +127,11 @@ internal sealed partial class Evaluator(AnalysisContext context, Verdict verdict
         switch (operation)
         {
             case ILocalReferenceOperation local:
-                return AsOwnNode(Read(Variable.Of(local.Local), local.Local.Type, local), local);
+                return AsOwnNode(Read(Variable.Of(local.Local), local.Local.Type, local), local, local.Local);
             case IParameterReferenceOperation parameter when FieldFor(parameter) is { } kept:
                 return ReadMember(ThisValue(), kept, kept.Type, parameter);
             case IParameterReferenceOperation parameter:
-                return Captured(parameter.Parameter) is { } captured ? S.Get(captured) ?? ReadOfOther(parameter) : Read(Variable.Of(parameter.Parameter), parameter.Parameter.Type, parameter);
+                return Captured(parameter.Parameter) is { } captured ? S.Get(captured) ?? ReadOfOther(parameter) : AsOwnNode(Read(Variable.Of(parameter.Parameter), parameter.Parameter.Type, parameter), parameter, parameter.Parameter);
             case IInstanceReferenceOperation instance:
                 return instance.ReferenceKind == InstanceReferenceKind.ContainingTypeInstance ? ThisValue() : Value.This;
             case IFieldReferenceOperation field:

@@ -151,6 +151,9 @@ internal sealed partial class Evaluator
         var outcome = AskEnd(task) is { } ended ? new ConstantValue((long)ended) : (Value)OutcomeOf(task);
         var hasSucceeded = Is(TaskStatus.RanToCompletion);
         var given = task;
+
+        // A task of which nothing is known may end in any way, and so may the one that waits for several such.
+        var isOfOthers = Assumptions.IsPlain(task) || (task is TermValue { Kind: TermKind.Task } all && S.Object<ContainerObject>(all[0])?.AllItems.Any(one => one is not ConstantValue && Assumptions.IsPlain(one)) == true);
         if (options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion))
         {
             TaskStatus? asked = options.HasFlag(TaskContinuationOptions.OnlyOnFaulted) ? TaskStatus.Faulted : options.HasFlag(TaskContinuationOptions.OnlyOnCanceled) ? TaskStatus.Canceled : null;
@@ -161,13 +164,13 @@ internal sealed partial class Evaluator
         }
         else if (options.HasFlag(TaskContinuationOptions.NotOnFaulted))
         {
-            if (Assumptions.IsPlain(task) && (Choose(Is(TaskStatus.Faulted)) || (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && Choose(Is(TaskStatus.Canceled)))))
+            if (isOfOthers && (Choose(Is(TaskStatus.Faulted)) || (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && Choose(Is(TaskStatus.Canceled)))))
                 return new TermValue(TermKind.Task, null, Unknown(call));
             if (Assumptions.Assume(S.Clone(), hasSucceeded, outcome: true).FirstOrDefault() is not { } succeeded)
                 return new TermValue(TermKind.Task, null, Unknown(call));
             S = succeeded;
         }
-        else if (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && Assumptions.IsPlain(task) && Choose(Is(TaskStatus.Canceled)))
+        else if (options.HasFlag(TaskContinuationOptions.NotOnCanceled) && isOfOthers && Choose(Is(TaskStatus.Canceled)))
         {
             return new TermValue(TermKind.Task, null, Unknown(call));
         }

@@ -145,7 +145,10 @@ internal sealed partial class Evaluator
             var isOuter = isBeside || IsFirstOfPage(index);
             if (index is TermValue { Kind: TermKind.NextIndex or TermKind.Index } && !isOuter)
                 return Continue((TermValue)index, source);
-            return (isOuter || index is ConstantValue { Content: long and >= 0 } || IsFixed(index)) && IndexVariable(index, at) is { } variable
+
+            // A position that was computed, and that nothing moves on, is only compared: `if (keep < _log.Count) TruncateFrom(keep);`
+            return (isOuter || index is ConstantValue { Content: long and >= 0 } || IsFixed(index)) && IndexVariable(index, at) is { } variable &&
+                   (isOuter || index is ConstantValue || IsLoopCondition(at) || Frame.Body.WritesOf((ISymbol)variable.Owner).Any(write => write is not VariableDeclaratorSyntax))
                 ? Start(source, variable, isPart: false, index, to, right is TermValue { Kind: TermKind.Subtract } less ? less[0] : right)
                 : null;
         }

@@ -34,11 +34,12 @@ internal sealed partial class Evaluator
     }
 
     /// <summary>
-    /// A node that was looked up somewhere, <c>_index.TryGetValue(key, out var node)</c>, is one of the owned list where the object has no other list of such nodes.
+    /// A node that was looked up somewhere, <c>_index.TryGetValue(key, out var node)</c>, or passed in, is one of the owned list where the object has no other list of such nodes.
     /// </summary>
-    private Value AsOwnNode(Value value, ILocalReferenceOperation use)
+    private Value AsOwnNode(Value value, IOperation use, ISymbol variable)
     {
-        if (use is not { Type: INamedTypeSymbol { Name: "LinkedListNode", TypeArguments: [var element] }, Local.IsForEach: false, Parent: IPropertyReferenceOperation or IArgumentOperation } || value is ConstantValue || !Assumptions.IsPlain(value) ||
+        if (use is not { Type: INamedTypeSymbol { Name: "LinkedListNode", TypeArguments: [var element] }, Parent: IPropertyReferenceOperation or IArgumentOperation } || variable is ILocalSymbol { IsForEach: true } or IParameterSymbol { RefKind: not RefKind.None } ||
+            value is ConstantValue || !Assumptions.IsPlain(value) ||
             Frame.Method is not { IsStatic: false, ContainingType: { } owner } ||
             FieldsOf(owner).Where(field => IsLinkedList(field.Type) && SymbolEqualityComparer.Default.Equals(TypeShapes.SequenceElement(field.Type), element)).ToArray() is not [var only] || Contracts.For(Storing(only)).Owns is null ||
             S.Object<ContainerObject>(ReadMember(ThisValue(), Storing(only), only.Type, use)) is not { } list || SomeItem(list, value, use) is not { } held)
@@ -48,7 +49,7 @@ internal sealed partial class Evaluator
 
         MarkNotNull(held);
         var node = NodeOf(new ReferenceValue(list.Id), held);
-        S.Set(Variable.Of(use.Local), node);
+        S.Set(Variable.Of(variable), node);
         return node;
     }
 

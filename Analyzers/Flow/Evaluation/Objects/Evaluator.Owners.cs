@@ -78,6 +78,12 @@ internal sealed partial class Evaluator
         var emptied = new EmptyingMembers(Context).EmptiedBy(method, owned);
         foreach (var field in emptied.Fields)
             DischargeMember(Value.This, Storing(field), field, reportsOnly: false, at);
+        foreach (var field in emptied.Cleared)
+        {
+            if (S.Object<ContainerObject>(S.Get(Variable.Of(Value.This, Storing(field)))) is { } all)
+                S.Put(new ContainerObject(all.Id, all.IsMany, all.IsNotNull, EquatableArray<Value>.Empty, IsExact: true, EquatableArray<KeyedItem>.Empty, IsEmpty: true, Changed(all).Version, Owner: all.Owner));
+        }
+
         foreach (var (field, key) in emptied.Places)
         {
             if (arguments.FirstOrDefault(argument => argument.Ordinal == key.Ordinal).Value is { } place)
@@ -111,6 +117,10 @@ internal sealed partial class Evaluator
         Within(state, () => isDone = CopiesIn(held).All(copy => copy.IsDischarged));
         return isDone;
     }
+
+    /// <summary>The field was looked at, and is a collection that is empty; an array keeps its slots.</summary>
+    public bool HasNoElements(State state, IFieldSymbol field) =>
+        field.Type is not IArrayTypeSymbol && state.Object<ContainerObject>(state.Get(Variable.Of(Value.This, Storing(field)))) is { Length: null } all && (all.IsEmpty == true || (all.IsExact && !all.AllItems.Any()));
 
     /// <summary>The code has put something into the field that was not there before, and left it to the disposal.</summary>
     public bool IsFilled(State state, ISymbol owned)
