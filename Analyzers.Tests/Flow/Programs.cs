@@ -3,16 +3,13 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Flow;
 
-/// <summary>Programs in the corpus' vocabulary, made on the spot.</summary>
+/// <summary>Programs in the test vocabulary, made on the spot.</summary>
 internal static class Programs
 {
-    /// <summary>A corpus case without expectations.</summary>
-    public static CorpusCase Case(string name, string source) => new("Made", name, 1, source, [], CorpusDirectives.Parse([]));
-
     public static AnalysisContext Context(Compilation compilation, MemoryContracts contracts) => new(
         compilation, contracts, new TypeShapes(contracts), new Graphs(compilation), FlowOptions.Default, TestContext.Current.CancellationToken);
 
@@ -25,7 +22,7 @@ internal static class Programs
     /// <summary>What the analysis finds in a program that compiles.</summary>
     public static ImmutableArray<Finding> Analyze(string source, FlowOptions? options = null)
     {
-        var (compilation, tree) = CorpusCompiler.Compile(Case("Program", source));
+        var (compilation, tree) = TestCompilation.Create(source);
         var model = compilation.GetSemanticModel(tree);
         Assert.DoesNotContain(model.GetDiagnostics(null, TestContext.Current.CancellationToken), diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Flow;
 
@@ -95,7 +95,7 @@ public sealed class TerminationTests
 
     private static void AssertComesToRest(string source)
     {
-        var (compilation, tree) = CorpusCompiler.Compile(Programs.Case("Graph", source));
+        var (compilation, tree) = TestCompilation.Create(source);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
         // Less than the default, so that two thousand blocks take no longer than two hundred.
         var context = Programs.Context(compilation, contracts) with { Options = new FlowOptions(AllExceptions: false, MaxStates: 48, MaxWork: 6_000) };

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Flow;
 
@@ -23,7 +23,7 @@ public sealed class TransferTests
     public void Operation_OnMoreStates_DoesAtLeastTheSame(string statements)
     {
         var source = $"class Subject {{ public void Run([OwnsMemory] Lease lease, Trace trace, Sink sink) {{ {statements} System.GC.KeepAlive(lease); }} }}";
-        var (compilation, tree) = CorpusCompiler.Compile(Programs.Case("Transfer", source));
+        var (compilation, tree) = TestCompilation.Create(source);
         var contracts = MemoryContracts.TryCreate(compilation, ImmutableArray<AdditionalText>.Empty, TestContext.Current.CancellationToken)!;
         var context = Programs.Context(compilation, contracts);
         var method = Programs.Method(compilation, tree, "Run");

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Tests.Contracts;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Meta;
@@ -21,7 +21,7 @@ public sealed class BrokenCodeTests
 
     private static readonly CSharpCompilation Empty = ContractCompilation.CreateBare().AddReferences(ContractCompilation.Runtime);
 
-    private static readonly string Vocabulary = File.ReadAllText(Path.Combine(CorpusFile.Folder, "Vocabulary.cs"));
+    private static readonly string Vocabulary = TestCompilation.VocabularySource;
 
     private static async Task AssertNoCrashAsync(string source)
     {

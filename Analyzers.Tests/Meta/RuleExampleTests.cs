@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Tests.Contracts;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Analyzers.Tests.Package;
 using Xunit;
 
@@ -52,7 +52,7 @@ public sealed class RuleExampleTests
 
         var options = new AnalyzerOptions(
             isAnnotation ? [new TextFile("/MemTrace.Annotations.txt", example)] : [],
-            new CorpusConfiguration(id == "MT2002" ? new Dictionary<string, string> { ["memtrace.exceptions"] = "all" } : []));
+            new TestOptions(id == "MT2002" ? new Dictionary<string, string> { ["memtrace.exceptions"] = "all" } : []));
         var found = await compilation.WithAnalyzers(Analyzers, options).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         return [.. found.OrderBy(diagnostic => diagnostic.Location.GetLineSpan().StartLinePosition).Select(Text)];
     }

@@ -1,25 +1,26 @@
 using System.Text;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Programs;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;
 
 /// <summary>Programs that are cut off, or of which words are missing, as they are while somebody types them.</summary>
 public sealed class BrokenProgramTests
 {
-    private const int CaseStride = 131;
+    private const int CaseStride = 31;
     private const int PrefixStride = 193;
     private const int TokenStride = 31;
 
-    private static readonly CorpusCase[] Cases = [.. AnyCode.Corpus.Where(@case => AnyCode.IsThorough || (@case.Number % CaseStride == 0 && !SlowCases.Include(@case)))];
+    private static readonly StoredProgram[] Cases = [.. StoredProgram.All.Where((_, index) => index % CaseStride == 0)];
 
     [Fact]
     public async Task Prefixes_OfPrograms_CrashNothing()
     {
         foreach (var @case in Cases)
         {
-            for (var length = 40; length < @case.Source.Length; length += AnyCode.IsThorough ? 1 : PrefixStride)
+            for (var length = 40; length < @case.Source.Length; length += PrefixStride)
                 await AnyCode.AssertSoundAsync(@case.Source[..length]);
         }
     }
@@ -31,7 +32,7 @@ public sealed class BrokenProgramTests
         {
             var tokens = CSharpSyntaxTree.ParseText(@case.Source, cancellationToken: TestContext.Current.CancellationToken)
                 .GetRoot(TestContext.Current.CancellationToken).DescendantTokens().ToArray();
-            for (var index = AnyCode.IsThorough ? 0 : @case.Number % TokenStride; index < tokens.Length; index += AnyCode.IsThorough ? 1 : TokenStride)
+            for (var index = tokens.Length % TokenStride; index < tokens.Length; index += TokenStride)
                 await AnyCode.AssertSoundAsync(@case.Source.Remove(tokens[index].SpanStart, tokens[index].Span.Length));
         }
     }
@@ -39,12 +40,12 @@ public sealed class BrokenProgramTests
     [Fact]
     public async Task Files_OfRandomTokens_CrashNothing()
     {
-        var words = AnyCode.Corpus.Take(200)
+        var words = Cases
             .SelectMany(@case => CSharpSyntaxTree.ParseText(@case.Source, cancellationToken: TestContext.Current.CancellationToken)
                 .GetRoot(TestContext.Current.CancellationToken).DescendantTokens())
             .Select(token => token.Text)
             .ToArray();
-        for (var seed = 0; seed < (AnyCode.IsThorough ? 20_000 : 20); seed++)
+        for (var seed = 0; seed < 20; seed++)
         {
             var random = new Random(seed);
             var text = new StringBuilder("class Subject { [TracksMemory] public Batch Run(Cache cache, Trace trace, Sink sink) { var batch = cache.Take(); ");
@@ -76,10 +77,10 @@ public sealed class BrokenProgramTests
     {
         foreach (var @case in Cases)
         {
-            var compilation = CorpusCompiler.Compile(@case).Compilation;
-            await AnyCode.AssertSoundAsync(compilation.WithReferences([]), @case.DisplayName);
+            var compilation = TestCompilation.Create(@case.Source).Compilation;
+            await AnyCode.AssertSoundAsync(compilation.WithReferences([]), @case.Name);
             // Everything but the framework's core, and everything but the runtime.
-            await AnyCode.AssertSoundAsync(compilation.WithReferences(compilation.References.Take(1)), @case.DisplayName);
+            await AnyCode.AssertSoundAsync(compilation.WithReferences(compilation.References.Take(1)), @case.Name);
         }
     }
 }

@@ -2,8 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
-using MemTrace.Analyzers.Tests.Corpus;
-using MemTrace.Analyzers.Tests.Flow;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;
 
@@ -25,19 +24,19 @@ public sealed class CancellationTests
     [InlineData(15)]
     public async Task Analysis_CancelledInTheMiddle_IsAsCompleteAfterwards(int questions)
     {
-        var compilation = CorpusCompiler.Compile(Programs.Case("Cancelled", Source)).Compilation;
+        var compilation = TestCompilation.Create(Source).Compilation;
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var options = new AnalyzerOptions([], new CancellingConfiguration(questions, cancellation));
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => compilation.WithAnalyzers(AnyCode.Analyzers, options).GetAnalyzerDiagnosticsAsync(cancellation.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => compilation.WithAnalyzers(AllAnalyzers.Instances, options).GetAnalyzerDiagnosticsAsync(cancellation.Token));
 
-        var found = await compilation.WithAnalyzers(AnyCode.Analyzers).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        var found = await compilation.WithAnalyzers(AllAnalyzers.Instances).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.Equal(["MT1001", "MT1004"], found.Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning).Select(diagnostic => diagnostic.Id).Order(StringComparer.Ordinal));
     }
 
     [Fact]
     public void Flow_WithACancelledToken_Throws()
     {
-        var (compilation, tree) = CorpusCompiler.Compile(Programs.Case("Cancelled", Source));
+        var (compilation, tree) = TestCompilation.Create(Source);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
         Assert.ThrowsAny<OperationCanceledException>(() => FlowAnalysis.Analyze(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), contracts, FlowOptions.Default, new CancellationToken(canceled: true)));
     }

@@ -1,19 +1,19 @@
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Programs;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
-/// <summary>What is offered for the findings of the corpus, a sample of its cases: programs that no fix was written for.</summary>
+/// <summary>What is offered for the findings of a sample of the stored programs: programs that no fix was written for.</summary>
 public sealed class FixSweepTests
 {
-    /// <summary>Of all areas alike, the slow programs last.</summary>
-    public static TheoryData<string> Cases => SlowRows.AfterFirst(200, FixSweep.Sample().OrderBy(SlowCases.Include).ThenBy(item => item.Number % 1009).Select(item => item.DisplayName));
+    public static TheoryData<string> Cases => [.. StoredProgram.All.Where(program => program is { IsFaulty: true, Annotations: [] }).Where((_, index) => index % 5 == 0).Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(Cases))]
     public async Task Offer_AppliedToTheProgram_LeavesItBetter(string name)
     {
-        var untouched = await FixSweep.OpenAsync(CorpusFile.Named(name));
+        var program = StoredProgram.Named(name);
+        var untouched = await FixWorkspace.CreateAsync([program.Source], allExceptions: program.Options.Values.Contains("all"));
         var before = await untouched.FindingsAsync();
         var problems = await untouched.ProblemsAsync();
         Assert.NotEmpty(before);

@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
 
@@ -64,11 +64,11 @@ internal sealed class FixWorkspace
     private static async Task<Solution> CreateBaseAsync()
     {
         // As in the corpus the vocabulary is a reference, and only its usings are source: else each edit that is tried would bind and analyse it again.
-        var empty = CorpusCompiler.Empty;
+        var empty = TestCompilation.Empty;
         var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, allowUnsafe: true, concurrentBuild: false, nullableContextOptions: NullableContextOptions.Enable);
         var solution = new AdhocWorkspace().CurrentSolution.AddProject(ProjectInfo.Create(
             ProjectId, VersionStamp.Default, "Test", "Test", LanguageNames.CSharp, filePath: "/Test.csproj", compilationOptions: options,
-            parseOptions: CorpusCompiler.ParseOptions, metadataReferences: empty.References));
+            parseOptions: TestCompilation.ParseOptions, metadataReferences: empty.References));
         solution = Add(solution, "Vocabulary", empty.SyntaxTrees.Single().ToString());
         await solution.GetProject(ProjectId)!.GetCompilationAsync();
         return solution;

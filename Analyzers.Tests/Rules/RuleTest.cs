@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Testing;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Testing;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -24,7 +24,7 @@ internal sealed class RuleTest<TAnalyzer> : CSharpAnalyzerTest<TAnalyzer, Defaul
         MetadataReference.CreateFromFile(typeof(TracksMemoryAttribute).Assembly.Location),
     ];
 
-    private static readonly string Vocabulary = File.ReadAllText(Path.Combine(CorpusFile.Folder, "Vocabulary.cs"));
+    private static readonly string Vocabulary = TestCompilation.VocabularySource;
 
     private RuleTest(string source)
     {

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Flow;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Contracts;
-using MemTrace.Analyzers.Tests.Corpus;
+using MemTrace.Analyzers.Tests.Support;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -109,6 +109,6 @@ public sealed class SharedAnalysisTests
     {
         Dictionary<string, string> values = value is null ? [] : new() { ["memtrace.exceptions"] = value };
         var tree = ContractCompilation.Create("").SyntaxTrees[0];
-        Assert.Equal(all, AnalysisOptions.For(new CorpusConfiguration(values), tree).AllExceptions);
+        Assert.Equal(all, AnalysisOptions.For(new TestOptions(values), tree).AllExceptions);
     }
 }

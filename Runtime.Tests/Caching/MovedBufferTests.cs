@@ -10,7 +10,7 @@ namespace MemTrace.Tests.Caching;
 public sealed class MovedBufferTests
 {
     // How far objects move is the collector's business, so each way is tried over several layouts of the heap.
-    private static readonly int s_layouts = Effort.Of(all: 24, few: 4);
+    private static readonly int s_layouts = 24;
 
     [Fact]
     public void BufferThatMovesDuringTheAppend_AndComesInThreeTimes_IsFollowedOnce() => OverLayouts((raft, payload, collecting) =>

@@ -1,5 +1,4 @@
 using CsCheck;
-using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Models;
 
@@ -7,9 +6,9 @@ namespace MemTrace.Tests.Models;
 public sealed class FixedSequenceTests
 {
     [Fact]
-    public void FixedSequences_AgreeWithTheModelAfterEachStep() => Bounded.Run(() =>
+    public void FixedSequences_AgreeWithTheModelAfterEachStep()
     {
-        for (uint number = 0; number < Effort.Of(all: 2000, few: 50); number++)
+        for (uint number = 0; number < 2000; number++)
         {
             var sequence = ModelSequence.Any.Generate(new PCG(number, 17), null, out _);
             try
@@ -21,5 +20,5 @@ public sealed class FixedSequenceTests
                 throw new InvalidOperationException($"Sequence {number}: {error.Message}\n{sequence}", error);
             }
         }
-    });
+    }
 }

@@ -1,4 +1,4 @@
-namespace MemTrace.Tests.Proofs;
+namespace MemTrace.Tests.Differentials;
 
 [Collection(AloneCollection.Name)]
 public sealed class IdleGroupTests(ITestOutputHelper output)

@@ -41,7 +41,7 @@ public sealed class InterleavingTests
     {
         var steps = threadsOf(new InterleavedStore(policy)).Select(thread => thread.Length).ToArray();
         // Every order; where the suite runs over and over, one of so many.
-        foreach (var order in Interleavings.Of(steps).Where((_, number) => number % Effort.Of(all: 1, few: 24) == 0))
+        foreach (var order in Interleavings.Of(steps))
         {
             var store = new InterleavedStore(policy);
             var threads = threadsOf(store);

@@ -22,7 +22,7 @@ public sealed class BufferFilterTests
     [InlineData(Capacity)]
     public void BufferThatComesInAgain_IsFoundWhileItIsHeld_AndNotAfterwards(int largestBatch)
     {
-        for (var seed = 0; seed < Effort.Of(all: 400, few: 60); seed++)
+        for (var seed = 0; seed < 400; seed++)
         {
             var chance = new Random(seed);
             Restart(first: chance.Next(1, 100));

@@ -13,7 +13,7 @@ public sealed class BufferTableTests
     [Fact]
     public void Buffers_AreFoundUntilTheyAreRemoved()
     {
-        for (var seed = 0; seed < Effort.Of(all: 50, few: 6); seed++)
+        for (var seed = 0; seed < 50; seed++)
         {
             _table = default;
             var chance = new Random(seed);

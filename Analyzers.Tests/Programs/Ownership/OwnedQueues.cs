@@ -1,0 +1,712 @@
+namespace Queue_DrainedInDispose.Correct
+{
+    sealed class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> _queue = new();
+
+        public void Load(Cache cache) => _queue.Enqueue(cache.Take());
+
+        public void Dispose()
+        {
+            while (_queue.TryDequeue(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace Queue_OneDequeuedInDispose.Faulty
+{
+    sealed class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> _queue = new();
+
+        public void Dispose() // MT3004
+        {
+            if (_queue.TryDequeue(out var batch))
+                trace.Report(batch);
+        }
+
+        public void Load(Cache cache) => _queue.Enqueue(cache.Take());
+    }
+}
+
+namespace Channel_TryWriteRefusedAndReported.Correct
+{
+    sealed class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> _channel = Channel.CreateBounded<Batch>(8);
+
+        public void Load(Cache cache)
+        {
+            var batch = cache.Take();
+            if (!_channel.Writer.TryWrite(batch))
+                trace.Report(batch);
+        }
+
+        public void Dispose()
+        {
+            while (_channel.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace Channel_TryWriteIgnored.Faulty
+{
+    sealed class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> _channel = Channel.CreateBounded<Batch>(8);
+
+        public void Load(Cache cache)
+        {
+            var batch = cache.Take(); // MT1002
+            _channel.Writer.TryWrite(batch);
+        }
+
+        public void Dispose()
+        {
+            while (_channel.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace Dequeue_Reported.Correct
+{
+    class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> batches = new();
+
+        public void Keep(Cache cache) => batches.Enqueue(cache.Take());
+
+        public void Next()
+        {
+            if (batches.Count > 0)
+            {
+                trace.Report(batches.Dequeue());
+            }
+        }
+
+        public void Dispose()
+        {
+            while (batches.Count > 0)
+            {
+                trace.Report(batches.Dequeue());
+            }
+        }
+    }
+}
+
+namespace Dequeue_Dropped.Faulty
+{
+    class Pending(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> batches = new();
+
+        public void Keep(Cache cache) => batches.Enqueue(cache.Take());
+
+        public void Next()
+        {
+            if (batches.Count > 0)
+            {
+                Sink.Use(batches.Dequeue()); // MT1001
+            }
+        }
+
+        public void Dispose()
+        {
+            while (batches.Count > 0)
+            {
+                trace.Report(batches.Dequeue());
+            }
+        }
+    }
+}
+
+namespace OwnedQueueOfLeases.Correct
+{
+    class C : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Lease> _q = new();
+
+        public void Put(Cache cache)
+        {
+            _q.Enqueue(cache.RentReported());
+            while (_q.Count > 8)
+                _q.Dequeue().Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_q.Count > 0)
+                _q.Dequeue().Dispose();
+        }
+    }
+}
+
+namespace OwnedQueueOfLeasesTrimmed.Faulty
+{
+    class C : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Lease> _q = new();
+
+        public void Put(Cache cache)
+        {
+            _q.Enqueue(cache.RentReported());
+            while (_q.Count > 8)
+                _q.Dequeue(); // MT2001
+        }
+
+        public void Dispose()
+        {
+            while (_q.Count > 0)
+                _q.Dequeue().Dispose();
+        }
+    }
+}
+
+namespace PopTop_Reported.Correct
+{
+    sealed class Undo(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Stack<Batch> _undo = new();
+
+        public void Do() => _undo.Push(cache.Take());
+
+        public long Back()
+        {
+            var top = _undo.Pop();
+            trace.Report(top);
+            return top.FirstIndex;
+        }
+
+        public void Dispose()
+        {
+            foreach (var step in _undo)
+                trace.Report(step);
+        }
+    }
+}
+
+namespace PeekTop_NotPopped.Faulty
+{
+    sealed class Undo(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Stack<Batch> _undo = new();
+
+        public void Do() => _undo.Push(cache.Take());
+
+        public long Back()
+        {
+            var top = _undo.Peek();
+            trace.Report(top); // MT1004
+            return top.FirstIndex;
+        }
+
+        public void Dispose()
+        {
+            foreach (var step in _undo)
+                trace.Report(step);
+        }
+    }
+}
+
+namespace Window_OwnsReported.Correct
+{
+    class RecentWindow(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Lease> _recent = new();
+
+        public void Push()
+        {
+            var lease = cache.Rent();
+            trace.Report(lease);
+            _recent.Enqueue(lease);
+            while (_recent.Count > 8)
+                _recent.Dequeue().Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_recent.TryDequeue(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace Window_ForgetsWhatFallsOut.Faulty
+{
+    class RecentWindow(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Lease> _recent = new();
+
+        public void Push()
+        {
+            var lease = cache.Rent();
+            trace.Report(lease);
+            _recent.Enqueue(lease);
+            while (_recent.Count > 8)
+                _recent.Dequeue(); // MT2001
+        }
+
+        public void Dispose()
+        {
+            while (_recent.TryDequeue(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace TrimToZeroFromDispose.Correct
+{
+    class History(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        readonly Queue<Batch> _q = new();
+
+        public void Add(int keep)
+        {
+            _q.Enqueue(cache.Take());
+            TrimTo(keep);
+        }
+
+        public void TrimTo(int keep)
+        {
+            while (_q.Count > keep)
+                trace.Report(_q.Dequeue());
+        }
+
+        public void Dispose() => TrimTo(0);
+    }
+}
+
+namespace TrimToOneFromDispose.Faulty
+{
+    class History(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        readonly Queue<Batch> _q = new();
+
+        public void Add(int keep)
+        {
+            _q.Enqueue(cache.Take());
+            TrimTo(keep);
+        }
+
+        public void TrimTo(int keep)
+        {
+            while (_q.Count > keep)
+                trace.Report(_q.Dequeue());
+        }
+
+        public void Dispose() => TrimTo(1); // MT3004
+    }
+}
+
+namespace ChannelWriterRefuses.Correct
+{
+    class Broker
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> _queue = Channel.CreateBounded<Batch>(16);
+
+        public bool Offer(Cache cache, Trace trace)
+        {
+            var batch = cache.Take();
+            if (_queue.Writer.TryWrite(batch))
+                return true;
+            trace.Report(batch);
+            return false;
+        }
+
+        [ReportsMemory]
+        public void Close(Trace trace)
+        {
+            _queue.Writer.TryComplete();
+            while (_queue.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace ChannelWriterRefuses.Faulty
+{
+    class Broker
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> _queue = Channel.CreateBounded<Batch>(16);
+
+        public bool Offer(Cache cache, Trace trace)
+        {
+            var batch = cache.Take(); // MT1002
+            if (_queue.Writer.TryWrite(batch))
+                return true;
+            return false;
+        }
+
+        [ReportsMemory]
+        public void Close(Trace trace)
+        {
+            _queue.Writer.TryComplete();
+            while (_queue.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace QueueOfTuples_TimedOutReported.Correct
+{
+    public sealed class Delayed(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<(DateTime Due, Batch Batch)> _queue = new();
+
+        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take()));
+
+        public void Tick(DateTime now)
+        {
+            while (_queue.TryPeek(out var next) && next.Due <= now)
+            {
+                trace.Report(next.Batch);
+                _queue.Dequeue();
+            }
+        }
+
+        public void Dispose()
+        {
+            foreach (var (_, batch) in _queue)
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace QueueOfTuples_TimedOutDropped.Faulty
+{
+    public sealed class Delayed(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<(DateTime Due, Batch Batch)> _queue = new();
+
+        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take()));
+
+        public void Tick(DateTime now)
+        {
+            while (_queue.TryPeek(out var next) && next.Due <= now)
+            {
+                _queue.Dequeue(); // MT1001
+            }
+        }
+
+        public void Dispose()
+        {
+            foreach (var (_, batch) in _queue)
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace Outbox_TryWriteRefusedReleased.Correct
+{
+    public sealed class Outbox(Cache cache) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Lease> _queue = Channel.CreateBounded<Lease>(16);
+
+        public bool Post()
+        {
+            var lease = cache.RentReported();
+            if (_queue.Writer.TryWrite(lease))
+                return true;
+            lease.Dispose();
+            return false;
+        }
+
+        public void Dispose()
+        {
+            while (_queue.Reader.TryRead(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace Outbox_TryWriteRefusedDropped.Faulty
+{
+    public sealed class Outbox(Cache cache) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Lease> _queue = Channel.CreateBounded<Lease>(16);
+
+        public bool Post()
+        {
+            var lease = cache.RentReported(); // MT2001
+            return _queue.Writer.TryWrite(lease);
+        }
+
+        public void Dispose()
+        {
+            while (_queue.Reader.TryRead(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace MovedBetweenOwned_DequeuedOnce.Correct
+{
+    public sealed class TwoStage(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> _ready = new();
+
+        [OwnsMemory]
+        private readonly List<Batch> _done = new();
+
+        public void Load() => _ready.Enqueue(cache.Take());
+
+        public void Step()
+        {
+            if (_ready.Count == 0)
+                return;
+            Console.WriteLine(_ready.Peek().Count);
+            _done.Add(_ready.Dequeue());
+        }
+
+        public void Dispose()
+        {
+            foreach (var batch in _ready)
+                trace.Report(batch);
+            foreach (var batch in _done)
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace MovedBetweenOwned_DequeuedTwice.Faulty
+{
+    public sealed class TwoStage(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Queue<Batch> _ready = new();
+
+        [OwnsMemory]
+        private readonly List<Batch> _done = new();
+
+        public void Load() => _ready.Enqueue(cache.Take());
+
+        public void Step()
+        {
+            if (_ready.Count == 0)
+                return;
+            Console.WriteLine(_ready.Dequeue().Count); // MT1001
+            if (_ready.Count == 0)
+                return;
+            _done.Add(_ready.Dequeue());
+        }
+
+        public void Dispose()
+        {
+            foreach (var batch in _ready)
+                trace.Report(batch);
+            foreach (var batch in _done)
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace StackOfOwnedLeases_PoppedDisposed.Correct
+{
+    public sealed class Nesting(Trace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Stack<Lease> _open = new();
+
+        public void Enter(Cache cache)
+        {
+            var lease = cache.Rent();
+            trace.Report(lease);
+            _open.Push(lease);
+        }
+
+        public void Leave()
+        {
+            if (_open.Count > 0)
+                _open.Pop().Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryPop(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace StackOfOwnedLeases_PoppedNotDisposed.Faulty
+{
+    public sealed class Nesting(Trace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Stack<Lease> _open = new();
+
+        public void Enter(Cache cache)
+        {
+            var lease = cache.Rent();
+            trace.Report(lease);
+            _open.Push(lease);
+        }
+
+        public void Leave()
+        {
+            if (_open.Count > 0)
+                _open.Pop(); // MT2001
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryPop(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace Drain_SkipsEmptyOnes.Correct
+{
+    class Mailbox(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        readonly ConcurrentQueue<Batch> _mail = new();
+
+        public void Put() => _mail.Enqueue(cache.Take());
+
+        public void Dispose()
+        {
+            while (_mail.TryDequeue(out var b))
+            {
+                if (b.IsEmpty)
+                    continue;
+                trace.Report(b);
+            }
+        }
+    }
+}
+
+namespace Drain_StopsAtEmptyOne.Faulty
+{
+    class Mailbox(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        readonly ConcurrentQueue<Batch> _mail = new();
+
+        public void Put() => _mail.Enqueue(cache.Take());
+
+        public void Dispose() // MT3004
+        {
+            while (_mail.TryDequeue(out var b))
+            {
+                if (b.IsEmpty)
+                    break;
+                trace.Report(b);
+            }
+        }
+    }
+}
+
+namespace Priority_PeekedOnly.Correct
+{
+    public sealed class Priorities(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly PriorityQueue<Batch, long> _queue = new();
+
+        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term);
+
+        public long Next() => _queue.Count == 0 ? -1 : _queue.Peek().FirstIndex;
+
+        public void Dispose()
+        {
+            while (_queue.TryDequeue(out var batch, out _))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace Priority_DequeuedAndForgotten.Faulty
+{
+    public sealed class Priorities(Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly PriorityQueue<Batch, long> _queue = new();
+
+        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term);
+
+        public long Next() => _queue.Count == 0 ? -1 : _queue.Dequeue().FirstIndex; // MT1001
+
+        public void Dispose()
+        {
+            while (_queue.TryDequeue(out var batch, out _))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace TryWrite_FullChannelReports.Correct
+{
+    sealed class Outbox(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> outbox = Channel.CreateBounded<Batch>(16);
+
+        public bool Send(long first, long end)
+        {
+            var batch = cache.Take(first, end);
+            bool queued = outbox.Writer.TryWrite(batch);
+            if (!queued)
+                trace.Report(batch);
+            return queued;
+        }
+
+        public void Dispose()
+        {
+            outbox.Writer.Complete();
+            while (outbox.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}
+
+namespace TryWrite_FullChannelLoses.Faulty
+{
+    sealed class Outbox(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private readonly Channel<Batch> outbox = Channel.CreateBounded<Batch>(16);
+        private int dropped;
+
+        public bool Send(long first, long end)
+        {
+            var batch = cache.Take(first, end); // MT1002
+            bool queued = outbox.Writer.TryWrite(batch);
+            if (!queued)
+                dropped++;
+            return queued;
+        }
+
+        public void Dispose()
+        {
+            outbox.Writer.Complete();
+            while (outbox.Reader.TryRead(out var batch))
+                trace.Report(batch);
+        }
+    }
+}

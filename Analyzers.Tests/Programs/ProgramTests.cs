@@ -1,0 +1,21 @@
+using MemTrace.Analyzers.Tests.Support;
+
+namespace MemTrace.Analyzers.Tests.Programs;
+
+public sealed class ProgramTests
+{
+    public static IEnumerable<TheoryDataRow<string>> Names =>
+        StoredProgram.All.Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Program_GetsTheFindingsInItsComments(string name)
+    {
+        StoredProgram program = StoredProgram.Named(name);
+
+        var findings = await program.AnalyzeAsync();
+
+        ExpectedFindings.AssertMatch(program.PaddedSource, findings);
+        Assert.EndsWith(findings.IsEmpty ? ".Correct" : ".Faulty", name, StringComparison.Ordinal);
+    }
+}

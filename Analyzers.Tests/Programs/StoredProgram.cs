@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Programs;
+
+/// <summary>One namespace of a file in a subfolder of <c>Programs</c>. Each is compiled by itself.</summary>
+/// <param name="Name">The folder, file and namespace, such as <c>Reporting/Loops/BreakBeforeReport.Faulty</c>.</param>
+/// <param name="Path">The file.</param>
+/// <param name="FirstLine">The zero-based line of the file at which <paramref name="Source"/> starts.</param>
+/// <param name="Source">The namespace declaration.</param>
+internal sealed record StoredProgram(string Name, string Path, int FirstLine, string Source)
+{
+    private static readonly string Folder = System.IO.Path.Combine(Repository.Folder, "Analyzers.Tests", "Programs");
+
+    public static ImmutableArray<StoredProgram> All { get; } =
+    [
+        .. Directory
+            .GetDirectories(Folder)
+            .SelectMany(topic => Directory.GetFiles(topic, "*.cs"))
+            .Order(StringComparer.Ordinal)
+            .SelectMany(Read),
+    ];
+
+    private static readonly Dictionary<string, StoredProgram> ByName = All.ToDictionary(program => program.Name);
+
+    public bool IsFaulty => Name.EndsWith(".Faulty", StringComparison.Ordinal);
+
+    /// <summary>The lines of its annotation file, from <c>// annotation: LINE</c> comments.</summary>
+    public IReadOnlyList<string> Annotations => Comments("// annotation:");
+
+    /// <summary>Its <c>.editorconfig</c> options, from <c>// option: key = value</c> comments.</summary>
+    public IReadOnlyDictionary<string, string> Options =>
+        Comments("// option:")
+            .Select(option => option.Split('=', 2, StringSplitOptions.TrimEntries))
+            .ToDictionary(pair => pair[0], pair => pair[1]);
+
+    /// <summary>The source after enough empty lines that findings have the line numbers of the file.</summary>
+    public string PaddedSource => new string('\n', FirstLine) + Source;
+
+    public static StoredProgram Named(string name) => ByName[name];
+
+    public Task<ImmutableArray<Diagnostic>> AnalyzeAsync() =>
+        AllAnalyzers.RunAsync(
+            TestCompilation.Create(PaddedSource, Path).Compilation,
+            new AnalyzerOptions(
+                Annotations is [] ? [] : [new TextFile("/MemTrace.Annotations.txt", string.Join('\n', Annotations))],
+                new TestOptions(Options)
+            )
+        );
+
+    private static IEnumerable<StoredProgram> Read(string path)
+    {
+        string topic = System.IO.Path.GetRelativePath(Folder, path)[..^".cs".Length].Replace('\\', '/');
+        return CSharpSyntaxTree
+            .ParseText(File.ReadAllText(path), TestCompilation.ParseOptions)
+            .GetCompilationUnitRoot()
+            .Members.Select(member =>
+                member is NamespaceDeclarationSyntax program
+                    ? new StoredProgram(
+                        $"{topic}/{program.Name}",
+                        path,
+                        program.GetLocation().GetLineSpan().StartLinePosition.Line,
+                        program.ToString()
+                    )
+                    : throw new FormatException($"{path} has code outside a namespace block: {member}")
+            );
+    }
+
+    private string[] Comments(string prefix) =>
+        [
+            .. Source
+                .Split('\n', StringSplitOptions.TrimEntries)
+                .Where(line => line.StartsWith(prefix, StringComparison.Ordinal))
+                .Select(line => line[prefix.Length..].Trim()),
+        ];
+}
