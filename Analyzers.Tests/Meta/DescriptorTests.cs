@@ -61,7 +61,8 @@ public sealed partial class DescriptorTests
         var rule = Rule(id);
         Assert.Equal(string.Empty, rule.HelpLinkUri);
         Assert.Matches("^[A-Z][^.]*$", rule.Title.ToString(null));
-        Assert.DoesNotMatch("[.]$", rule.MessageFormat.ToString(null));
+        Assert.DoesNotContain('`', rule.MessageFormat.ToString(null));
+        Assert.Matches("^[A-Z].*[.]$", rule.Description.ToString(null));
         Assert.True(rule.IsEnabledByDefault);
     }
 

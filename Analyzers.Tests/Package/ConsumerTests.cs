@@ -15,7 +15,7 @@ public sealed class ConsumerTests(Consumers consumers)
         Assert.Equal("MT1001", finding.RuleId);
         Assert.Equal("warning", finding.Level);
         Assert.Equal("cache.CopyRange(first, end)", finding.Location.Text);
-        Assert.Contains("`committed`", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("'committed'", finding.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
-/// <summary>How findings tell the path: each branch once. What they say of it is in the corpus, <c>Mixed/Sentences.cases</c>.</summary>
+/// <summary>How findings tell the path: each branch once.</summary>
 public sealed class FindingPathTests
 {
     private static async Task<Diagnostic> FindingAsync(string body, string parameters)
@@ -30,20 +30,5 @@ public sealed class FindingPathTests
         var steps = finding.AdditionalLocations.Select(step => step.SourceSpan).ToArray();
         Assert.True(steps.Length >= 3, "Acquisition, branch and exit.");
         Assert.Equal(steps.Distinct(), steps);
-    }
-
-    [Fact]
-    public async Task Message_OfAFieldThatIsNotDischarged_IsASentence()
-    {
-        var workspace = await FixWorkspace.CreateAsync(["""
-            sealed class Pending(Trace trace) : IDisposable
-            {
-                [OwnsMemory] private Batch? _batch;
-                public void Load(Cache cache, bool more) { if (_batch is not null) trace.Report(_batch); _batch = cache.Take(); }
-                public void Dispose() { }
-            }
-            """]);
-        var finding = Assert.Single(await workspace.FindingsAsync(), finding => finding.Id == "MT3004");
-        Assert.Matches("^`_batch` does not keep its memory contract: it is not reported on every path of `Dispose`", finding.GetMessage());
     }
 }

@@ -10,7 +10,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>
-/// Runs one rule over a source that may use the corpus' vocabulary. What the rule must find is marked: <c>{|MT3002:Take|}</c>.
+/// Runs one rule over a source that may use the test vocabulary. What the rule must find is marked: <c>{|MT3002:Take|}</c>.
 /// References are those of the running framework and of the MemTrace runtime; nothing is downloaded.
 /// </summary>
 internal sealed class RuleTest<TAnalyzer> : CSharpAnalyzerTest<TAnalyzer, DefaultVerifier>

@@ -4,75 +4,110 @@ namespace MemTrace.Analyzers.Rules;
 
 /// <summary>What every rule is called, how severe it is by default, and how its message reads.</summary>
 /// <remarks>
-/// In the messages of the flow rules <c>{0}</c> is the copy with its verb ("`batch` (copied by `Cache.Take`) is") and the last argument
+/// In the messages of the flow rules <c>{0}</c> is the copy with its verb ("'batch' (from 'Cache.Take') is") and the last argument
 /// the reason, with the space in front of it, or nothing.
 /// </remarks>
 internal static class Descriptors
 {
     public static readonly DiagnosticDescriptor MT1001NeverReported = Create(
-        "MT1001", RuleCategory.Reporting, "Copied bytes are never reported", "{0} never reported{1}");
+        "MT1001", RuleCategory.Reporting, "Copied bytes are never reported",
+        "{0} never reported{1}. Report the copy to the memory trace, or transfer its ownership.",
+        "A copy from a [TracksMemory] member uses memory that the cache does not count. Until the copy is reported, the trace shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT1002NotReportedOnEveryPath = Create(
-        "MT1002", RuleCategory.Reporting, "Copied bytes are not reported on every path", "{0} not reported{1}");
+        "MT1002", RuleCategory.Reporting, "Copied bytes are not reported on every path",
+        "{0} not reported{1}. Report the copy on every path, for example right after it is made.",
+        "Some paths report the copy, but at least one does not. The trace shows too little memory whenever the program takes that path.");
 
     public static readonly DiagnosticDescriptor MT1003PartlyReported = Create(
-        "MT1003", RuleCategory.Reporting, "Only part of the copied bytes is reported", "{0} reported only in part{1}{2}");
+        "MT1003", RuleCategory.Reporting, "Only part of the copied bytes is reported",
+        "{0} reported only in part{1}{2}. Report the whole copy.",
+        "The report covers only one portion of the copy, or only some of its entries. The other bytes are missing from the trace.");
 
     public static readonly DiagnosticDescriptor MT1004ReportedTwice = Create(
-        "MT1004", RuleCategory.Reporting, "Copied bytes are reported twice", "{0} reported twice{1}");
+        "MT1004", RuleCategory.Reporting, "Copied bytes are reported twice",
+        "{0} reported twice{1}. Remove one of the reports.",
+        "The same bytes are added to the trace twice. The trace shows memory that does not exist, which causes needless eviction and rejected writes.");
 
     public static readonly DiagnosticDescriptor MT1005WrongAmount = Create(
-        "MT1005", RuleCategory.Reporting, "Reported amount is not the copy's bytes", "The reported amount is not the number of {0}{1}");
+        "MT1005", RuleCategory.Reporting, "Reported amount is not the copy's bytes",
+        "The amount is not the {0}{1}. Use the copy itself or its current byte count.",
+        "The number that is reported or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
 
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
         "MT1006", RuleCategory.Reporting, "Copy is held across an await or yield before it is reported",
-        "{0} held across an await or yield before the report{1}", DiagnosticSeverity.Info);
+        "{0} held across an await or yield before the report{1}. Report the copy first.",
+        "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never reports it.",
+        DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
-        "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path", "{0} reported but not released{1}");
+        "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
+        "{0} reported but not released{1}. Release the copy on every path, or transfer its ownership.",
+        "Reported bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path.");
 
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
-        "{0} reported but not released when an exception leaves{1}", DiagnosticSeverity.Info);
+        "{0} not released when an exception is thrown{1}. Release the copy with 'using' or in a 'finally' block.",
+        "An exception between the report and the release leaves the bytes in the trace. This rule applies when the option memtrace.exceptions is 'all'.",
+        DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2003ReleasedTwice = Create(
-        "MT2003", RuleCategory.Releasing, "Reported bytes are released twice", "{0} released twice{1}");
+        "MT2003", RuleCategory.Releasing, "Reported bytes are released twice",
+        "{0} released twice{1}. Remove one of the releases.",
+        "The second release subtracts bytes that belong to another copy. The trace then shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT2004ReleasedUnreported = Create(
-        "MT2004", RuleCategory.Releasing, "Bytes are released that were not reported", "{0} released but not reported before{1}");
+        "MT2004", RuleCategory.Releasing, "Bytes are released that were not reported",
+        "{0} released without having been reported{1}. Report the copy first, or do not release it on this path.",
+        "Bytes that were never added are subtracted. The trace then shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT2005UsedAfterRelease = Create(
-        "MT2005", RuleCategory.Releasing, "Copy is used after its release", "{0} used after its release{1}");
+        "MT2005", RuleCategory.Releasing, "Copy is used after its release",
+        "{0} used after its release{1}. Move the release after the last use.",
+        "A released copy is no longer counted, and its buffers may already hold other entries.");
 
     public static readonly DiagnosticDescriptor MT3001UnmarkedHandOut = Create(
-        "MT3001", RuleCategory.Contracts, "Member hands out a copy of cached entries but is not marked",
-        "{0} hands out a copy of cached entries{1} but is not marked `[TracksMemory]`{2}");
+        "MT3001", RuleCategory.Contracts, "Member returns a copy but lacks [TracksMemory]",
+        "{0} returns a copy{1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked.",
+        "Callers of a member without [TracksMemory] are not told that they must report and release its result.");
 
     public static readonly DiagnosticDescriptor MT3002ContractChanged = Create(
-        "MT3002", RuleCategory.Contracts, "Override or implementation changes a memory contract", "{0} changes the memory contract of {1}: {2}");
+        "MT3002", RuleCategory.Contracts, "Override or implementation changes a memory contract",
+        "{0} changes the memory contract of {1}: {2}. Give both members the same attributes.",
+        "A call is checked against the contract of the receiver's static type. If an override or implementation has another contract, a copy can be reported twice or not at all.");
 
     public static readonly DiagnosticDescriptor MT3003AttributeDoesNotApply = Create(
-        "MT3003", RuleCategory.Contracts, "Memory attribute does not apply here", "{0} does not apply here: {1}");
+        "MT3003", RuleCategory.Contracts, "Memory attribute does not apply here",
+        "{0} does not apply here: {1}. Move or remove the attribute.",
+        "The attribute has no meaning on this declaration, or contradicts another attribute. The analyzer ignores it.");
 
     public static readonly DiagnosticDescriptor MT3004ContractNotKept = Create(
-        "MT3004", RuleCategory.Contracts, "Member does not keep its memory contract", "{0} does not keep its memory contract{1}");
+        "MT3004", RuleCategory.Contracts, "Member does not keep its memory contract",
+        "{0} does not keep its memory contract{1}. Do what its attribute promises on every path, or change the attribute.",
+        "Callers rely on a member's attributes. An owner that does not report or release what it was given leaves the trace wrong.");
 
     public static readonly DiagnosticDescriptor MT3005UnmentionedReport = Create(
         "MT3005", RuleCategory.Contracts, "Member reports a parameter that its contract does not mention",
-        "Parameter {0} is reported but not marked `[ReportsMemory]`{1}");
+        "Parameter {0} is reported but lacks [ReportsMemory]{1}. Add the attribute so that callers do not report it again.",
+        "Callers cannot see that the member reports its argument, so they must report it too. The bytes are then counted twice.");
 
     public static readonly DiagnosticDescriptor MT4001UnreadableAnnotation = Create(
-        "MT4001", RuleCategory.Configuration, "Annotation line cannot be read", "This line cannot be read: {0}");
+        "MT4001", RuleCategory.Configuration, "Annotation line cannot be read",
+        "This line cannot be read: {0}",
+        "The line of the annotation file has no effect, so the member that it should annotate is not checked.");
 
     public static readonly DiagnosticDescriptor MT4002UnknownAnnotation = Create(
-        "MT4002", RuleCategory.Configuration, "Annotation names no symbol", "`{0}` names no symbol: {1}", DiagnosticSeverity.Info);
+        "MT4002", RuleCategory.Configuration, "Annotation names no symbol",
+        "'{0}' names no symbol: {1}",
+        "The line of the annotation file names a member of a library that the project does not reference. The line has no effect.",
+        DiagnosticSeverity.Info);
 
     private static DiagnosticDescriptor Create(
-        string id, string category, string title, string message, DiagnosticSeverity severity = DiagnosticSeverity.Warning)
+        string id, string category, string title, string message, string description, DiagnosticSeverity severity = DiagnosticSeverity.Warning)
     {
 #pragma warning disable RS0030 // This is the one place that may.
         // No help link: the project has no public address. The rules' pages are in the package, under docs/rules.
-        return new DiagnosticDescriptor(id, title, message, category, severity, isEnabledByDefault: true);
+        return new DiagnosticDescriptor(id, title, message, category, severity, isEnabledByDefault: true, description);
 #pragma warning restore RS0030
     }
 }

@@ -6,11 +6,22 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The words that complete a rule's message: the copy, its portion, where it came from, and why.</summary>
 internal static class FindingMessage
 {
+    /// <summary>Phrases in the engine's reasons, and what users read instead.</summary>
+    private static readonly (string Engine, string Plain)[] PlainWords =
+    [
+        ("it is not a number of its bytes", "it does not come from a [MemoryBytes] member"),
+        ("it is the other portion", "it is the size of the other portion"),
+        ("it is another copy's bytes", "it is the size of another copy"),
+        ("only a number gives them back", "must be released as a number"),
+        ("is given back", "is released"),
+        ("is discharged", "is reported, released or transferred"),
+    ];
+
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Missing(finding), Reason(finding)],
-        FindingKind.WrongAmount => [Bytes(finding.Portion) + " of " + Copy(finding), Reason(finding)],
+        FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding)],
         FindingKind.NotReleasedOnEveryPath or FindingKind.NotReleasedOnException or FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), From(finding), Reason(finding)],
@@ -24,15 +35,15 @@ internal static class FindingMessage
 
     private static string Copy(Finding finding, bool inSentence = false)
     {
+        var article = inSentence || finding.Kind == FindingKind.WrongAmount ? "the" : "The";
         if (finding.IsContent)
-            return (inSentence ? "what " : "What ") + Quoted(finding.Subject) + " held";
+            return article + " copy in " + Quoted(finding.Subject);
         if (finding.Subject.Length != 0)
             return Quoted(finding.Subject) + From(finding);
-        var copy = inSentence || finding.Kind == FindingKind.WrongAmount ? "the copy" : "The copy";
-        return finding.Origin.Length == 0 ? copy : copy + " made by " + Quoted(finding.Origin);
+        return article + " copy" + (finding.Origin.Length == 0 ? "" : " from " + Quoted(finding.Origin));
     }
 
-    private static string From(Finding finding) => finding.Origin.Length == 0 ? "" : " (copied by " + Quoted(finding.Origin) + ")";
+    private static string From(Finding finding) => finding.Origin.Length == 0 ? "" : " (from " + Quoted(finding.Origin) + ")";
 
     private static string Missing(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
         ? ", without its " + Bytes(finding.Portion) + (finding.Reason.StartsWith("when", StringComparison.Ordinal) ? "," : "")
@@ -45,8 +56,11 @@ internal static class FindingMessage
         _ => "bytes",
     };
 
-    private static string Reason(Finding finding) =>
-        finding.Reason.Length == 0 ? "" : finding.Reason[0] is ',' or ':' or ';' ? finding.Reason : " " + finding.Reason;
+    private static string Reason(Finding finding)
+    {
+        var reason = PlainWords.Aggregate(finding.Reason.Replace('`', '\''), static (text, words) => text.Replace(words.Engine, words.Plain));
+        return reason.Length == 0 || reason[0] is ',' or ':' or ';' ? reason : " " + reason;
+    }
 
-    private static string Quoted(string name) => "`" + name + "`";
+    private static string Quoted(string name) => "'" + name + "'";
 }

@@ -24,7 +24,7 @@ internal static class ContractChanges
         {
             Compare(
                 ordinal.ToString(CultureInfo.InvariantCulture),
-                " of `" + ParameterName(member, ordinal) + "`",
+                " on '" + ParameterName(member, ordinal) + "'",
                 MarksOf(own.Parameter(ordinal)),
                 MarksOf(inherited.Parameter(ordinal)));
         }
@@ -40,22 +40,22 @@ internal static class ContractChanges
         {
             foreach (var expected in inheritedMarks)
             {
-                var text = "`[" + Text(expected) + "]`" + of;
+                var text = "[" + Text(expected) + "]" + of;
                 if (Find(ownMarks, expected.Kind) is not { } found)
                 {
                     if (!mayOmit && !IsOfScalar(expected, target))
-                        changes.Add(new ContractChange(text + " is not repeated", target, Text(expected)));
+                        changes.Add(new ContractChange(text + " is missing", target, Text(expected)));
                 }
                 else if (found != expected)
                 {
-                    changes.Add(new ContractChange(text + " became `[" + Text(found) + "]`", target, Text(expected)));
+                    changes.Add(new ContractChange(text + " became [" + Text(found) + "]", target, Text(expected)));
                 }
             }
 
             foreach (var added in ownMarks)
             {
                 if (!mayAdd && Find(inheritedMarks, added.Kind) is null && ChangesDuties(added.Kind, target))
-                    changes.Add(new ContractChange("`[" + Text(added) + "]`" + of + " is added", target, null));
+                    changes.Add(new ContractChange("[" + Text(added) + "]" + of + " is added", target, null));
             }
         }
     }

@@ -88,8 +88,8 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             location,
             inherited.Locations.Where(static other => other.IsInSource),
             canBeFixed ? Properties(changes) : ImmutableDictionary<string, string?>.Empty,
-            "`" + (canBeFixed ? string.Empty : member.ContainingType.Name + ".") + member.Name.Substring(member.Name.LastIndexOf('.') + 1) + "`",
-            "`" + inherited.ContainingType.Name + "." + inherited.Name + "`",
+            "'" + (canBeFixed ? string.Empty : member.ContainingType.Name + ".") + member.Name.Substring(member.Name.LastIndexOf('.') + 1) + "'",
+            "'" + inherited.ContainingType.Name + "." + inherited.Name + "'",
             words);
     }
 

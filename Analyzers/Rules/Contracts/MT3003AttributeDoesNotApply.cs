@@ -20,7 +20,7 @@ public sealed class MT3003AttributeDoesNotApply() : MemTraceAnalyzer(Descriptors
             {
                 if (AppliedMark.TryFind(file.SemanticModel, attribute, file.CancellationToken) is not { } applied || Applicability.Problem(applied) is not { } problem)
                     continue;
-                var name = "`[" + MemoryAttributeNames.ShortName(applied.Mark.Kind) + "]`";
+                var name = "[" + MemoryAttributeNames.ShortName(applied.Mark.Kind) + "]";
                 file.ReportDiagnostic(Diagnostic.Create(Descriptor, attribute.GetLocation(), name, problem));
             }
         });

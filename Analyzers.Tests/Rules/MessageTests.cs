@@ -1,0 +1,125 @@
+using System.Globalization;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+/// <summary>What users read: the message of each rule, and the steps of the path.</summary>
+public sealed class MessageTests
+{
+    [Theory]
+    [InlineData(
+        "var batch = cache.Take();",
+        "'batch' (from 'Cache.Take') is never reported. Report the copy to the memory trace, or transfer its ownership."
+    )]
+    [InlineData(
+        "var batch = cache.TakeDangling();",
+        "The dangling bytes of 'batch' (from 'Cache.TakeDangling') are never reported. "
+            + "Report the copy to the memory trace, or transfer its ownership."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); if (flag) trace.Report(batch);",
+        "'batch' (from 'Cache.Take') is not reported when 'flag' is false. "
+            + "Report the copy on every path, for example right after it is made."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); try { sink.Look(batch); trace.Report(batch); } catch (IOException) { }",
+        "'batch' (from 'Cache.Take') is not reported when 'sink.Look(batch)' throws. "
+            + "Report the copy on every path, for example right after it is made."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); trace.Add(batch.DanglingBytes);",
+        "'batch' (from 'Cache.Take') is reported only in part, without its non-dangling bytes. Report the whole copy."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); trace.Report(batch); trace.Report(batch);",
+        "'batch' (from 'Cache.Take') is reported twice. Remove one of the reports."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); trace.Add(batch.Count);",
+        "The amount is not the number of bytes in 'batch' (from 'Cache.Take'): "
+            + "it does not come from a [MemoryBytes] member. Use the copy itself or its current byte count."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); await Task.Yield(); trace.Report(batch);",
+        "'batch' (from 'Cache.Take') is held across an await or yield before the report. Report the copy first."
+    )]
+    [InlineData(
+        "var lease = cache.RentReported();",
+        "'lease' (from 'Cache.RentReported') is reported but not released. "
+            + "Release the copy on every path, or transfer its ownership."
+    )]
+    [InlineData(
+        "using var lease = cache.RentReported(); lease.Dispose();",
+        "'lease' (from 'Cache.RentReported') is released twice. Remove one of the releases."
+    )]
+    [InlineData(
+        "var batch = cache.Take(); trace.Subtract(batch.TotalBytes); trace.Add(batch.TotalBytes);",
+        "'batch' (from 'Cache.Take') is released without having been reported. "
+            + "Report the copy first, or do not release it on this path."
+    )]
+    [InlineData(
+        "var lease = cache.RentReported(); lease.Dispose(); sink.Look(lease);",
+        "'lease' (from 'Cache.RentReported') is used after its release. Move the release after the last use."
+    )]
+    public async Task FaultInAMethod_NamesTheCopyTheFaultAndTheRemedy(string statements, string message) =>
+        Assert.Equal(message, (await FindAsync(Method(statements))).GetMessage(CultureInfo.InvariantCulture));
+
+    [Theory]
+    [InlineData(
+        "public Batch Next() => cache.Take();",
+        "'Next' returns a copy (from 'Cache.Take') but lacks [TracksMemory]. "
+            + "Add the attribute so that callers are checked."
+    )]
+    [InlineData(
+        "public interface IQueue { void Add([OwnsMemory] Batch batch); } "
+            + "public abstract class Queue : IQueue { public abstract void Add(Batch batch); }",
+        "'Add' changes the memory contract of 'IQueue.Add': [OwnsMemory] on 'batch' is missing. "
+            + "Give both members the same attributes."
+    )]
+    [InlineData(
+        "[ReportsMemory] public static void Charge() { }",
+        "[ReportsMemory] does not apply here: a static method has no receiver. Move or remove the attribute."
+    )]
+    [InlineData(
+        "[OwnsMemory] private Batch _batch = cache.Take(); public void Dispose() { }",
+        "'_batch' does not keep its memory contract: it is not reported on every path of 'Dispose'. "
+            + "Do what its attribute promises on every path, or change the attribute."
+    )]
+    [InlineData(
+        "[OwnsMemory] private Batch? _batch; public void Load() => _batch = cache.Take(); "
+            + "public void Dispose() { if (_batch is not null) trace.Report(_batch); }",
+        "The copy in '_batch' is never reported. Report the copy to the memory trace, or transfer its ownership."
+    )]
+    [InlineData(
+        "public void Charge(Batch batch) => trace.Report(batch);",
+        "Parameter 'batch' is reported but lacks [ReportsMemory]. "
+            + "Add the attribute so that callers do not report it again."
+    )]
+    public async Task FaultInAClass_NamesTheMemberTheFaultAndTheRemedy(string members, string message) =>
+        Assert.Equal(message, (await FindAsync(members)).GetMessage(CultureInfo.InvariantCulture));
+
+    [Fact]
+    public async Task AdditionalLocations_AreTheStepsOfThePath()
+    {
+        Diagnostic finding = await FindAsync(
+            Method("var batch = cache.Take(); if (flag) return; trace.Report(batch);")
+        );
+
+        Assert.Equal(
+            ["cache.Take()", "flag", "return;"],
+            finding.AdditionalLocations.Select(step => step.SourceTree!.GetText().ToString(step.SourceSpan))
+        );
+    }
+
+    private static string Method(string statements) => $"public async Task Run(bool flag) {{ {statements} }}";
+
+    private static async Task<Diagnostic> FindAsync(string members)
+    {
+        string source = $"public class Store(Cache cache, Trace trace, Sink sink) {{ {members} }}";
+        return Assert.Single(
+            await AllAnalyzers.RunAsync(TestCompilation.Create(source).Compilation, new AnalyzerOptions([]))
+        );
+    }
+}
