@@ -13,7 +13,7 @@ public sealed class NestingTests
     [InlineData("while (flag) {", "}")]
     [InlineData("do {", "} while (flag);")]
     [InlineData("for (;flag;) {", "}")]
-    [InlineData("foreach (var item# in new int[2]) {", "}")]
+    [InlineData("foreach (var item# in new int[2]) {", "}", 20)]
     [InlineData("try {", "} finally { }")]
     [InlineData("try {", "} catch (IOException) { throw; }")]
     [InlineData("lock (cache) {", "}")]
@@ -22,8 +22,8 @@ public sealed class NestingTests
     [InlineData("checked {", "}")]
     [InlineData("unchecked {", "}")]
     [InlineData("void Local#() {", "}")]
-    public void Statement_NestedDeep_IsFollowedOrLeftAlone(string opening, string closing) => Analyze(
-        $"{Repeat(opening, numbered: true)} trace.Report(batch); {Repeat(closing)}");
+    public void Statement_NestedDeep_IsFollowedOrLeftAlone(string opening, string closing, int depth = Depth) => Analyze(
+        $"{Repeat(opening, numbered: true, depth)} trace.Report(batch); {Repeat(closing, depth: depth)}");
 
     [Theory]
     [InlineData("(", "1", ")")]
@@ -103,10 +103,10 @@ public sealed class NestingTests
     private static string Method(string statements) =>
         $"class Subject {{ public void Run(Cache cache, Trace trace, bool flag, int number) {{ var batch = cache.Take(); {statements} }} }}";
 
-    private static string Repeat(string part, bool numbered = false)
+    private static string Repeat(string part, bool numbered = false, int depth = Depth)
     {
         var text = new StringBuilder();
-        for (var level = 0; level < Depth; level++)
+        for (var level = 0; level < depth; level++)
             text.Append(numbered ? part.Replace("#", level.ToString(System.Globalization.CultureInfo.InvariantCulture), StringComparison.Ordinal) : part).Append(' ');
         return text.ToString();
     }

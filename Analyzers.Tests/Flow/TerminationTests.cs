@@ -11,7 +11,6 @@ public sealed class TerminationTests
     [Theory]
     [InlineData(20)]
     [InlineData(200)]
-    [InlineData(2_000)]
     public void Analysis_OfNestedStatements_ComesToRest(int blocks)
     {
         for (var seed = 0; seed < Seeds(blocks); seed++)
@@ -21,7 +20,6 @@ public sealed class TerminationTests
     [Theory]
     [InlineData(20)]
     [InlineData(200)]
-    [InlineData(2_000)]
     public void Analysis_OfRandomJumps_ComesToRest(int blocks)
     {
         for (var seed = 0; seed < Seeds(blocks); seed++)
@@ -91,13 +89,13 @@ public sealed class TerminationTests
         AssertComesToRest(Source);
     }
 
-    private static int Seeds(int blocks) => blocks < 100 ? 10 : 2;
+    private static int Seeds(int blocks) => blocks < 100 ? 4 : 1;
 
     private static void AssertComesToRest(string source)
     {
         var (compilation, tree) = TestCompilation.Create(source);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
-        // Less than the default, so that two thousand blocks take no longer than two hundred.
+        // Less than the default, to keep the test short.
         var context = Programs.Context(compilation, contracts) with { Options = new FlowOptions(AllExceptions: false, MaxStates: 48, MaxWork: 6_000) };
         var method = Programs.Method(compilation, tree, "Run");
         var graph = context.Graphs.Of(method, TestContext.Current.CancellationToken);

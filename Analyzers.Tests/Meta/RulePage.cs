@@ -9,13 +9,13 @@ namespace MemTrace.Analyzers.Tests.Meta;
 /// </summary>
 internal static class RulePage
 {
-    private const string LastSection = "## How to suppress it";
-    private const string FirstSection = "## What it finds";
+    private const string LastSection = "## Suppress";
+    private const string FirstSection = "## Cause";
 
     public static string Folder { get; } = Path.Combine(Repository.Folder, "docs", "rules");
 
     /// <summary>Headings that every page has, in this order, in its hand-written part.</summary>
-    public static IReadOnlyList<string> Sections { get; } = [FirstSection, "## Why it matters", "## Reported", "## Corrected"];
+    public static IReadOnlyList<string> Sections { get; } = [FirstSection, "## Why it matters", "## Example", "## Corrected"];
 
     public static string PathOf(string id) => Path.Combine(Folder, id + ".md");
 
@@ -28,21 +28,10 @@ internal static class RulePage
         page.Append("| ").Append(rule.Id).Append(" | ").Append(rule.Category).Append(" | ").Append(SeverityOf(rule)).Append(" |\n\n");
         page.Append(Written(stored));
         page.Append(LastSection).Append("\n\n");
-        if (rule.Category == "MemTrace.Configuration")
-        {
-            page.Append("In a `.globalconfig` file (the line is in no source file, so no `.editorconfig` section holds for it):\n\n");
-            page.Append("```ini\nis_global = true\ndotnet_diagnostic.").Append(rule.Id).Append(".severity = none\n```\n");
-        }
-        else
-        {
-            page.Append("In one place, with the reason:\n\n");
-            page.Append("```csharp\n#pragma warning disable ").Append(rule.Id).Append(" // why this is right here\n");
-            page.Append("#pragma warning restore ").Append(rule.Id).Append("\n```\n\n");
-            page.Append("In all files of a section of `.editorconfig`:\n\n");
-            page.Append("```ini\n[*.cs]\ndotnet_diagnostic.").Append(rule.Id).Append(".severity = none\n```\n");
-        }
-
-        page.Append("\nAll rules at once: [`MemTraceAnalysisMode`](../configuration.md). All rules: [index](README.md).\n");
+        page.Append(rule.Category == "MemTrace.Configuration"
+            ? $"The finding is not in a source file, so set `dotnet_diagnostic.{rule.Id}.severity = none` in a `.globalconfig` file.\n"
+            : $"Use `#pragma warning disable {rule.Id}` with a reason, or set `dotnet_diagnostic.{rule.Id}.severity = none` in `.editorconfig`.\n");
+        page.Append("See [Suppress a finding](../ci.md#suppress-a-finding) and [all rules](README.md).\n");
         return page.ToString();
     }
 
@@ -58,20 +47,6 @@ internal static class RulePage
         }
 
         return index.ToString();
-    }
-
-    /// <summary>The code blocks that follow a heading, up to the next one.</summary>
-    public static IEnumerable<string> CodeAfter(string page, string heading)
-    {
-        var start = page.IndexOf(heading + "\n", StringComparison.Ordinal);
-        if (start < 0)
-            yield break;
-        var end = page.IndexOf("\n## ", start + 1, StringComparison.Ordinal);
-        var section = end < 0 ? page[start..] : page[start..end];
-        var fences = section.Split("\n```");
-        // Text and code alternate; the code's first line is the language.
-        for (var index = 1; index < fences.Length; index += 2)
-            yield return fences[index][(fences[index].IndexOf('\n') + 1)..];
     }
 
     private static string SeverityOf(DiagnosticDescriptor rule) => rule.DefaultSeverity.ToString().ToLowerInvariant();

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Analyzers.Tests.Package;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+/// <summary>A fenced block of code in the manual.</summary>
+/// <param name="Page">The page's path from the repository root.</param>
+/// <param name="Line">The one-based line of the opening fence.</param>
+/// <param name="Heading">The nearest heading above the block.</param>
+/// <param name="Language">The word after the opening fence.</param>
+/// <param name="Text">The code.</param>
+internal sealed partial record CodeBlock(string Page, int Line, string Heading, string Language, string Text)
+{
+    private const string ImplicitUsings = """
+        global using System;
+        global using System.Collections.Generic;
+        global using System.IO;
+        global using System.Linq;
+        global using System.Threading;
+        global using System.Threading.Tasks;
+        global using MemTrace;
+        """;
+
+    public static ImmutableArray<string> Pages { get; } =
+    [
+        .. Directory
+            .GetFiles(Repository.Folder, "*.md")
+            .Concat(Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*.md", SearchOption.AllDirectories))
+            .Select(path => Path.GetRelativePath(Repository.Folder, path).Replace('\\', '/'))
+            .Order(StringComparer.Ordinal),
+    ];
+
+    public static ImmutableArray<CodeBlock> All { get; } = [.. Pages.SelectMany(Read)];
+
+    public string Name => $"{Page}:{Line}";
+
+    public static CodeBlock Named(string name) => All.Single(block => block.Name == name);
+
+    /// <summary>Compiles C# as a project with implicit usings that references the runtime.</summary>
+    public static CSharpCompilation Compile(string source)
+    {
+        CSharpCompilation compilation = ContractCompilation
+            .CreateBare(ImplicitUsings, source)
+            .AddReferences(ContractCompilation.Runtime);
+        return compilation.SyntaxTrees[1].GetRoot().ChildNodes().OfType<GlobalStatementSyntax>().Any()
+            ? compilation.WithOptions(compilation.Options.WithOutputKind(OutputKind.ConsoleApplication))
+            : compilation;
+    }
+
+    private static IEnumerable<CodeBlock> Read(string page)
+    {
+        string text = File.ReadAllText(Path.Combine(Repository.Folder, page));
+        string heading = "";
+        foreach (Match match in BlockOrHeading().Matches(text))
+        {
+            if (match.Groups["heading"].Success)
+            {
+                heading = match.Groups["heading"].Value;
+                continue;
+            }
+
+            int line = text.AsSpan(0, match.Index).Count('\n') + 1;
+            yield return new CodeBlock(page, line, heading, match.Groups["language"].Value, match.Groups["code"].Value);
+        }
+    }
+
+    [GeneratedRegex(
+        @"^ *```(?<language>\w*)\n(?<code>.*?)^ *```|^#+ (?<heading>[^\n]*)",
+        RegexOptions.Multiline | RegexOptions.Singleline
+    )]
+    private static partial Regex BlockOrHeading();
+}

@@ -1,0 +1,43 @@
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+public sealed class ExampleTests
+{
+    public static TheoryData<string> Examples =>
+        [.. CodeBlock.All.Where(block => block.Language == "csharp").Select(block => block.Name)];
+
+    public static TheoryData<string> SourceRules =>
+        [.. AllAnalyzers.Severities.Keys.Where(id => !id.StartsWith("MT4", StringComparison.Ordinal))];
+
+    [Theory]
+    [MemberData(nameof(Examples))]
+    public async Task Example_CompilesAndGetsTheFindingsInItsComments(string name)
+    {
+        string source = CodeBlock.Named(name).Text;
+        Dictionary<string, string> options = [];
+        if (source.Contains("// .editorconfig: memtrace.exceptions = all", StringComparison.Ordinal))
+            options["memtrace.exceptions"] = "all";
+
+        var findings = await AllAnalyzers.RunAsync(
+            CodeBlock.Compile(source),
+            new AnalyzerOptions([], new TestOptions(options))
+        );
+
+        ExpectedFindings.AssertMatch(source, findings);
+    }
+
+    [Theory]
+    [MemberData(nameof(SourceRules))]
+    public void RulePage_ShowsItsRuleAndACorrection(string id)
+    {
+        string[] Findings(string heading) =>
+            ExpectedFindings.In(
+                CodeBlock.All.Single(block => block.Page == $"docs/rules/{id}.md" && block.Heading == heading).Text
+            );
+
+        Assert.StartsWith(id, Assert.Single(Findings("Example")), StringComparison.Ordinal);
+        Assert.Empty(Findings("Corrected"));
+    }
+}
