@@ -1,6 +1,6 @@
 using MemTrace.Tests.Support;
 
-namespace MemTrace.Tests.Differentials;
+namespace MemTrace.Tests.Proofs;
 
 /// <summary>What the runtime itself counts as allocated, against what the trace says.</summary>
 public sealed class AllocationTests

@@ -1,4 +1,4 @@
-namespace MemTrace.Tests.Differentials;
+namespace MemTrace.Tests.Proofs;
 
 /// <summary>Tests that measure the whole process, and so run while no other test does.</summary>
 [CollectionDefinition(Name, DisableParallelization = true)]

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Diagnostics.Runtime;
 
-namespace MemTrace.Tests.Differentials;
+namespace MemTrace.Tests.Proofs;
 
 /// <summary>
 /// Another process fills two caches and stands still; from here its heap is read as a debugger reads it. What is reachable from a cache

@@ -1,6 +1,6 @@
 using Microsoft.Diagnostics.Runtime;
 
-namespace MemTrace.Tests.Differentials;
+namespace MemTrace.Tests.Proofs;
 
 /// <summary>Objects of another process, each once, and what they come to.</summary>
 internal sealed class HeapSum

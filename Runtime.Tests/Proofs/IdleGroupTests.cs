@@ -1,4 +1,4 @@
-namespace MemTrace.Tests.Differentials;
+namespace MemTrace.Tests.Proofs;
 
 [Collection(AloneCollection.Name)]
 public sealed class IdleGroupTests(ITestOutputHelper output)
