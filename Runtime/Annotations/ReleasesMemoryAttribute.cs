@@ -5,4 +5,4 @@ namespace MemTrace;
 /// accepted by such a parameter, has a release half: reported copies of it must be released.
 /// </summary>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Method)]
-public sealed class ReleasesMemoryAttribute : Attribute;
+public sealed class ReleasesMemoryAttribute : Attribute { }

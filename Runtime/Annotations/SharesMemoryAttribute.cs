@@ -5,4 +5,4 @@ namespace MemTrace;
 /// one obligation, two names.
 /// </summary>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Method)]
-public sealed class SharesMemoryAttribute : Attribute;
+public sealed class SharesMemoryAttribute : Attribute { }
