@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 /// <summary>The content of the preset file of an analysis mode, made from the rules themselves.</summary>
 internal static class PresetFile
 {
-    public static readonly ImmutableArray<string> Modes = ["None", "Default", "Enforce", "All"];
+    public static readonly ImmutableArray<string> Modes = ["None", "Enforce", "All"];
 
     public static string PathOf(string mode) =>
         Path.Combine(Repository.Folder, "CodeFixes", "buildTransitive", "presets", mode + ".globalconfig");
@@ -33,7 +33,6 @@ internal static class PresetFile
     private static string Meaning(string mode) => mode switch
     {
         "None" => "no rule runs.",
-        "Default" => "every rule has its own severity.",
         "Enforce" => "every warning is an error, for builds that must not let one pass.",
         "All" => "every rule is at least a warning.",
         _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "Not a mode."),

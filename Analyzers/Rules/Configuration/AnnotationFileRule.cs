@@ -21,7 +21,7 @@ public abstract class AnnotationFileRule : MemTraceAnalyzer
         foreach (var line in AnnotationFile.Read(file.AdditionalFile.Path, text).Lines)
         {
             if (Problem(line, file.Compilation) is { } arguments)
-                file.ReportDiagnostic(Diagnostic.Create(Descriptor, Location.Create(file.AdditionalFile.Path, line.Span, line.Position), arguments));
+                file.ReportDiagnostic(BulkSeverity.Create(Descriptor, Location.Create(file.AdditionalFile.Path, line.Span, line.Position), file.Options.AnalyzerConfigOptionsProvider.GetOptions(file.AdditionalFile), arguments));
         }
     });
 }
