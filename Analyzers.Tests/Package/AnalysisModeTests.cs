@@ -1,43 +1,46 @@
-using MemTrace.Tour.Sdk;
-
 namespace MemTrace.Analyzers.Tests.Package;
 
+/// <summary>Each C# file has a fault that is a warning by default, followed by one that is a suggestion (a note in SARIF).</summary>
 [Collection(PackageCollection.Name)]
 public sealed class AnalysisModeTests(Consumers consumers)
 {
-    [Fact]
-    public async Task Enforce_LeakedCopy_FailsTheBuild()
-    {
-        DotNetResult build = await BuildAsync("enforce");
+    [Theory]
+    [InlineData("None", "")]
+    [InlineData("Default", "warning note")]
+    [InlineData("Enforce", "error note")]
+    [InlineData("All", "warning warning")]
+    public void Mode_SetsTheSeverities(string mode, string levels) => Assert.Equal(levels, Levels(mode, "Unconfigured.cs"));
 
-        build.EndedWith(1);
-        Assert.Contains("error MT1001", build.Output, StringComparison.Ordinal);
-        SarifResult finding = Assert.Single(consumers.Findings(Consumers.Moded, "enforce.sarif"));
-        Assert.Equal("error", finding.Level);
+    [Theory]
+    [InlineData("ByCategory.cs", "error error")]
+    [InlineData("ForAllAnalyzers.cs", "")]
+    public void BulkSetting_InDefaultMode_Applies(string file, string levels) => Assert.Equal(levels, Levels("Default", file));
+
+    [Theory]
+    [InlineData("Default", "ByCategory", "error")]
+    [InlineData("Default", "ForAllAnalyzers", "")]
+    [InlineData("None", "ByCategory", "")]
+    [InlineData("Enforce", "ForAllAnalyzers", "error")]
+    public void BulkSetting_ForAnAnnotationFile_WorksAsForSource(string mode, string file, string levels) =>
+        Assert.Equal(levels, Levels(mode, $"MemTrace.Annotations.{file}.txt"));
+
+    [Theory]
+    [InlineData("None")]
+    [InlineData("Enforce")]
+    [InlineData("All")]
+    public void BulkSetting_InAnotherMode_LosesToTheMode(string mode)
+    {
+        Assert.Equal(Levels(mode, "Unconfigured.cs"), Levels(mode, "ByCategory.cs"));
+        Assert.Equal(Levels(mode, "Unconfigured.cs"), Levels(mode, "ForAllAnalyzers.cs"));
     }
 
-    [Fact]
-    public async Task None_LeakedCopy_IsSilent()
-    {
-        DotNetResult build = await BuildAsync("None");
+    [Theory]
+    [InlineData("None")]
+    [InlineData("Default")]
+    [InlineData("Enforce")]
+    [InlineData("All")]
+    public void RuleSetting_WinsOverTheMode(string mode) => Assert.Equal("note error", Levels(mode, "ByRule.cs"));
 
-        build.EndedWith(0);
-        Assert.Empty(consumers.Findings(Consumers.Moded, "None.sarif"));
-    }
-
-    [Fact]
-    public async Task UnknownMode_IsAnErrorThatNamesTheModes()
-    {
-        DotNetResult build = await BuildAsync("Strict");
-
-        build.EndedWith(1);
-        Assert.Contains(
-            "error MEMTRACE01: MemTraceAnalysisMode is 'Strict', which is no mode: it must be None, Default, Enforce or All.",
-            build.Output,
-            StringComparison.Ordinal);
-    }
-
-    private Task<DotNetResult> BuildAsync(string mode) => consumers.RunAsync(
-        Consumers.Moded,
-        "build", "--no-restore", "--no-incremental", $"-p:MemTraceAnalysisMode={mode}", $"-p:ErrorLog={mode}.sarif%2Cversion=2.1");
+    private string Levels(string mode, string file) => string.Join(
+        ' ', consumers.Findings(Consumers.InMode(mode)).Where(finding => finding.Location.FileName == file).Select(finding => finding.Level));
 }

@@ -7,23 +7,6 @@ namespace MemTrace.Analyzers.Tests.Package;
 public sealed class CodeFixTests(Consumers consumers)
 {
     [Fact]
-    public async Task DotNetFormat_LeakedCopy_IsReportedAndTheRebuildIsClean()
-    {
-        string source = Path.Combine(consumers.Folder(Consumers.Fixable), "ApplyPath.cs");
-        Assert.Single(consumers.Findings(Consumers.Fixable));
-
-        DotNetResult format = await consumers.RunAsync(
-            Consumers.Fixable, "format", "analyzers", "--diagnostics", "MT1001", "--severity", "info", "--no-restore");
-        format.EndedWith(0);
-        DotNetResult rebuild = await consumers.RunAsync(
-            Consumers.Fixable, "build", "--no-restore", "--no-incremental", "-p:MemTraceAnalysisMode=Enforce", "-p:ErrorLog=fixed.sarif%2Cversion=2.1");
-
-        rebuild.EndedWith(0);
-        Assert.Empty(consumers.Findings(Consumers.Fixable, "fixed.sarif"));
-        Assert.Contains("trace.Report(committed);", await File.ReadAllTextAsync(source, TestContext.Current.CancellationToken), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task DotNetFormat_AFaultOfEachFixableRule_IsFixedAndTheRebuildIsClean()
     {
         string[] rules = [.. FaultySources.ByRule.Keys.Order(StringComparer.Ordinal)];
@@ -40,5 +23,7 @@ public sealed class CodeFixTests(Consumers consumers)
 
         rebuild.EndedWith(0);
         Assert.Empty(consumers.Findings(Consumers.Faulty, "fixed.sarif"));
+        string source = await File.ReadAllTextAsync(Path.Combine(consumers.Folder(Consumers.Faulty), "MT1001.cs"), TestContext.Current.CancellationToken);
+        Assert.Contains("trace.Report(batch);", source, StringComparison.Ordinal);
     }
 }

@@ -4,12 +4,12 @@ namespace MemTrace.Analyzers.Tests.Package;
 internal static class ConsumerSources
 {
     /// <summary>Stops the search for settings of folders above, and gives all consumers the same ones.</summary>
-    public const string BuildProperties = """
+    public static string BuildProperties(string compilerServer) => $"""
         <Project>
           <PropertyGroup>
-            <TargetFramework>net10.0</TargetFramework>
-            <Nullable>enable</Nullable>
-            <ImplicitUsings>enable</ImplicitUsings>
+            <UseSharedCompilation>true</UseSharedCompilation>
+            <SharedCompilationId>{compilerServer}</SharedCompilationId>
+            <EnableNETAnalyzers>false</EnableNETAnalyzers>
             <NuGetAudit>false</NuGetAudit>
             <ErrorLog Condition="'$(ErrorLog)' == ''">$(MSBuildProjectDirectory)/findings.sarif,version=2.1</ErrorLog>
           </PropertyGroup>
@@ -32,34 +32,49 @@ internal static class ConsumerSources
         }
         """;
 
-    /// <summary>The project's own copies of the attributes that it needs.</summary>
-    public const string InternalAttributes = """
-        namespace MemTrace;
+    /// <summary>A warning (MT1001) and a suggestion (MT1006) of one category.</summary>
+    public static string WarningAndSuggestion(string className) => $$"""
+        using MemTrace;
 
-        [Flags]
-        internal enum MemoryPortion { None = 0, Dangling = 1, NonDangling = 2, All = 3 }
-
-        [AttributeUsage(AttributeTargets.Method)]
-        internal sealed class TracksMemoryAttribute(MemoryPortion portion = MemoryPortion.All) : Attribute
+        public sealed class {{className}}(EntryCache cache, MemoryTrace trace)
         {
-            public MemoryPortion Portion { get; } = portion;
-        }
+            public int Forgets()
+            {
+                using CachedEntries batch = cache.CopyRange(1, 2);
+                return batch.Count;
+            }
 
-        [AttributeUsage(AttributeTargets.Parameter)]
-        internal sealed class ReportsMemoryAttribute(MemoryPortion portion = MemoryPortion.All) : Attribute
-        {
-            public MemoryPortion Portion { get; } = portion;
-        }
-
-        [AttributeUsage(AttributeTargets.Property)]
-        internal sealed class MemoryBytesAttribute(MemoryPortion portion = MemoryPortion.All) : Attribute
-        {
-            public MemoryPortion Portion { get; } = portion;
+            public async Task ReportsLate()
+            {
+                using CachedEntries batch = cache.CopyRange(1, 2);
+                await Task.Yield();
+                trace.Report(batch);
+            }
         }
         """;
 
-    /// <summary>A leak, a partial report and a correct use of a vocabulary that the project made for itself.</summary>
+    /// <summary>Each way to set a severity, in the file that is named for it.</summary>
+    public const string Severities = """
+        root = true
+
+        [ByCategory.cs]
+        dotnet_analyzer_diagnostic.category-MemTrace.Reporting.severity = error
+
+        [MemTrace.Annotations.ByCategory.txt]
+        dotnet_analyzer_diagnostic.category-MemTrace.Configuration.severity = error
+        dotnet_analyzer_diagnostic.severity = none
+
+        [*ForAllAnalyzers.*]
+        dotnet_analyzer_diagnostic.severity = none
+
+        [ByRule.cs]
+        dotnet_diagnostic.MT1001.severity = suggestion
+        dotnet_diagnostic.MT1006.severity = error
+        """;
+
+    /// <summary>A leak, a partial report and a correct use of a vocabulary that the project made for itself, in C# 7.3.</summary>
     public const string OwnVocabulary = """
+        using System;
         using MemTrace;
 
         public sealed class Batch
@@ -71,7 +86,7 @@ internal static class ConsumerSources
 
         public sealed class Cache
         {
-            [TracksMemory] public Batch Take() => new();
+            [TracksMemory] public Batch Take() => new Batch();
         }
 
         public sealed class Ledger
@@ -79,21 +94,21 @@ internal static class ConsumerSources
             public void Add([ReportsMemory] long bytes) => Console.WriteLine(bytes);
         }
 
-        public sealed class Uses(Cache cache, Ledger ledger)
+        public sealed class LibraryUses
         {
-            public void Forgets()
+            public void Forgets(Cache cache)
             {
                 Batch forgotten = cache.Take();
                 Console.WriteLine(forgotten.GetHashCode());
             }
 
-            public void ReportsPart()
+            public void ReportsPart(Cache cache, Ledger ledger)
             {
                 Batch partly = cache.Take();
                 ledger.Add(partly.DanglingBytes);
             }
 
-            public void ReportsAll()
+            public void ReportsAll(Cache cache, Ledger ledger)
             {
                 Batch whole = cache.Take();
                 ledger.Add(whole.TotalBytes);
@@ -101,38 +116,32 @@ internal static class ConsumerSources
         }
         """;
 
-    /// <summary>Code in which nothing is marked, though it shares names with the vocabulary.</summary>
-    public const string Unmarked = """
-        public sealed class Batch : IDisposable
-        {
-            public long TotalBytes => 3;
-            public void Dispose() { }
-        }
+    /// <summary>Uses a contract of the library, and an attribute that both projects generate.</summary>
+    public const string FriendUses = """
+        using MemTrace;
 
-        public sealed class Cache
+        public static class FriendUses
         {
-            public Batch CopyRange(long first, long end) => new();
-        }
+            [TracksMemory(MemoryPortion.All)] public static Batch Forward(Cache cache) => cache.Take();
 
-        public sealed class Uses(Cache cache)
-        {
-            public void Forgets() => Console.WriteLine(cache.CopyRange(1, 2).TotalBytes);
+            public static int Forgets(Cache cache) => cache.Take().GetHashCode();
         }
         """;
 
     /// <summary>A library that knows nothing of this project.</summary>
     public const string Vendor = """
-        namespace Vendor;
-
-        public sealed class Log
+        namespace Vendor
         {
-            public byte[] Read(long first, long end) => new byte[end - first];
-            public byte[] Peek(long index) => new byte[index];
-        }
+            public sealed class Log
+            {
+                public byte[] Read(long first, long end) => new byte[end - first];
+                public byte[] Peek(long index) => new byte[index];
+            }
 
-        public static class Meter
-        {
-            public static void Count(byte[] batch) => Console.WriteLine(batch.Length);
+            public static class Meter
+            {
+                public static void Count(byte[] batch) => System.Console.WriteLine(batch.Length);
+            }
         }
         """;
 
@@ -174,26 +183,13 @@ internal static class ConsumerSources
         }
         """;
 
-    public static string Project(string items, string properties = "") => $"""
+    public static string Project(string content, string framework = "net10.0") => $"""
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
-            {properties}
+            <TargetFramework>{framework}</TargetFramework>
+            <ImplicitUsings Condition="'$(TargetFramework)' == 'net10.0'">enable</ImplicitUsings>
           </PropertyGroup>
-          <ItemGroup>
-            {items}
-          </ItemGroup>
+          {content}
         </Project>
-        """;
-
-    public static string NuGetConfiguration(string feed) => $"""
-        <configuration>
-          <packageSources>
-            <clear />
-            <add key="local" value="{feed}" />
-          </packageSources>
-          <fallbackPackageFolders>
-            <clear />
-          </fallbackPackageFolders>
-        </configuration>
         """;
 }

@@ -28,15 +28,42 @@ public sealed class ConsumerTests(Consumers consumers)
     }
 
     [Fact]
-    public void Analyzers_OwnAttributes_AreUnderstood()
+    public void Analyzers_OnNetStandard_GenerateTheAttributes()
     {
-        (string, string)[] found = [.. consumers.Findings(Consumers.AnalyzersOnly).Select(finding => (finding.RuleId, finding.Level))];
+        (string, string)[] found = [.. consumers.Findings(Consumers.Library).Select(finding => (finding.RuleId, finding.Level))];
 
         Assert.Equal([("MT1001", "warning"), ("MT1003", "warning")], found);
     }
 
     [Fact]
-    public void Analyzers_NothingMarked_SeesNothing() => Assert.Empty(consumers.Findings(Consumers.Unmarked));
+    public void Analyzers_InAFriendOfTheLibrary_SeeItsContractsWithoutAConflict()
+    {
+        Assert.Equal(["warning MT1001"], consumers.Codes(Consumers.Friend));
+        Assert.Equal("cache.Take()", Assert.Single(consumers.Findings(Consumers.Friend)).Location.Text);
+    }
+
+    [Fact]
+    public void Analyzers_GenerationSwitchedOff_GiveNoAttributes() => Assert.Contains("error CS0246", consumers.Codes(Consumers.OptedOut));
+
+    [Fact]
+    public void OldCompiler_GetsOneWarningAndNoAnalyzers() => Assert.Equal(["warning MEMTRACE02"], consumers.Codes(Consumers.OldCompiler));
+
+    [Fact]
+    public void Clone_ModeAndAnnotationFiles_Apply()
+    {
+        (string, string)[] found = [.. consumers.Findings(Consumers.Clone).Select(finding => (finding.RuleId, finding.Level))];
+
+        Assert.Equal([("MT1001", "error"), ("MT4001", "error")], found);
+    }
+
+    [Fact]
+    public void Clone_AnalyzersAndFixes_AreEachLoadedOnce() => Assert.Equal(
+        ["MemTrace.Analyzers", "MemTrace.CodeFixes"],
+        File.ReadLines(Path.Combine(consumers.Folder(Consumers.Clone), "analyzers.txt")).Where(name => name.StartsWith("MemTrace", StringComparison.Ordinal)).Order());
+
+    [Fact]
+    public void AnnotationFiles_Misnamed_GetABuildWarning() =>
+        Assert.Equal(["warning MEMTRACE03", "warning MT1001", "warning MT4001"], consumers.Codes(Consumers.Annotated));
 
     [Fact]
     public void AnnotationFiles_OfProjectAndPackage_AreEachReadOnce()
@@ -46,7 +73,7 @@ public sealed class ConsumerTests(Consumers consumers)
 
         Assert.Equal(
             [
-                ("MT4001", "MemTrace.Annotations.Deep.txt", "no attribute at all"),
+                ("MT4001", "memtrace.annotations.deep.TXT", "no attribute at all"),
                 ("MT4001", "MemTrace.Annotations.Listed.txt", "TracksMemory"),
                 ("MT1001", "Uses.cs", "log.Read(1, 2)"),
                 ("MT1001", "Uses.cs", "log.Peek(1)"),

@@ -11,123 +11,177 @@ public sealed class Consumers : IAsyncLifetime
     /// <summary>Installs <c>MemTrace</c> and nothing else.</summary>
     public const string RuntimeOnly = nameof(RuntimeOnly);
 
-    /// <summary>Installs <c>MemTrace.Analyzers</c> and nothing else, and declares the attributes itself.</summary>
-    public const string AnalyzersOnly = nameof(AnalyzersOnly);
+    /// <summary>Installs <c>MemTrace.Analyzers</c> with the README's command, for .NET Standard 2.0 and C# 7.3.</summary>
+    public const string Library = nameof(Library);
+
+    /// <summary>Installs <c>MemTrace.Analyzers</c> and sees the internals of <see cref="Library"/>.</summary>
+    public const string Friend = nameof(Friend);
 
     /// <summary>Uses a library that installs <c>MemTrace</c>.</summary>
     public const string Transitive = nameof(Transitive);
 
-    /// <summary>Installs <c>MemTrace.Analyzers</c> and marks nothing.</summary>
-    public const string Unmarked = nameof(Unmarked);
+    /// <summary>Sets <c>MemTraceGenerateAttributes</c> to false.</summary>
+    public const string OptedOut = nameof(OptedOut);
+
+    /// <summary>Claims to have the compiler of the .NET 8 SDK.</summary>
+    public const string OldCompiler = nameof(OldCompiler);
+
+    /// <summary>Uses the repository with the README's project reference.</summary>
+    public const string Clone = nameof(Clone);
 
     /// <summary>Has annotation files of its own, and some from a package that it uses.</summary>
     public const string Annotated = nameof(Annotated);
 
-    /// <summary>As <see cref="RuntimeOnly"/>, to be fixed.</summary>
-    public const string Fixable = nameof(Fixable);
-
     /// <summary>A fault a rule that has a fix, to be fixed all in one run.</summary>
     public const string Faulty = nameof(Faulty);
 
-    /// <summary>As <see cref="RuntimeOnly"/>, to be built in other modes.</summary>
-    public const string Moded = nameof(Moded);
-
-    /// <summary>The example of <c>README.md</c>.</summary>
+    /// <summary>The example of <c>README.md</c>. Installs <c>MemTrace</c> with the README's command.</summary>
     public const string Readme = nameof(Readme);
 
-    private const string Library = nameof(Library);
-    private const string RuntimeReference = """<PackageReference Include="MemTrace" Version="*" />""";
-    private const string AnalyzersReference = """<PackageReference Include="MemTrace.Analyzers" Version="*" PrivateAssets="all" />""";
+    private const string RuntimeReference = """<ItemGroup><PackageReference Include="MemTrace" Version="*" /></ItemGroup>""";
+    private const string AnalyzersReference = """<ItemGroup><PackageReference Include="MemTrace.Analyzers" Version="*" PrivateAssets="all" /></ItemGroup>""";
+    private const string LibraryReference = """<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>""";
 
-    private readonly TemporaryFolder _folder = new();
+    private static readonly (string, string) s_leak = ("ApplyPath.cs", ConsumerSources.LeakingApply);
+
+    private readonly UserFolder _user = new();
+    private readonly List<string> _projects = [];
     private DotNetResult _build = null!;
 
     public PackageFeed Feed { get; private set; } = null!;
 
-    public string Folder(string consumer) => Path.Combine(_folder.Path, consumer);
+    /// <summary>The consumer that is built in an analysis mode.</summary>
+    public static string InMode(string mode) => "Mode" + mode;
+
+    public string Folder(string consumer) => Path.Combine(_user.Path, consumer);
 
     /// <summary>Runs the SDK in a consumer's folder.</summary>
-    internal Task<DotNetResult> RunAsync(string consumer, params IEnumerable<string> arguments) =>
-        DotNet.RunAsync(Folder(consumer), PackageCache, arguments, TestContext.Current.CancellationToken);
+    internal Task<DotNetResult> RunAsync(string consumer, params IEnumerable<string> arguments) => _user.RunAsync(consumer, arguments);
+
+    /// <summary>The distinct warnings and errors that the shared build gave a consumer, such as <c>warning MT1001</c>.</summary>
+    internal IReadOnlyList<string> Codes(string consumer) => [.. Messages(consumer).Select(message => message.Code).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>All findings of this project's rules in a consumer, as its last build logged them.</summary>
     internal IReadOnlyList<SarifResult> Findings(string consumer, string log = "findings.sarif")
     {
-        _build.EndedWith(0);
-        return SarifLog.Read(Path.Combine(Folder(consumer), log));
+        string path = Path.Combine(Folder(consumer), log);
+        Assert.True(File.Exists(path), _build.Output);
+        Assert.All(Messages(consumer), message => Assert.Matches(" (MT|MEMTRACE)", message.Code));
+        return SarifLog.Read(path);
     }
 
     public async ValueTask InitializeAsync()
     {
-        string feed = Path.Combine(_folder.Path, "feed");
-        Feed = await PackageFeed.PackAsync(feed, TestContext.Current.CancellationToken);
-        Write("nuget.config", ConsumerSources.NuGetConfiguration(feed));
-        Write("Directory.Build.props", ConsumerSources.BuildProperties);
-        await LayOutVendorAsync(feed);
-        LayOut(Library, RuntimeReference, ("Nothing.cs", "public static class Nothing;"));
-        foreach (string consumer in (string[])[RuntimeOnly, Fixable, Moded])
-        {
-            LayOut(consumer, RuntimeReference, ("ApplyPath.cs", ConsumerSources.LeakingApply));
-        }
+        LayOut();
+        Feed = await ReadmeInstall.CreateFeedAsync(_user);
+        Feed.AddRestored("netstandard.library");
+        Feed.AddRestored("microsoft.netcore.platforms");
+        Feed.Add(
+            "Vendor",
+            ("buildTransitive/Vendor.targets", ConsumerSources.VendorTargets),
+            ("buildTransitive/MemTrace.Annotations.Vendor.txt", ConsumerSources.VendorAnnotations));
+        DotNetResult[] added = await Task.WhenAll(
+            RunAsync(Readme, ReadmeInstall.AddRuntime(_user)), RunAsync(Library, ReadmeInstall.AddAnalyzers(_user)));
+        Assert.All(added, result => result.EndedWith(0));
 
+        // Some consumers are meant to fail, so each test checks the messages of its own.
+        _build = await RunAsync(".", "build", "Consumers.slnx", "-m:2", "-tl:off", "-p:RestoreRecursive=false");
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await DotNet.RunAsync(_user.Path, packageCache: null, [Repository.CompilerServer, "-pipename:" + CompilerServer, "-shutdown"], CancellationToken.None);
+        _user.Dispose();
+    }
+
+    /// <summary>The consumers share a compiler process that nobody else uses, so the analyzers are loaded once.</summary>
+    private string CompilerServer => Path.GetFileName(_user.Path) + "-compiler";
+
+    private IEnumerable<BuildMessage> Messages(string consumer) => BuildMessage.Parse(_build).Where(message => message.Project == consumer);
+
+    private void LayOut()
+    {
+        _user.Write("Directory.Build.props", ConsumerSources.BuildProperties(CompilerServer));
+        LayOut(Readme, "", ("ApplyPath.cs", ReadmeTests.Example));
+        LayOut(RuntimeOnly, RuntimeReference, s_leak);
+        LayOut(Transitive, """<ItemGroup><ProjectReference Include="../Readme/Readme.csproj" /></ItemGroup>""", ("Leak.cs", "namespace Transitive;\n" + ConsumerSources.LeakingApply));
         LayOut(
             Faulty, RuntimeReference,
             [.. FaultySources.ByRule.Select(fault => (fault.Key + ".cs", fault.Value)), (".editorconfig", FaultySources.EditorConfiguration)]);
-        LayOut(Readme, RuntimeReference, ("ApplyPath.cs", ReadmeTests.Example));
-        LayOut(Transitive, """<ProjectReference Include="../Library/Library.csproj" />""", ("ApplyPath.cs", ConsumerSources.LeakingApply));
-        LayOut(
-            AnalyzersOnly, AnalyzersReference, ("Attributes.cs", ConsumerSources.InternalAttributes), ("Uses.cs", ConsumerSources.OwnVocabulary));
-        LayOut(Unmarked, AnalyzersReference, ("Uses.cs", ConsumerSources.Unmarked));
+        LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.11")}</Project>"));
+        LayOut(OptedOut, AnalyzersReference + Property("MemTraceGenerateAttributes", "false"), ("Uses.cs", ConsumerSources.OwnVocabulary));
+        LayOutLibrary();
         LayOutAnnotated();
-
-        string[] all = [Library, RuntimeOnly, AnalyzersOnly, Transitive, Unmarked, Annotated, Fixable, Faulty, Moded, Readme];
-        Write("Consumers.slnx", $"<Solution>{string.Concat(all.Select(name => $"<Project Path=\"{name}/{name}.csproj\" />"))}</Solution>");
-        _build = await RunAsync(".", "build", "Consumers.slnx", "-m:2");
+        LayOutModes();
+        LayOutClone();
+        _user.Write("Consumers.slnx", $"<Solution>{string.Concat(_projects.Select(name => $"<Project Path=\"{name}/{name}.csproj\" />"))}</Solution>");
     }
 
-    public ValueTask DisposeAsync()
+    private void LayOutLibrary()
     {
-        _folder.Dispose();
-        return ValueTask.CompletedTask;
-    }
-
-    private string PackageCache => Path.Combine(_folder.Path, "packages");
-
-    private async Task LayOutVendorAsync(string feed)
-    {
-        const string vendor = "Vendor";
-        Write("Vendor/Vendor.csproj", ConsumerSources.Project(
-            """<None Include="buildTransitive/**" Pack="true" PackagePath="buildTransitive/" />"""));
-        Write("Vendor/Vendor.cs", ConsumerSources.Vendor);
-        Write("Vendor/buildTransitive/Vendor.targets", ConsumerSources.VendorTargets);
-        Write("Vendor/buildTransitive/MemTrace.Annotations.Vendor.txt", ConsumerSources.VendorAnnotations);
-        (await RunAsync(vendor, "pack", "-o", feed)).EndedWith(0);
+        _projects.Add(Library);
+        _user.Write("Library/Library.csproj", ConsumerSources.Project("""<ItemGroup><InternalsVisibleTo Include="Friend" /></ItemGroup>""", "netstandard2.0"));
+        _user.Write("Library/Uses.cs", ConsumerSources.OwnVocabulary);
+        _user.Write("Library/Vendor.cs", ConsumerSources.Vendor);
+        LayOut(Friend, AnalyzersReference + LibraryReference, ("Uses.cs", ConsumerSources.FriendUses));
     }
 
     private void LayOutAnnotated() => LayOut(
         Annotated,
-        AnalyzersReference + """
-            <PackageReference Include="Vendor" Version="*" />
-            <AdditionalFiles Include="$(MSBuildProjectDirectory)/./MemTrace.Annotations.Listed.txt" />
+        AnalyzersReference + LibraryReference + """
+            <ItemGroup>
+              <PackageReference Include="Vendor" Version="*" />
+              <AdditionalFiles Include="$(MSBuildProjectDirectory)/./MemTrace.Annotations.Listed.txt" />
+            </ItemGroup>
             """,
         ("Uses.cs", ConsumerSources.VendorUses),
-        ("MemTrace.Annotations.txt", "TracksMemory ; M:Vendor.Log.Peek(System.Int64)\n"),
-        ("Deep/MemTrace.Annotations.Deep.txt", "no attribute at all\n"),
+        ("MemTrace.Annotations.txt.txt", "TracksMemory ; M:Vendor.Log.Peek(System.Int64)\n"),
+        ("MemTrace.Annotation.txt", "This file is not read.\n"),
+        ("Deep/memtrace.annotations.deep.TXT", "no attribute at all\n"),
         ("MemTrace.Annotations.Listed.txt", "// The next line is wrong.\nTracksMemory\n"));
 
-    private void LayOut(string consumer, string items, params IEnumerable<(string Name, string Content)> files)
+    private void LayOutModes()
     {
-        Write($"{consumer}/{consumer}.csproj", ConsumerSources.Project(items));
-        foreach ((string name, string content) in files)
+        string[] classes = ["Unconfigured", "ByCategory", "ForAllAnalyzers", "ByRule"];
+        foreach (string mode in (string[])["None", "Default", "Enforce", "All"])
         {
-            Write($"{consumer}/{name}", content);
+            // Directory.Build.targets is imported after the package, so it is the last place where a user can set the mode.
+            LayOut(
+                InMode(mode),
+                RuntimeReference,
+                [
+                    .. classes.Select(name => (name + ".cs", ConsumerSources.WarningAndSuggestion(name))),
+                    ("MemTrace.Annotations.ByCategory.txt", "no attribute at all\n"),
+                    ("MemTrace.Annotations.ForAllAnalyzers.txt", "no attribute at all\n"),
+                    (".editorconfig", ConsumerSources.Severities),
+                    ("Directory.Build.targets", $"<Project>{Property("MemTraceAnalysisMode", mode.ToLowerInvariant())}</Project>"),
+                ]);
         }
     }
 
-    private void Write(string path, string content)
+    // The repository is already built, and other tests use its output: it is neither restored nor built again.
+    private void LayOutClone() => LayOut(
+        Clone,
+        ReadmeInstall.ProjectReference + Property("MemTraceAnalysisMode", "Enforce") + Property("BuildProjectReferences", "false") + $"""
+            <ItemDefinitionGroup>
+              <ProjectReference><SetConfiguration>Configuration={Repository.Configuration}</SetConfiguration></ProjectReference>
+            </ItemDefinitionGroup>
+            <Target Name="ListAnalyzers" BeforeTargets="CoreCompile">
+              <WriteLinesToFile File="analyzers.txt" Lines="@(Analyzer->'%(Filename)')" />
+            </Target>
+            """ + Property("ShouldUnsetParentConfigurationAndPlatform", "false"),
+        s_leak,
+        ("MemTrace.Annotations.txt", "no attribute at all\n"));
+
+    private void LayOut(string consumer, string project, params IEnumerable<(string Name, string Content)> files)
     {
-        string file = Path.Combine(_folder.Path, path);
-        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-        File.WriteAllText(file, content);
+        _projects.Add(consumer);
+        _user.Write($"{consumer}/{consumer}.csproj", ConsumerSources.Project(project));
+        foreach ((string name, string content) in files)
+        {
+            _user.Write($"{consumer}/{name}", content);
+        }
     }
+
+    private static string Property(string name, string value) => $"<PropertyGroup><{name}>{value}</{name}></PropertyGroup>";
 }

@@ -14,14 +14,15 @@ public sealed class PackageContentTests(Consumers consumers)
             "_rels/.rels",
             "analyzers/dotnet/cs/MemTrace.Analyzers.dll",
             "analyzers/dotnet/cs/MemTrace.CodeFixes.dll",
+            "buildTransitive/AnnotationFileNames.targets",
+            "buildTransitive/CompilerVersion.targets",
             "buildTransitive/MemTrace.Analyzers.targets",
             "buildTransitive/presets/All.globalconfig",
-            "buildTransitive/presets/Default.globalconfig",
             "buildTransitive/presets/Enforce.globalconfig",
             "buildTransitive/presets/None.globalconfig",
-            "docs/configuration.md",
-            .. AnalyzerRules.All.Select(rule => $"docs/rules/{rule.Id}.md"),
-            "docs/rules/README.md",
+            .. Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*.md", SearchOption.AllDirectories)
+                .Select(page => Path.GetRelativePath(Repository.Folder, page).Replace('\\', '/'))
+                .Order(StringComparer.Ordinal),
             "package/services/metadata/core-properties/nuget.psmdcp",
         ],
         consumers.Feed.Entries("MemTrace.Analyzers"));

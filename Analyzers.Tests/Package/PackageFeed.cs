@@ -1,43 +1,32 @@
 using System.IO.Compression;
 using System.Xml.Linq;
-using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>The two packages, packed from what this build made, in a feed of their own.</summary>
-public sealed class PackageFeed
+public sealed class PackageFeed(string folder)
 {
-    private const string PackedVariable = "MEMTRACE_PACKAGE_FEED";
+    public string Folder => folder;
 
-    private PackageFeed(string folder) => Folder = folder;
-
-    public string Folder { get; }
-
-    /// <summary>Packs into <paramref name="folder"/>, or copies what is already packed in the folder that the environment names.</summary>
-    public static async Task<PackageFeed> PackAsync(string folder, CancellationToken cancellationToken)
+    /// <summary>Copies a package that the repository's build restored, so that no test needs a registry.</summary>
+    public void AddRestored(string packageId)
     {
-        if (Environment.GetEnvironmentVariable(PackedVariable) is { Length: > 0 } packedFolder)
+        foreach (string package in Directory.GetFiles(Path.Combine(Repository.PackageCache, packageId), "*.nupkg", SearchOption.AllDirectories))
         {
-            Directory.CreateDirectory(folder);
-            foreach (string package in Directory.GetFiles(packedFolder, "*.nupkg"))
-            {
-                File.Copy(package, Path.Combine(folder, Path.GetFileName(package)));
-            }
-
-            return new PackageFeed(folder);
+            File.Copy(package, Path.Combine(Folder, Path.GetFileName(package)));
         }
+    }
 
-        foreach (string project in (string[])["CodeFixes", "Runtime"])
+    /// <summary>Adds a package that has only these files.</summary>
+    public void Add(string packageId, params IEnumerable<(string Name, string Content)> files)
+    {
+        string manifest = $"<package><metadata><id>{packageId}</id><version>1.0.0</version></metadata></package>";
+        using ZipArchive package = ZipFile.Open(Path.Combine(Folder, packageId + ".1.0.0.nupkg"), ZipArchiveMode.Create);
+        foreach ((string name, string content) in files.Append((packageId + ".nuspec", manifest)))
         {
-            DotNetResult packed = await DotNet.RunAsync(
-                Repository.Folder,
-                packageCache: null,
-                ["pack", project, "--no-build", "-c", Repository.Configuration, "-o", folder, "-m:1"],
-                cancellationToken);
-            packed.EndedWith(0);
+            using StreamWriter entry = new(package.CreateEntry(name).Open());
+            entry.Write(content);
         }
-
-        return new PackageFeed(folder);
     }
 
     /// <summary>Paths of all entries of a package, in ordinal order.</summary>

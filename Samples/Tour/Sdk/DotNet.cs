@@ -15,12 +15,14 @@ internal static class DotNet
     /// <param name="arguments">What to run.</param>
     /// <param name="cancellationToken">Ends the run.</param>
     /// <param name="lineWritten">Called for each line of output as it comes, from any thread.</param>
+    /// <param name="environment">More environment variables.</param>
     public static async Task<DotNetResult> RunAsync(
         string folder,
         string? packageCache,
         IEnumerable<string> arguments,
         CancellationToken cancellationToken,
-        Action<string>? lineWritten = null)
+        Action<string>? lineWritten = null,
+        IReadOnlyDictionary<string, string>? environment = null)
     {
         ProcessStartInfo start = new(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet")
         {
@@ -49,6 +51,11 @@ internal static class DotNet
         if (packageCache is not null)
         {
             start.Environment["NUGET_PACKAGES"] = packageCache;
+        }
+
+        foreach ((string name, string value) in environment ?? new Dictionary<string, string>())
+        {
+            start.Environment[name] = value;
         }
 
         StringBuilder output = new();

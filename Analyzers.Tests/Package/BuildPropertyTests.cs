@@ -1,0 +1,20 @@
+namespace MemTrace.Analyzers.Tests.Package;
+
+public sealed class BuildPropertyTests
+{
+    [Theory]
+    [InlineData("MemTraceAnalysisMode", "Enforced", "MEMTRACE01", "None, Default, Enforce or All")]
+    [InlineData("MemTraceGenerateAttributes", "no", "MEMTRACE04", "true or false")]
+    public async Task InvalidValue_IsAnErrorThatListsTheValues(
+        string property,
+        string value,
+        string code,
+        string values
+    )
+    {
+        BuildMessage message = Assert.Single(await BareProject.BuildAsync($"<{property}>{value}</{property}>"));
+
+        Assert.Equal("error " + code, message.Code);
+        Assert.Equal($"{property} is '{value}'. Set it to {values}.", message.Text);
+    }
+}

@@ -1,0 +1,34 @@
+namespace MemTrace.Analyzers.Tests.Package;
+
+public sealed class CompilerVersionTests
+{
+    [Theory]
+    [InlineData("roslyn4.8", "Default", "warning", "4.8")]
+    [InlineData("roslyn4.13", "Enforce", "error", "4.13")]
+    [InlineData("", "All", "warning", "3 or earlier")]
+    public async Task OldCompiler_IsNamedInTheMessage(string version, string mode, string severity, string shown)
+    {
+        BuildMessage message = Assert.Single(await BuildAsync(version, mode));
+
+        Assert.Equal(severity + " MEMTRACE02", message.Code);
+        Assert.Contains(
+            $"the compiler is Roslyn {shown}, and MemTrace needs 4.14",
+            message.Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("roslyn4.14", "Enforce", "")]
+    [InlineData("roslyn10.0", "Enforce", "")]
+    [InlineData("roslyn4.8", "None", "")]
+    [InlineData("roslyn4.8", "Enforce", "<DesignTimeBuild>true</DesignTimeBuild>")]
+    [InlineData("", "Enforce", "<Language>F#</Language>")]
+    public async Task NewCompilerOrNothingToCheck_IsSilent(string version, string mode, string properties) =>
+        Assert.Empty(await BuildAsync(version, mode, properties));
+
+    private static Task<BuildMessage[]> BuildAsync(string version, string mode, string properties = "") =>
+        BareProject.BuildAsync(
+            $"<CompilerApiVersion>{version}</CompilerApiVersion><MemTraceAnalysisMode>{mode}</MemTraceAnalysisMode>{properties}"
+        );
+}

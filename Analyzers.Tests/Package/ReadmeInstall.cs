@@ -1,0 +1,64 @@
+using System.Text.RegularExpressions;
+using MemTrace.Tour.Sdk;
+
+namespace MemTrace.Analyzers.Tests.Package;
+
+/// <summary>The code blocks of the README's Install section, in the order in which it gives them.</summary>
+internal static partial class ReadmeInstall
+{
+    private static readonly string[] s_blocks =
+    [
+        .. CodeBlock()
+            .Matches(Section().Match(File.ReadAllText(Path.Combine(Repository.Folder, "README.md"))).Value)
+            .Select(block => block.Groups[1].Value),
+    ];
+
+    /// <summary>What a project file needs to use the repository as its clone.</summary>
+    public static string ProjectReference =>
+        s_blocks[3].Replace("../MemTrace/", Repository.Folder + "/", StringComparison.Ordinal);
+
+    public static string[] AddRuntime(UserFolder user) => Assert.Single(Commands(s_blocks[1], user));
+
+    public static string[] AddAnalyzers(UserFolder user) => Assert.Single(Commands(s_blocks[2], user));
+
+    /// <summary>Runs the commands that pack the packages and add their folder as a source.</summary>
+    public static async Task<PackageFeed> CreateFeedAsync(UserFolder user)
+    {
+        foreach (string[] command in Commands(s_blocks[0], user))
+        {
+            // Packing reuses this build's output, because a release build takes longer than all package tests.
+            DotNetResult result =
+                command[0] == "pack"
+                    ? await DotNet.RunAsync(
+                        Repository.Folder,
+                        packageCache: null,
+                        [.. command, "--no-build", "-c", Repository.Configuration, "-m:1"],
+                        TestContext.Current.CancellationToken
+                    )
+                    : await user.RunAsync(".", command);
+            result.EndedWith(0);
+        }
+
+        string package = Directory.EnumerateFiles(user.Home, "*.nupkg", SearchOption.AllDirectories).First();
+        return new PackageFeed(Path.GetDirectoryName(package)!);
+    }
+
+    private static IEnumerable<string[]> Commands(string block, UserFolder user)
+    {
+        foreach (string line in block.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            Assert.StartsWith("dotnet ", line, StringComparison.Ordinal);
+            yield return
+            [
+                .. line.Split(' ')[1..]
+                    .Select(word => word.Trim('"').Replace("$HOME", user.Home, StringComparison.Ordinal)),
+            ];
+        }
+    }
+
+    [GeneratedRegex(@"^## Install\n.*?(?=^## |\z)", RegexOptions.Singleline | RegexOptions.Multiline)]
+    private static partial Regex Section();
+
+    [GeneratedRegex(@"^```\w+\n(.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
+    private static partial Regex CodeBlock();
+}
