@@ -139,11 +139,12 @@ public sealed class AnnotationTests
         var compilation = ContractCompilation.CreateBare("class C { }");
         var lines = AnnotationFile.Defaults.SelectMany(file => file.Lines).ToArray();
         Assert.NotEmpty(lines);
+        var resolver = new AnnotationResolver(compilation, TestContext.Current.CancellationToken);
         Assert.All(lines, line =>
         {
             Assert.Null(line.Error);
-            AnnotatedMembers.Resolve(line.Annotation!, compilation, out var problem);
-            Assert.True(problem is null, $"{line.Annotation!.DocumentationId}: {problem}");
+            // The defaults are looked up as they are written, so each must be an exact documentation ID.
+            Assert.Equal(line.Annotation, Assert.Single(resolver.Resolve(line.Annotation!, out _, out _)).Annotation);
         });
     }
 }

@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Contracts;
 /// <param name="Lines">Every line that says something, right or wrong, in order.</param>
 internal sealed record AnnotationFile(string Path, ImmutableArray<AnnotationLine> Lines)
 {
+    /// <summary>The largest file that is read, in characters.</summary>
+    public const int MaxLength = 16_000_000;
+
     private const string NamePrefix = "MemTrace.Annotations";
     private const string NameSuffix = ".txt";
     private const string ResourcePrefix = "MemTrace.Analyzers.Contracts.Defaults.";
@@ -26,23 +29,26 @@ internal sealed record AnnotationFile(string Path, ImmutableArray<AnnotationLine
     }
 
     /// <summary>
-    /// The project's annotation files. Their order is by name, then by path, then by content: never the one in which a file system
+    /// The project's annotation files. Their order is by name, then by path: never the one in which a file system
     /// or a build listed them.
     /// </summary>
     public static ImmutableArray<AnnotationFile> ReadAll(ImmutableArray<AdditionalText> additionalFiles, CancellationToken cancellationToken) =>
     [
         .. additionalFiles
             .Where(IsAnnotationFile)
-            .Select(file => (file.Path, Text: file.GetText(cancellationToken)))
-            .Where(static file => file.Text is not null)
+            .GroupBy(static file => file.Path, static (_, files) => files.First(), StringComparer.Ordinal)
             .OrderBy(static file => System.IO.Path.GetFileName(file.Path), StringComparer.Ordinal)
             .ThenBy(static file => file.Path.Replace('\\', '/'), StringComparer.Ordinal)
-            .ThenBy(static file => file.Text!.ToString(), StringComparer.Ordinal)
-            .Select(static file => Read(file.Path, file.Text!)),
+            .Select(file => Read(file.Path, file.GetText(cancellationToken))),
     ];
 
-    public static AnnotationFile Read(string path, SourceText text)
+    public static AnnotationFile Read(string path, SourceText? text)
     {
+        if (text is null)
+            return Refused(path, "The annotation file cannot be read. Check that it exists and is a text file");
+        if (text.Length > MaxLength)
+            return Refused(path, FormattableString.Invariant($"The annotation file is ignored because it has {text.Length:N0} characters, and the limit is {MaxLength:N0}. Split it into several files"));
+
         var lines = ImmutableArray.CreateBuilder<AnnotationLine>();
         foreach (var line in text.Lines)
         {
@@ -54,6 +60,8 @@ internal sealed record AnnotationFile(string Path, ImmutableArray<AnnotationLine
 
         return new AnnotationFile(path, lines.ToImmutable());
     }
+
+    private static AnnotationFile Refused(string path, string error) => new(path, [new AnnotationLine(default, default, null, error)]);
 
     private static ImmutableArray<AnnotationFile> ReadDefaults()
     {

@@ -1,43 +1,70 @@
-using Microsoft.CodeAnalysis;
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Contracts.Lookup;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace MemTrace.Analyzers.Contracts;
 
 /// <summary>
-/// Reads one line of an annotation file: <c>attribute(portion) ; documentation-comment id [; #parameter-index or #return]</c>.
-/// Comments start with <c>//</c>. A contract that holds for one return value only is written <c>OwnsMemory(All, When = true)</c>.
+/// Reads one line of an annotation file: <c>attribute(portion, When = true) ; member [; #parameter or #return]</c>.
+/// The member stays text here; <see cref="AnnotationResolver"/> gives it a meaning.
 /// </summary>
 internal static class AnnotationParser
 {
-    private const string LineForm = "`attribute ; documentation-comment id`";
+    private const string LineForm = "Write it as 'attribute ; member' or 'attribute ; member ; #parameter'";
+    private const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
+
+    // Neither '; # 0' nor a '#0' on its own line is a comment: that would silently move the attribute to the receiver.
+    private static readonly Regex Comment = new(@"//|^#(?!([0-9]+|return)$)|(?!(?<=; ?)#( \w+)?( ?//| #|$))#( |$)");
 
     /// <summary>Reads a line. Both results are null for an empty line; else exactly one is set.</summary>
     /// <param name="line">The line's text.</param>
-    /// <param name="error">What was expected and is not there, as half a sentence.</param>
+    /// <param name="error">What is wrong, and what to do.</param>
     public static MemoryAnnotation? Parse(string line, out string? error)
     {
         error = null;
-        var comment = line.IndexOf("//", StringComparison.Ordinal);
-        var content = (comment < 0 ? line : line.Substring(0, comment)).Trim();
+        var content = Normalize(line);
+        if (Comment.Match(content) is { Success: true } comment)
+            content = content.Substring(0, comment.Index);
         if (content.Length == 0)
             return null;
 
-        var parts = content.Split(';');
-        if (parts.Length is < 2 or > 3)
+        var parts = content.TrimEnd(' ', ';').Split(';');
+        if (parts.Length is < 2 or > 3 || parts[1].Trim().Length == 0)
         {
-            error = $"expected {LineForm} and at most one `; #index` or `; #return`, but {(parts.Length == 1 ? "there is no `;`" : $"found {parts.Length} parts")}";
+            error = $"{(parts.Length > 3 ? "The line has more than three parts" : "The line needs an attribute, a ';' and a member")}. {LineForm}";
             return null;
         }
 
-        var mark = ParseMark(parts[0].Trim(), out error);
+        var attribute = parts[0].Trim();
+        if (attribute is ['[', .., ']'])
+            attribute = attribute.Substring(1, attribute.Length - 2).Trim();
+        var onReturn = attribute.StartsWith("return:", AnyCase);
+        var mark = ParseMark(Without("return:", attribute).Trim(), out error);
         if (mark is null)
             return null;
 
-        var annotation = new MemoryAnnotation(mark.Value, parts[1].Trim());
-        error = CheckId(annotation.DocumentationId);
-        if (error is null && parts.Length == 3)
+        var annotation = new MemoryAnnotation(mark.Value, parts[1].Trim(), OnReturn: onReturn);
+        if (parts.Length == 3)
             annotation = ParseTarget(annotation, parts[2].Trim(), out error);
         error ??= CheckApplies(annotation);
         return error is null ? annotation : null;
+    }
+
+    /// <summary>Trims the line, turns all white space into single spaces, and drops invisible characters such as a byte order mark.</summary>
+    private static string Normalize(string line)
+    {
+        var text = new StringBuilder(line.Length);
+        foreach (var character in line)
+        {
+            if (char.IsWhiteSpace(character))
+                text.Append(' ', text.Length > 0 && text[text.Length - 1] != ' ' ? 1 : 0);
+            else if (char.GetUnicodeCategory(character) is not (UnicodeCategory.Format or UnicodeCategory.Control))
+                text.Append(character);
+        }
+
+        return text.ToString().TrimEnd();
     }
 
     private static MemoryMark? ParseMark(string text, out string? error)
@@ -49,7 +76,7 @@ internal static class AnnotationParser
         {
             if (!text.EndsWith(")", StringComparison.Ordinal))
             {
-                error = $"expected `)` at the end of `{text}`";
+                error = $"The attribute {Quote.Text(text)} must end with ')'";
                 return null;
             }
 
@@ -57,9 +84,12 @@ internal static class AnnotationParser
             text = text.Substring(0, open).Trim();
         }
 
-        if (!MemoryAttributeNames.TryGetKind(text, out var kind))
+        var name = WithoutNamespace(text);
+        var known = MemoryAttributeNames.Short.FirstOrDefault(one => name.Equals(one, AnyCase) || name.Equals(one + MemoryAttributeNames.Suffix, AnyCase));
+        if (known is null || !MemoryAttributeNames.TryGetKind(known, out var kind))
         {
-            error = $"expected one of {string.Join(", ", MemoryAttributeNames.Short)}, but found `{text}`";
+            var nearest = MemoryAttributeNames.Short.Prefer(one => Typos.IsNear(name, one));
+            error = $"{Quote.Text(text)} is not a MemTrace attribute. Write {Quote.Alternatives(nearest.Select(Quote.Text))}";
             return null;
         }
 
@@ -67,10 +97,10 @@ internal static class AnnotationParser
         if (string.IsNullOrWhiteSpace(arguments))
             return mark;
 
-        var position = 0;
+        var hasPortion = false;
         foreach (var argument in arguments.Split(','))
         {
-            mark = ParseArgument(mark, argument.Trim(), position++, out error);
+            mark = ParseArgument(mark, argument.Trim(), ref hasPortion, out error);
             if (error is not null)
                 return null;
         }
@@ -78,31 +108,28 @@ internal static class AnnotationParser
         return mark;
     }
 
-    private static MemoryMark ParseArgument(MemoryMark mark, string argument, int position, out string? error)
+    private static MemoryMark ParseArgument(MemoryMark mark, string argument, ref bool hasPortion, out string? error)
     {
         error = null;
-        var equals = argument.IndexOf('=');
-        if (equals >= 0)
+        var attribute = MemoryAttributeNames.ShortName(mark.Kind);
+        var separator = argument.Replace("::", "..").IndexOfAny(['=', ':']);
+        var name = separator < 0 ? "portion" : argument.Substring(0, separator).Trim();
+        var value = argument.Substring(separator + 1).Trim();
+        if (name.Equals("When", AnyCase) && mark.When is null && bool.TryParse(value, out var when))
         {
-            var name = argument.Substring(0, equals).Trim();
-            var value = argument.Substring(equals + 1).Trim();
-            if (name != "When" || mark.When is not null || value is not ("true" or "false"))
-                error = $"expected `When = true` or `When = false` once, but found `{argument}`";
-            else if (mark.Kind is not (MemoryAttributeKind.Tracks or MemoryAttributeKind.Reports or MemoryAttributeKind.Owns))
-                error = $"{MemoryAttributeNames.ShortName(mark.Kind)} takes no `When`";
-            else
-                return mark with { When = value == "true" };
-            return mark;
+            if (mark.Kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Reports or MemoryAttributeKind.Owns)
+                return mark with { When = when };
+            error = $"'{attribute}' has no 'When' argument. Remove it";
         }
-
-        if (position != 0)
-            error = $"expected `When = true` or `When = false`, but found `{argument}`";
+        else if (hasPortion || !name.Equals("portion", AnyCase))
+            error = $"The argument {Quote.Text(argument)} is not valid here. Write at most one portion and one 'When = true' or 'When = false'";
         else if (mark.Kind is MemoryAttributeKind.Releases or MemoryAttributeKind.Shares or MemoryAttributeKind.Changes)
-            error = $"{MemoryAttributeNames.ShortName(mark.Kind)} takes no portion";
-        else if (ParsePortion(argument) is { } portion)
-            return mark with { Portion = portion };
+            error = $"'{attribute}' has no portion. Remove {Quote.Text(argument)}";
+        else if (ParsePortion(value) is { } portion)
+            mark = mark with { Portion = portion };
         else
-            error = $"expected a portion (None, Dangling, NonDangling or All), but found `{argument}`";
+            error = $"{Quote.Text(value)} is not a portion. Write 'None', 'Dangling', 'NonDangling' or 'All'";
+        hasPortion = true;
         return mark;
     }
 
@@ -111,74 +138,49 @@ internal static class AnnotationParser
         var portion = MemoryPortion.None;
         foreach (var part in text.Split('|'))
         {
-            var name = part.Trim();
-            if (name.StartsWith("MemoryPortion.", StringComparison.Ordinal))
-                name = name.Substring("MemoryPortion.".Length);
-            switch (name)
-            {
-                case nameof(MemoryPortion.None): break;
-                case nameof(MemoryPortion.Dangling): portion |= MemoryPortion.Dangling; break;
-                case nameof(MemoryPortion.NonDangling): portion |= MemoryPortion.NonDangling; break;
-                case nameof(MemoryPortion.All): portion |= MemoryPortion.All; break;
-                default: return null;
-            }
+            var name = Without("MemoryPortion.", WithoutNamespace(part.Trim()));
+            if (!name.All(char.IsLetter) || !Enum.TryParse(name, ignoreCase: true, out MemoryPortion one))
+                return null;
+            portion |= one;
         }
 
         return portion;
     }
 
-    private static string? CheckId(string id)
-    {
-        if (id.Length < 3 || id[1] != ':' || id[0] is not ('M' or 'P' or 'F' or 'T'))
-            return $"expected a documentation-comment id of a method, property, field or delegate (`M:`, `P:`, `F:` or `T:`), but found `{id}`";
-        return id.Any(char.IsWhiteSpace) ? $"expected a documentation-comment id without spaces, but found `{id}`" : null;
-    }
-
     private static MemoryAnnotation ParseTarget(MemoryAnnotation annotation, string target, out string? error)
     {
         error = null;
-        if (target == "#return")
+        var name = Without("#", target).Trim();
+        if (name.Equals("return", AnyCase))
             return annotation with { OnReturn = true };
-        if (target.Length > 1 && target[0] == '#' && target.Skip(1).All(static c => c is >= '0' and <= '9') && int.TryParse(target.Substring(1), out var index))
+        if (annotation.OnReturn)
+            error = $"The line has both 'return:' and {Quote.Text(target)}. Remove one";
+        else if (int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
             return annotation with { Parameter = index };
-        error = $"expected `#index` (of a parameter, from 0) or `#return`, but found `{target}`";
+        else if (SyntaxFacts.IsValidIdentifier(Without("@", name)))
+            return annotation with { ParameterName = Without("@", name) };
+        else
+            error = $"{Quote.Text(target)} is not a parameter. Write '#name', '#0' for the first parameter, or '#return'";
         return annotation;
     }
 
+    /// <summary>Finds what is wrong whatever the member is.</summary>
     private static string? CheckApplies(MemoryAnnotation annotation)
     {
         var kind = annotation.Mark.Kind;
         var name = MemoryAttributeNames.ShortName(kind);
-        var prefix = annotation.DocumentationId[0];
-        if (annotation.OnReturn)
-        {
-            return kind == MemoryAttributeKind.Tracks && prefix != 'F' ? CheckWhen(annotation) : $"{name} does not apply to `#return`";
-        }
+        if (annotation.OnReturn && kind != MemoryAttributeKind.Tracks)
+            return $"'{name}' does not apply to a return value. Remove '#return', or name a parameter";
+        if (annotation.Parameter >= 0 || annotation.ParameterName is not null)
+            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes ? $"'{name}' does not apply to a parameter. Remove the last part of the line" : null;
 
-        if (annotation.Parameter >= 0)
-        {
-            if (prefix == 'F')
-                return "a field has no parameters";
-            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes ? $"{name} does not apply to a parameter" : null;
-        }
-
-        var applies = prefix switch
-        {
-            'M' => kind != MemoryAttributeKind.Owns,
-            'P' => kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns or MemoryAttributeKind.Bytes,
-            'F' => kind is MemoryAttributeKind.Owns or MemoryAttributeKind.Bytes,
-            _ => kind is MemoryAttributeKind.Tracks,
-        };
-        if (applies)
-            return CheckWhen(annotation);
-        return prefix != 'F' && kind is MemoryAttributeKind.Owns or MemoryAttributeKind.Reports or MemoryAttributeKind.Releases or MemoryAttributeKind.Shares
-            ? $"{name} needs a parameter here: expected `; #index`"
-            : $"{name} does not apply to `{annotation.DocumentationId}`";
+        // The result itself cannot tell whether it is one: only parameters and receivers depend on the return value.
+        return annotation.Mark is { When: not null, Kind: not MemoryAttributeKind.Reports }
+            ? $"'{name}' has 'When' only on a parameter. End the line with '; #parameter', or remove 'When'"
+            : null;
     }
 
-    // The result itself cannot tell whether it is one: only parameters and receivers depend on the return value.
-    private static string? CheckWhen(MemoryAnnotation annotation) =>
-        annotation.Mark is { When: not null, Kind: not MemoryAttributeKind.Reports }
-            ? $"{MemoryAttributeNames.ShortName(annotation.Mark.Kind)} takes `When` on a parameter only: expected `; #index`"
-            : null;
+    private static string WithoutNamespace(string name) => Without(MemoryAttributeNames.Namespace + ".", Without("global::", name));
+
+    private static string Without(string prefix, string text) => text.StartsWith(prefix, AnyCase) ? text.Substring(prefix.Length) : text;
 }

@@ -10,21 +10,20 @@ internal sealed class AnnotationTable
     private readonly ImmutableDictionary<string, ImmutableArray<MemoryAnnotation>> _byId;
     private readonly ImmutableHashSet<string> _names;
 
-    private static readonly Lazy<AnnotationTable> s_defaults = new(static () => new(AnnotationFile.Defaults));
+    private static readonly Lazy<AnnotationTable> s_defaults = new(static () => new([]));
 
-    private AnnotationTable(IEnumerable<AnnotationFile> files)
+    // The defaults are written as exact documentation IDs, so they cost no look-up in a compilation.
+    private AnnotationTable(IEnumerable<MemoryAnnotation> resolved)
     {
-        _byId = files
-            .SelectMany(static file => file.Lines)
-            .Where(static line => line.Annotation is not null)
-            .Select(static line => line.Annotation!)
-            .GroupBy(static annotation => annotation.DocumentationId, StringComparer.Ordinal)
+        _byId = resolved
+            .Concat(AnnotationFile.Defaults.SelectMany(static file => file.Lines).Select(static line => line.Annotation!))
+            .GroupBy(static annotation => annotation.Member, StringComparer.Ordinal)
             .ToImmutableDictionary(static group => group.Key, static group => group.ToImmutableArray(), StringComparer.Ordinal);
         _names = _byId.Keys.SelectMany(NamesOf).ToImmutableHashSet(StringComparer.Ordinal);
     }
 
     /// <summary>The project's own files go before the shipped defaults.</summary>
-    public static AnnotationTable Of(ImmutableArray<AnnotationFile> files) => files.IsEmpty ? s_defaults.Value : new(files.Concat(AnnotationFile.Defaults));
+    public static AnnotationTable Of(ImmutableArray<AnnotationTarget> targets) => targets.IsEmpty ? s_defaults.Value : new(targets.Select(static target => target.Annotation));
 
     /// <summary>Whether a member of this name (see <see cref="MemberNames"/>) may be annotated; false is sure.</summary>
     public bool MayName(string name) => _names.Contains(name);

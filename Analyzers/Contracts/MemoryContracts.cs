@@ -72,16 +72,21 @@ internal sealed class MemoryContracts
 
     /// <summary>Reads attributes and annotation files; null where nothing is marked, so that nothing needs to be registered.</summary>
     public static MemoryContracts? TryCreate(
-        Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, CancellationToken cancellationToken)
+        Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, CancellationToken cancellationToken) =>
+        TryCreate(compilation, ProjectAnnotations.Resolve(compilation, additionalFiles, cancellationToken), cancellationToken);
+
+    /// <summary>The same, with annotation files that are already resolved.</summary>
+    public static MemoryContracts? TryCreate(Compilation compilation, ProjectAnnotations annotations, CancellationToken cancellationToken)
     {
-        var files = AnnotationFile.ReadAll(additionalFiles, cancellationToken);
-        var annotated = AnnotatedMembers.Resolve(files, compilation);
+        var annotated = annotations.Targets
+            .Select(static target => target.Member is IMethodSymbol { MethodKind: MethodKind.DelegateInvoke } ? target.Member.ContainingType : target.Member)
+            .ToImmutableArray();
         var inReferences = ReferenceMarks.Find(compilation, cancellationToken);
         var source = IsVocabularyVisible(compilation) ? SourceMarks.Find(compilation, cancellationToken) : SourceMarks.None;
         if (annotated.IsEmpty && inReferences.IsEmpty && source.Sites.IsEmpty)
             return null;
 
-        return new MemoryContracts(compilation, AnnotationTable.Of(files), source, inReferences, annotated);
+        return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated);
     }
 
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>

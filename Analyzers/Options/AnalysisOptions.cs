@@ -19,4 +19,8 @@ internal static class AnalysisOptions
         provider.GetOptions(tree).TryGetValue(Exceptions, out var value) && value.Trim().Equals("all", StringComparison.OrdinalIgnoreCase)
             ? AllExceptions
             : FlowOptions.Default;
+
+    /// <summary>The value of <see cref="Exceptions"/> if it is invalid. EditorConfig allows <c>unset</c> for every option.</summary>
+    public static string? InvalidExceptionsValue(AnalyzerConfigOptions options) =>
+        options.TryGetValue(Exceptions, out var value) && value.Trim().ToLowerInvariant() is not ("explicit" or "all" or "unset") ? value.Trim() : null;
 }

@@ -93,21 +93,28 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT4001UnreadableAnnotation = Create(
         "MT4001", RuleCategory.Configuration, "Annotation line cannot be read",
-        "This line cannot be read: {0}",
-        "The line of the annotation file has no effect, so the member that it should annotate is not checked.");
+        "{0}",
+        "A line of an annotation file has a syntax error or a typo, or its attribute does not apply to the member. The member is not checked as intended.");
 
     public static readonly DiagnosticDescriptor MT4002UnknownAnnotation = Create(
         "MT4002", RuleCategory.Configuration, "Annotation names no symbol",
-        "'{0}' names no symbol: {1}",
-        "The line of the annotation file names a member of a library that the project does not reference. The line has no effect.",
+        "{0}",
+        "A line of an annotation file has no effect in this project. It may be right for another project, target framework or library version.",
         DiagnosticSeverity.Info);
 
+    public static readonly DiagnosticDescriptor MT4003InvalidOption = Create(
+        "MT4003", RuleCategory.Configuration, "Option has an invalid value",
+        "The option '{0}' has the invalid value '{1}'. Set it to {2} in .editorconfig or .globalconfig.",
+        "MemTrace uses the default in place of an invalid value, so it may check less than you intended.",
+        customTags: WellKnownDiagnosticTags.CompilationEnd);
+
     private static DiagnosticDescriptor Create(
-        string id, string category, string title, string message, string description, DiagnosticSeverity severity = DiagnosticSeverity.Warning)
+        string id, string category, string title, string message, string description, DiagnosticSeverity severity = DiagnosticSeverity.Warning,
+        params string[] customTags)
     {
 #pragma warning disable RS0030 // This is the one place that may.
         // No help link: the project has no public address. The rules' pages are in the package, under docs/rules.
-        return new DiagnosticDescriptor(id, title, message, category, severity, isEnabledByDefault: true, description);
+        return new DiagnosticDescriptor(id, title, message, category, severity, isEnabledByDefault: true, description, customTags: customTags);
 #pragma warning restore RS0030
     }
 }

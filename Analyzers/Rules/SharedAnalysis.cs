@@ -17,14 +17,17 @@ internal sealed class SharedAnalysis
     private static readonly ConditionalWeakTable<Compilation, List<SharedAnalysis>> Analyses = new();
 
     private readonly ImmutableArray<AdditionalText> _additionalFiles;
+    private readonly CancellableLazy<ProjectAnnotations> _annotations;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
     private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<ImmutableArray<Finding>>> _findings = new();
 
     private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles)
     {
         _additionalFiles = additionalFiles;
+        _annotations = new CancellableLazy<ProjectAnnotations>(cancellationToken =>
+            ProjectAnnotations.Resolve(compilation, additionalFiles, cancellationToken));
         _contracts = new CancellableLazy<MemoryContracts?>(cancellationToken =>
-            MemoryContracts.TryCreate(compilation, additionalFiles, cancellationToken));
+            MemoryContracts.TryCreate(compilation, Annotations(cancellationToken), cancellationToken));
     }
 
     /// <summary>The analysis of a compilation with these additional files.</summary>
@@ -44,6 +47,9 @@ internal sealed class SharedAnalysis
             return analysis;
         }
     }
+
+    /// <summary>What the annotation files mean in this compilation.</summary>
+    public ProjectAnnotations Annotations(CancellationToken cancellationToken) => _annotations.Get(cancellationToken);
 
     /// <summary>The contracts; null where nothing is marked.</summary>
     public MemoryContracts? Contracts(CancellationToken cancellationToken) => _contracts.Get(cancellationToken);

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Options;
 
 namespace MemTrace.Analyzers.Rules.Configuration;
 
@@ -11,17 +12,33 @@ public abstract class AnnotationFileRule : MemTraceAnalyzer
     {
     }
 
-    /// <summary>The arguments of the message where the line is at fault; null where it is not.</summary>
-    private protected abstract object[]? Problem(AnnotationLine line, Compilation compilation);
+    /// <summary>Whether the rule reports mistakes, or the lines that may be right for another project or version.</summary>
+    private protected abstract bool ReportsMistakes { get; }
 
-    private protected sealed override void Register(RuleContext context) => context.Start.RegisterAdditionalFileAction(file =>
+    private protected sealed override void Register(RuleContext context)
     {
-        if (!AnnotationFile.IsAnnotationFile(file.AdditionalFile) || file.AdditionalFile.GetText(file.CancellationToken) is not { } text)
+        if (!context.Start.Options.AdditionalFiles.Any(AnnotationFile.IsAnnotationFile))
             return;
-        foreach (var line in AnnotationFile.Read(file.AdditionalFile.Path, text).Lines)
+
+        var analysis = context.Analysis;
+        context.Start.RegisterAdditionalFileAction(file =>
         {
-            if (Problem(line, file.Compilation) is { } arguments)
-                file.ReportDiagnostic(BulkSeverity.Create(Descriptor, Location.Create(file.AdditionalFile.Path, line.Span, line.Position), file.Options.AnalyzerConfigOptionsProvider.GetOptions(file.AdditionalFile), arguments));
-        }
-    });
+            var path = file.AdditionalFile.Path;
+            var options = file.Options.AnalyzerConfigOptionsProvider.GlobalOptions;
+            var isPackage = AnnotationFileOrigin.IsPackage(path, options);
+            var isShared = AnnotationFileOrigin.IsShared(path, options);
+            foreach (var (line, problem) in analysis.Annotations(file.CancellationToken).Problems[path])
+            {
+                var isMistake = problem.Kind switch
+                {
+                    AnnotationProblemKind.Invalid => true,
+                    AnnotationProblemKind.Mismatch => !isPackage,
+                    AnnotationProblemKind.MayExistElsewhere => !isPackage && !isShared,
+                    _ => false,
+                };
+                if (isMistake == ReportsMistakes)
+                    file.ReportDiagnostic(BulkSeverity.Create(Descriptor, Location.Create(path, line.Span, line.Position), file.Options.AnalyzerConfigOptionsProvider.GetOptions(file.AdditionalFile), problem.ToString()));
+            }
+        });
+    }
 }

@@ -1,9 +1,8 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Analyzers.Rules.Contracts;
+namespace MemTrace.Analyzers.Contracts;
 
 /// <summary>Where the attributes of the vocabulary have a meaning.</summary>
 internal static class Applicability
@@ -13,9 +12,9 @@ internal static class Applicability
     {
         var mark = applied.Mark;
         if (mark is { Portion: MemoryPortion.None, Kind: MemoryAttributeKind.Reports or MemoryAttributeKind.Bytes })
-            return "the portion `None` has no bytes";
+            return "the portion 'None' has no bytes";
         if (applied.OnReturn && mark.Kind != MemoryAttributeKind.Tracks)
-            return "it says nothing about a result";
+            return "it is not valid on a return value";
 
         return applied.Target switch
         {
@@ -24,9 +23,9 @@ internal static class Applicability
             IPropertySymbol property => OfProperty(mark, property),
             IFieldSymbol field => OfField(mark, field),
             INamedTypeSymbol { DelegateInvokeMethod: { } invoke } when mark.Kind == MemoryAttributeKind.Tracks => OfResult(mark, invoke),
-            INamedTypeSymbol { TypeKind: TypeKind.Delegate } => "a delegate can only be marked `[TracksMemory]`",
-            INamedTypeSymbol => "a type holds no contract; its members do",
-            _ => "this kind of declaration has no contract",
+            INamedTypeSymbol { TypeKind: TypeKind.Delegate } => "only [TracksMemory] is valid on a delegate",
+            INamedTypeSymbol => "it is valid on members, not on a type",
+            _ => "it is not valid on this kind of declaration",
         };
     }
 
@@ -36,13 +35,13 @@ internal static class Applicability
         switch (mark.Kind)
         {
             case MemoryAttributeKind.Tracks when parameter.RefKind != RefKind.Out:
-                return "only an `out` parameter brings out a copy";
+                return "only an 'out' parameter can return a copy";
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when ResultTypes.IsPlainValue(parameter.Type):
-                return "a number or a truth value is no copy";
+                return "a number or a 'bool' cannot be a copy";
             case MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes:
-                return "it says nothing about a parameter";
+                return "it is not valid on a parameter";
             case not MemoryAttributeKind.Tracks when parameter.RefKind == RefKind.Out:
-                return "an `out` parameter has no value when the call begins";
+                return "an 'out' parameter has no value when the call starts";
             case MemoryAttributeKind.Shares when method is not null && NoResult(method) is { } noResult:
                 return noResult;
         }
@@ -54,7 +53,7 @@ internal static class Applicability
     private static string? OfMethod(MemoryMark mark, IMethodSymbol method) => mark.Kind switch
     {
         MemoryAttributeKind.Tracks => OfResult(mark, method),
-        MemoryAttributeKind.Owns => "it says nothing about a method",
+        MemoryAttributeKind.Owns => "it is not valid on a method",
         MemoryAttributeKind.Bytes => OfBytesMethod(method),
         MemoryAttributeKind.Shares => NoReceiver(method) ?? NoResult(method),
         _ => NoReceiver(method) ?? OfWhen(mark, method),
@@ -63,14 +62,14 @@ internal static class Applicability
     private static string? OfResult(MemoryMark mark, IMethodSymbol method)
     {
         if (mark.When is not null)
-            return "`When` depends on the result, so it needs an `out` parameter";
+            return "'When' depends on the return value, so it needs an 'out' parameter";
         return NoResult(method);
     }
 
     private static string? OfBytesMethod(IMethodSymbol method)
     {
         if (!NumericTypes.IsNumeric(method.ReturnType))
-            return "a number of bytes is numeric";
+            return "a byte count must have a numeric type";
         return method.IsStatic && method.Parameters.IsEmpty && ExtensionBlocks.Receiver(method) is null
             ? "a static method needs a parameter whose bytes it counts"
             : null;
@@ -81,39 +80,39 @@ internal static class Applicability
         switch (mark.Kind)
         {
             case MemoryAttributeKind.Tracks when property.GetMethod is null:
-                return "nothing comes out of a property that cannot be read";
+                return "the property has no getter";
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when mark.When is not null:
-                return "a property returns no truth value that `When` could depend on";
+                return "'When' is not valid on a property";
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when ResultTypes.IsPlainValue(property.Type):
-                return "a number or a truth value is no copy";
+                return "a number or a 'bool' cannot be a copy";
             case MemoryAttributeKind.Owns when !CanBeStored(property):
-                return "nothing can be stored in a property without a setter";
+                return "the property has no setter";
             case MemoryAttributeKind.Bytes:
                 return OfBytesMember(property, property.Type);
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns:
                 return null;
             default:
-                return "it says nothing about a property";
+                return "it is not valid on a property";
         }
     }
 
     private static string? OfField(MemoryMark mark, IFieldSymbol field) => mark.Kind switch
     {
-        MemoryAttributeKind.Owns when mark.When is not null => "a field returns no truth value that `When` could depend on",
-        MemoryAttributeKind.Owns => ResultTypes.IsPlainValue(field.Type) ? "a number or a truth value is no copy" : null,
+        MemoryAttributeKind.Owns when mark.When is not null => "'When' is not valid on a field",
+        MemoryAttributeKind.Owns => ResultTypes.IsPlainValue(field.Type) ? "a number or a 'bool' cannot be a copy" : null,
         MemoryAttributeKind.Bytes => OfBytesMember(field, field.Type),
-        _ => "it says nothing about a field",
+        _ => "it is not valid on a field",
     };
 
     private static string? OfBytesMember(ISymbol member, ITypeSymbol type)
     {
         if (!NumericTypes.IsNumeric(type))
-            return "a number of bytes is numeric";
-        return member.IsStatic ? "a static member belongs to no copy" : null;
+            return "a byte count must have a numeric type";
+        return member.IsStatic ? "a static member does not belong to a copy" : null;
     }
 
     private static string? OfWhen(MemoryMark mark, IMethodSymbol? method) =>
-        mark.When is not null && (method is null || !ResultTypes.IsBoolean(method)) ? "`When` needs a method that returns `bool`" : null;
+        mark.When is not null && (method is null || !ResultTypes.IsBoolean(method)) ? "'When' needs a method that returns 'bool'" : null;
 
     /// <summary>A second attribute that takes the same bytes another way.</summary>
     private static string? Conflict(AppliedMark applied)
@@ -121,7 +120,7 @@ internal static class Applicability
         foreach (var other in applied.Before)
         {
             if (Contradicts(applied.Mark, other))
-                return "the parameter is also marked `[" + MemoryAttributeNames.ShortName(other.Kind) + "]`";
+                return "the parameter also has [" + MemoryAttributeNames.ShortName(other.Kind) + "]";
         }
 
         return null;
@@ -151,8 +150,8 @@ internal static class Applicability
         if (method.MethodKind == MethodKind.Constructor)
             return null;
         if (ResultTypes.Of(method) is not { } result)
-            return "nothing is returned";
-        return ResultTypes.IsPlainValue(result) ? "a number or a truth value is no copy" : null;
+            return "the method returns no value";
+        return ResultTypes.IsPlainValue(result) ? "a number or a 'bool' cannot be a copy" : null;
     }
 
     private static bool CanBeStored(IPropertySymbol property) =>

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Contracts;
 
-namespace MemTrace.Analyzers.Rules.Contracts;
+namespace MemTrace.Analyzers.Contracts;
 
 /// <summary>An attribute of the vocabulary, with what it is applied to.</summary>
 /// <param name="Mark">What it says.</param>

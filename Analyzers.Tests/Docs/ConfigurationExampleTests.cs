@@ -1,0 +1,60 @@
+using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+/// <summary>The annotation lines and options in the manual do what it says.</summary>
+public sealed class ConfigurationExampleTests
+{
+    private const string Manual = "docs/annotation-files.md";
+
+    [Theory]
+    [InlineData(Manual, "Create a file")]
+    [InlineData("docs/rules/MT4001.md", "Example")]
+    [InlineData("docs/rules/MT4001.md", "Corrected")]
+    [InlineData("docs/rules/MT4002.md", "Example")]
+    [InlineData("docs/rules/MT4002.md", "Corrected")]
+    public async Task AnnotationLines_GetTheFindingsInTheirComments(string page, string heading)
+    {
+        string text = Block(page, heading);
+        var expected = Regex.Matches(text, "// (MT[0-9]+)").Select(match => match.Groups[1].Value);
+        Assert.Equal(string.Join(' ', expected), await VendorProject.Source.AnalyzeAsync(text).IdsAsync());
+    }
+
+    [Theory]
+    [InlineData("Example", "MT4003")]
+    [InlineData("Corrected")]
+    public async Task Option_GetsItsFinding(string heading, params string[] expected)
+    {
+        string[] option = Block("docs/rules/MT4003.md", heading).Split('\n')[1].Split(" = ");
+        var options = new TestOptions(new Dictionary<string, string> { [option[0]] = option[1] });
+        var findings = await AllAnalyzers.RunAsync(CodeBlock.Compile(""), new AnalyzerOptions([], options));
+        Assert.Equal(expected, findings.Select(finding => finding.Id));
+    }
+
+    [Fact]
+    public void TableOfMembers_HasTheSameMemberInBothColumns()
+    {
+        var rows = File.ReadLines(Path.Combine(Repository.Folder, Manual))
+            .SkipWhile(line => !line.StartsWith("| Method |", StringComparison.Ordinal))
+            .TakeWhile(line => line.Length > 0)
+            .Select(line => line.Split('|').Select(cell => cell.Trim(' ', '`')).ToArray())
+            .ToList();
+        var resolver = new AnnotationResolver(VendorProject.Source, TestContext.Current.CancellationToken);
+
+        Assert.NotEmpty(rows);
+        Assert.All(rows, cells =>
+        {
+            var mark = new MemoryMark(cells[1] == "Field" ? MemoryAttributeKind.Owns : MemoryAttributeKind.Tracks);
+            var target = Assert.Single(resolver.Resolve(new MemoryAnnotation(mark, cells[2]), out _, out _));
+            Assert.Equal(cells[3], target.Annotation.Member);
+        });
+    }
+
+    private static string Block(string page, string heading) =>
+        CodeBlock.All.Single(block => block.Page == page && block.Heading == heading).Text;
+}

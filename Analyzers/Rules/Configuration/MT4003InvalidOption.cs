@@ -1,0 +1,35 @@
+using MemTrace.Analyzers.Options;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Rules.Configuration;
+
+/// <summary>Reports each invalid value of an option once, however many files it applies to.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003InvalidOption)
+{
+    private protected override void Register(RuleContext context) =>
+        context.Start.RegisterCompilationEndAction(end =>
+        {
+            var provider = end.Options.AnalyzerConfigOptionsProvider;
+            var values = end
+                .Compilation.SyntaxTrees.Select(provider.GetOptions)
+                .Prepend(provider.GlobalOptions)
+                .Select(AnalysisOptions.InvalidExceptionsValue)
+                .OfType<string>()
+                .Distinct(StringComparer.OrdinalIgnoreCase);
+
+            // The compiler does not tell analyzers which configuration file a value comes from.
+            foreach (var value in values)
+                end.ReportDiagnostic(
+                    BulkSeverity.Create(
+                        Descriptor,
+                        Location.None,
+ provider.GlobalOptions,
+                        AnalysisOptions.Exceptions,
+                        value,
+                        "'explicit' or 'all'"
+                    )
+                );
+        });
+}
