@@ -25,7 +25,7 @@ public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003I
                     BulkSeverity.Create(
                         Descriptor,
                         Location.None,
- provider.GlobalOptions,
+                        provider.GlobalOptions,
                         AnalysisOptions.Exceptions,
                         value,
                         "'explicit' or 'all'"
