@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes;
 
@@ -47,6 +48,14 @@ internal sealed class Fault
     /// <summary>The name of the local or parameter that holds the copy.</summary>
     public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Diagnostic.Properties.TryGetValue(FindingProperties.Local, out var name) ? name : null;
 
+    /// <summary>The copy as a title names it. A field is not the copy: it holds one after another.</summary>
+    public string CopyName => Local is { } name && !Source.Model.LookupSymbols(Acquisition.SpanStart, name: name).Any(static symbol => symbol is IFieldSymbol or IPropertySymbol)
+        ? "'" + name + "'"
+        : "the copy";
+
+    /// <summary>Decides which trace a new report goes to.</summary>
+    public TraceChoice Traces { get; private init; } = new();
+
     /// <summary>The portion that is missing, or concerned.</summary>
     public MemoryPortion Portion =>
         Diagnostic.Properties.TryGetValue(FindingProperties.Portion, out var text) && Enum.TryParse(text, out MemoryPortion portion) ? portion : MemoryPortion.All;
@@ -63,7 +72,10 @@ internal sealed class Fault
     }
 
     /// <summary>The same finding, seen from a function that the copy is passed to.</summary>
-    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken);
+    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces };
+
+    /// <summary>The same finding with another choice of trace.</summary>
+    public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls };
 
     /// <summary>The node at a location of this document; null for another file's.</summary>
     public SyntaxNode? NodeAt(Location location)

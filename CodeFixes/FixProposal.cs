@@ -10,6 +10,16 @@ namespace MemTrace.CodeFixes;
 /// <param name="Reach">Where new findings are this fix's fault.</param>
 internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceEdit> Edits, FixReach Reach = FixReach.File)
 {
+    private const char TraceSeparator = ':';
+
     /// <summary>An edit may settle one of several paths (or calls): then the next one is settled in the same way, until the finding is gone.</summary>
     public bool MayTakeSeveral { get; init; }
+
+    /// <summary>Whether this is one of several proposals that differ only in their trace. Fix All never applies those.</summary>
+    public bool IsAmbiguous => Key.IndexOf(TraceSeparator) >= 0;
+
+    public static string KeyWithoutTrace(string key) => key.Split(TraceSeparator)[0];
+
+    /// <summary>The proposal as one of several. An IDE merges actions that have the same key, so the key names the trace.</summary>
+    public FixProposal ForTrace(string trace) => this with { Key = Key + TraceSeparator + trace };
 }

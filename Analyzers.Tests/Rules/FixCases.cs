@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -5,14 +6,16 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>Runs the cases of the rules' fixes.</summary>
 internal static class FixCases
 {
+    private static readonly ConcurrentDictionary<string, IReadOnlyList<FixCase>> Files = new();
+
     /// <summary>The rows of a rule's theory.</summary>
     public static TheoryData<FixCase> Of(string rule) => [.. FixCaseFile.Read(rule)];
 
-    /// <summary>Applies the fix of a case and compares; the result is compiled and analysed again.</summary>
+    /// <summary>Applies the fix of a case and compares the text.</summary>
     public static Task VerifyAsync(FixCase named)
     {
         // Only the names travel through the test runner.
-        var item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
+        var item = Assert.Single(Files.GetOrAdd(named.Rule, FixCaseFile.Read), item => item.Name == named.Name);
         return item switch
         {
             { Expected: [] } => FixTest.VerifyNoneAsync(item.Rule, item.Sources[0], item.Key),

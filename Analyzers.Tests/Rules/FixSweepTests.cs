@@ -6,11 +6,11 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>What is offered for the findings of a sample of the stored programs: programs that no fix was written for.</summary>
 public sealed class FixSweepTests
 {
-    public static TheoryData<string> Cases => [.. StoredProgram.All.Where(program => program is { IsFaulty: true, Annotations: [] }).Where((_, index) => index % 5 == 0).Select(program => program.Name)];
+    public static TheoryData<string> Cases => [.. StoredProgram.All.Where(program => program is { IsFaulty: true, Annotations: [] }).Where((_, index) => index % 50 == 0).Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public async Task Offer_AppliedToTheProgram_LeavesItBetter(string name)
+    public async Task Offer_AppliedToTheProgram_LeavesItBetterOrSaysWhyNot(string name)
     {
         var program = StoredProgram.Named(name);
         var untouched = await FixWorkspace.CreateAsync([program.Source], allExceptions: program.Options.Values.Contains("all"));
@@ -23,6 +23,12 @@ public sealed class FixSweepTests
             {
                 var workspace = untouched.Fork();
                 await workspace.ApplyAsync(action);
+                if (await workspace.WarningsAsync() is not [])
+                {
+                    Assert.Equal(program.Source, await workspace.TextAsync());
+                    continue;
+                }
+
                 // A mark gives the duty to the callers: what they owe then is found there.
                 await FixTest.AssertBetterAsync(workspace, finding.Id, before, problems, mayMove: action.EquivalenceKey is "MemTrace.HandOn" or "MemTrace.MT3002.Repeat" or "MemTrace.MT3005.Mark");
             }

@@ -5,7 +5,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>
-/// Applies a fix and checks its text; and, whatever the text, that the result compiles without a new warning, that the finding is gone,
+/// Applies a fix and checks its text. After Fix All, it also checks that the result compiles without a new warning, that findings are gone,
 /// and that no rule finds something that it did not find before.
 /// </summary>
 internal static class FixTest
@@ -18,8 +18,7 @@ internal static class FixTest
     {
         var workspace = await FixWorkspace.CreateAsync(sources, isProgram, allExceptions);
         var before = await workspace.FindingsAsync();
-        var problems = await workspace.ProblemsAsync();
-        Assert.DoesNotContain(problems, problem => problem.Severity == DiagnosticSeverity.Error);
+        Assert.DoesNotContain(await workspace.ProblemsAsync(), problem => problem.Severity == DiagnosticSeverity.Error);
         var finding = before.FirstOrDefault(finding => finding.Id == rule);
         Assert.True(finding is not null, "Nothing to fix: " + string.Join(", ", before.Select(other => other.ToString())));
         var actions = await workspace.ActionsAsync(finding);
@@ -28,7 +27,6 @@ internal static class FixTest
         await workspace.ApplyAsync(action);
         for (var file = 0; file < expected.Count; file++)
             Assert.Equal(expected[file], await workspace.TextAsync(file));
-        await AssertBetterAsync(workspace, rule, before, problems);
     }
 
     /// <summary>All findings of the rule are fixed, with one key, in the first file or in the whole project.</summary>

@@ -8,7 +8,6 @@ using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.CodeFixes;
-using MemTrace.CodeFixes.Checking;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
@@ -111,13 +110,6 @@ internal sealed class FixWorkspace
         return actions;
     }
 
-    /// <summary>Whether anything is offered for a finding: what is tells sooner than all that is offered.</summary>
-    public async Task<bool> IsFixableAsync(Diagnostic finding)
-    {
-        var document = await AnalyzedDocument.OfAsync(_solution.GetDocument(finding.Location.SourceTree)!, CancellationToken.None);
-        return FixOf(finding.Id) is { } fix && await fix.FixAsync(document!, finding, key: null, CancellationToken.None) is not null;
-    }
-
     /// <summary>The same project, to be changed by itself.</summary>
     public FixWorkspace Fork() => new(_solution);
 
@@ -127,14 +119,24 @@ internal sealed class FixWorkspace
         _solution = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
     }
 
-    /// <summary>Fixes all findings of a rule with one key; false where nothing changes.</summary>
-    public async Task<bool> ApplyAllAsync(string rule, string? key, FixAllScope scope)
+    /// <summary>Fixes the selected findings of a rule as <c>dotnet format</c> does: with the key of the first action at the first of them.</summary>
+    public async Task<bool> FormatAsync(string rule, Func<Diagnostic, bool>? isSelected = null)
+    {
+        var first = (await FindingsAsync()).First(finding => finding.Id == rule && isSelected?.Invoke(finding) != false);
+        var key = (await ActionsAsync(first)).FirstOrDefault()?.EquivalenceKey;
+        return await ApplyAllAsync(rule, key, FixAllScope.Solution, isSelected, _solution.GetDocument(first.Location.SourceTree));
+    }
+
+    /// <summary>The warnings that the preview of an applied action shows.</summary>
+    public async Task<IReadOnlyList<string?>> WarningsAsync() =>
+        [.. (await Document(0).GetSyntaxRootAsync())!.GetAnnotatedTokens(WarningAnnotation.Kind).SelectMany(token => token.GetAnnotations(WarningAnnotation.Kind)).Select(WarningAnnotation.GetDescription)];
+
+    /// <summary>Fixes the selected findings of a rule with one key; false where nothing changes.</summary>
+    public async Task<bool> ApplyAllAsync(string rule, string? key, FixAllScope scope, Func<Diagnostic, bool>? isSelected = null, Document? start = null)
     {
         var fix = FixOf(rule)!;
-        var provider = new Findings(this, rule);
-        var context = scope == FixAllScope.Document
-            ? new FixAllContext(Document(0), fix, scope, key!, [rule], provider, CancellationToken.None)
-            : new FixAllContext(Project, fix, scope, key!, [rule], provider, CancellationToken.None);
+        var provider = new Findings([.. (await FindingsAsync()).Where(finding => finding.Id == rule && isSelected?.Invoke(finding) != false)]);
+        var context = new FixAllContext(start ?? Document(0), fix, scope, key!, [rule], provider, CancellationToken.None);
         if (await fix.GetFixAllProvider()!.GetFixAsync(context) is not { } action)
             return false;
         var before = _solution;
@@ -142,15 +144,14 @@ internal sealed class FixWorkspace
         return _solution.GetChanges(before).GetProjectChanges().Any();
     }
 
-    private Document Document(int file) => Project.Documents.Single(document => document.Name == "Test" + file + ".cs");
+    public Document Document(int file) => Project.Documents.Single(document => document.Name == "Test" + file + ".cs");
 
-    private sealed class Findings(FixWorkspace workspace, string rule) : FixAllContext.DiagnosticProvider
+    private sealed class Findings(IEnumerable<Diagnostic> selected) : FixAllContext.DiagnosticProvider
     {
-        public override async Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
-            (await workspace.FindingsAsync()).Where(finding => finding.Id == rule);
+        public override Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(Project project, CancellationToken cancellationToken) => Task.FromResult(selected);
 
-        public override async Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(Document document, CancellationToken cancellationToken) =>
-            (await workspace.FindingsAsync()).Where(finding => finding.Id == rule && finding.Location.SourceTree?.FilePath == document.FilePath);
+        public override Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(Document document, CancellationToken cancellationToken) =>
+            Task.FromResult(selected.Where(finding => finding.Location.SourceTree?.FilePath == document.FilePath));
 
         public override Task<IEnumerable<Diagnostic>> GetProjectDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
             Task.FromResult<IEnumerable<Diagnostic>>([]);

@@ -1,14 +1,17 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flow;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Checking;
 
-/// <summary>A document with what the rules and the compiler find wrong in it.</summary>
+/// <summary>A document with what the rules and the compiler find wrong in it, which is computed when it is first asked for.</summary>
 internal sealed class AnalyzedDocument
 {
     private static readonly ImmutableArray<DiagnosticAnalyzer> Rules =
@@ -19,9 +22,12 @@ internal sealed class AnalyzedDocument
             .Select(static type => (DiagnosticAnalyzer)Activator.CreateInstance(type)),
     ];
 
-    private AnalyzedDocument(
-        Document document, SourceText text, SyntaxNode root, SemanticModel model, MemoryContracts contracts,
-        ImmutableArray<Diagnostic> findings, ILookup<string, Diagnostic> problems)
+    private ImmutableArray<Diagnostic> _findings;
+    private ImmutableArray<Diagnostic> _problems;
+    private SourceLayout? _layout;
+    private ThisStyle? _thisStyle;
+
+    private AnalyzedDocument(Document document, SourceText text, SyntaxNode root, SemanticModel model, MemoryContracts contracts)
     {
         Document = document;
         Text = text;
@@ -29,8 +35,6 @@ internal sealed class AnalyzedDocument
         Model = model;
         Contracts = contracts;
         Shapes = new TypeShapes(contracts);
-        Findings = findings;
-        Problems = problems;
     }
 
     public Document Document { get; }
@@ -45,27 +49,16 @@ internal sealed class AnalyzedDocument
 
     public TypeShapes Shapes { get; }
 
-    /// <summary>What the rules find, as the project configures them; without what the source suppresses.</summary>
-    public ImmutableArray<Diagnostic> Findings { get; }
+    public SourceLayout Layout => _layout ??= new SourceLayout(Text);
 
-    /// <summary>The compiler's warnings and errors, by id.</summary>
-    public ILookup<string, Diagnostic> Problems { get; }
+    public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
 
-    /// <summary>Analyses a document; null where nothing is marked, or where it is no C#.</summary>
-    public static async Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken)
-    {
-        var text = await document.GetTextAsync(cancellationToken).ConfigureAwait(false);
-        var root = await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false);
-        var model = await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
-        if (root is null || model is null)
-            return null;
-        var options = document.Project.AnalyzerOptions;
-        if (SharedAnalysis.Of(model.Compilation, options.AdditionalFiles).Contracts(cancellationToken) is not { } contracts)
-            return null;
+    /// <summary>Opens a document; null where nothing is marked, or where it is no C#.</summary>
+    public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, null, cancellationToken);
 
-        var findings = await FindingsAsync(model, options, cancellationToken).ConfigureAwait(false);
-        return new AnalyzedDocument(document, text, root, model, contracts, findings, ProblemsOf(model, cancellationToken));
-    }
+    /// <summary>This document in a changed solution. It can be checked even if the edit removed the last attribute.</summary>
+    public async Task<AnalyzedDocument> EditedAsync(Solution solution, CancellationToken cancellationToken) =>
+        (await OfAsync(solution.GetDocument(Document.Id)!, Contracts, cancellationToken).ConfigureAwait(false))!;
 
     /// <summary>The file that another tree of the compilation is, to be edited besides: nothing was looked for in it. Null where it is no file of the project.</summary>
     public AnalyzedDocument? Beside(SyntaxTree tree)
@@ -73,15 +66,45 @@ internal sealed class AnalyzedDocument
         if (tree == Root.SyntaxTree)
             return this;
         return Document.Project.GetDocument(tree) is { } other and not SourceGeneratedDocument
-            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), Model.Compilation.GetSemanticModel(tree), Contracts, [], Enumerable.Empty<Diagnostic>().ToLookup(static problem => problem.Id))
+            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), Model.Compilation.GetSemanticModel(tree), Contracts)
             : null;
     }
 
-    /// <summary>What the rules find in a whole project, in files that an edit elsewhere may have touched too.</summary>
-    public static async Task<ImmutableArray<Diagnostic>> FindingsAsync(Project project, CancellationToken cancellationToken) =>
-        await project.GetCompilationAsync(cancellationToken).ConfigureAwait(false) is { } compilation
-            ? await compilation.WithAnalyzers(Rules, project.AnalyzerOptions).GetAnalyzerDiagnosticsAsync(cancellationToken).ConfigureAwait(false)
-            : [];
+    /// <summary>The member or local function at a position, or else the root.</summary>
+    public SyntaxNode MemberAt(int position) => Root.FindToken(position).Parent!.AncestorsAndSelf().FirstOrDefault(static node =>
+        node is MemberDeclarationSyntax and not BaseTypeDeclarationSyntax and not BaseNamespaceDeclarationSyntax and not GlobalStatementSyntax
+            or LocalFunctionStatementSyntax) ?? Root;
+
+    /// <summary>What the rules find, as the project configures them; without what the source suppresses.</summary>
+    public async Task<ImmutableArray<Diagnostic>> FindingsAsync(CancellationToken cancellationToken)
+    {
+        if (_findings.IsDefault)
+        {
+            var findings = await FindingsAsync(Model, Document.Project.AnalyzerOptions, cancellationToken).ConfigureAwait(false);
+            _findings = [.. findings.OrderBy(static finding => finding.Location.SourceSpan.Start)];
+        }
+
+        return _findings;
+    }
+
+    /// <summary>The compiler's warnings and errors.</summary>
+    public ImmutableArray<Diagnostic> Problems(CancellationToken cancellationToken)
+    {
+        if (_problems.IsDefault)
+            _problems = [.. Model.GetDiagnostics(cancellationToken: cancellationToken).Where(static problem => problem.Severity >= DiagnosticSeverity.Warning && !problem.IsSuppressed)];
+        return _problems;
+    }
+
+    private static async Task<AnalyzedDocument?> OfAsync(Document document, MemoryContracts? fallback, CancellationToken cancellationToken)
+    {
+        var text = await document.GetTextAsync(cancellationToken).ConfigureAwait(false);
+        var root = await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false);
+        var model = await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
+        if (root is null || model is null)
+            return null;
+        var contracts = SharedAnalysis.Of(model.Compilation, document.Project.AnalyzerOptions.AdditionalFiles).Contracts(cancellationToken) ?? fallback;
+        return contracts is null ? null : new AnalyzedDocument(document, text, root, model, contracts);
+    }
 
     private static async Task<ImmutableArray<Diagnostic>> FindingsAsync(SemanticModel model, AnalyzerOptions options, CancellationToken cancellationToken)
     {
@@ -93,10 +116,4 @@ internal sealed class AnalyzedDocument
         var all = await analysis.GetAnalyzerDiagnosticsAsync(cancellationToken).ConfigureAwait(false);
         return all.RemoveAll(finding => finding.Location.SourceTree != model.SyntaxTree);
     }
-
-    /// <summary>The compiler's warnings and errors of a file, by id.</summary>
-    public static ILookup<string, Diagnostic> ProblemsOf(SemanticModel model, CancellationToken cancellationToken) =>
-        model.GetDiagnostics(cancellationToken: cancellationToken)
-            .Where(static problem => problem.Severity >= DiagnosticSeverity.Warning && !problem.IsSuppressed)
-            .ToLookup(static problem => problem.Id);
 }

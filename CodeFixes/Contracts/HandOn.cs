@@ -10,8 +10,10 @@ namespace MemTrace.CodeFixes.Contracts;
 /// <summary>Edits that mark a member (or its <c>out</c> parameter) as one that hands out copies.</summary>
 internal static class HandOn
 {
-    public const string Title = "Hand the copy on: mark it [TracksMemory]";
     public const string Key = "MemTrace.HandOn";
+
+    public static string Title(Fault fault, SyntaxNode node) => MarkEdits.Title(
+        MemoryAttributeKind.Tracks, [MarkEdits.DeclarationAt(node) is { } declaration ? fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) : null]);
 
     /// <summary>The marks that may tell what the member around a node hands out.</summary>
     public static IEnumerable<SourceEdit> Edits(Fault fault, SyntaxNode node)

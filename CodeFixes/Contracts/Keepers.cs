@@ -10,15 +10,17 @@ namespace MemTrace.CodeFixes.Contracts;
 /// <summary>Fields and properties that a copy is stored in, itself or inside of a collection, and that do not own it yet.</summary>
 internal sealed class Keepers
 {
-    public const string Title = "Let the field own the copy: mark it [OwnsMemory]";
     public const string Key = "MemTrace.Own";
 
     private readonly Fault _fault;
+    private readonly ISymbol[] _symbols;
     private readonly SyntaxNode[] _declarations;
 
     private Keepers(Fault fault, ISymbol[] symbols)
     {
         _fault = fault;
+        _symbols = symbols;
+        Title = MarkEdits.Title(MemoryAttributeKind.Owns, symbols);
         Exist = symbols.Length != 0;
         _declarations =
         [
@@ -30,8 +32,23 @@ internal sealed class Keepers
         ];
     }
 
+    public string Title { get; }
+
     /// <summary>The copy is kept beyond the end of the member: what releases it there would release it too early.</summary>
     public bool Exist { get; }
+
+    /// <summary>Whether another member uses the field and may report what it holds: itself, by a helper, or through a new owner.</summary>
+    public bool MayBeReported => OtherUsers.SelectMany(static member => member.DescendantNodes().OfType<InvocationExpressionSyntax>()).Any(call =>
+        _fault.Source.Model.GetSymbolInfo(call, _fault.CancellationToken).Symbol is IMethodSymbol method && _fault.Source.Contracts.For(method.ReducedFrom ?? method) is var contract
+        && (contract.Reports || method.DeclaredAccessibility == Accessibility.Private || method.Parameters.Any(parameter => contract.Parameter(parameter.Ordinal).Owns is not null)));
+
+    /// <summary>The members that name the field, other than the one that stores the copy.</summary>
+    public IEnumerable<SyntaxNode> OtherUsers => _declarations
+        .SelectMany(static declaration => declaration.Parent!.DescendantNodes().OfType<IdentifierNameSyntax>())
+        .Where(name => _symbols.Any(symbol => symbol.Name == name.Identifier.ValueText))
+        .Select(Bodies.Member)
+        .Where(member => member != Bodies.Member(_fault.Acquisition))
+        .Distinct();
 
     public static Keepers Of(Fault fault)
     {

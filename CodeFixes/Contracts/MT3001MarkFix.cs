@@ -11,6 +11,6 @@ public sealed class MT3001MarkFix() : MemTraceFix("MT3001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal(HandOn.Title, HandOn.Key, HandOn.Edits(fault, fault.Node), FixReach.Member);
+        yield return new FixProposal(HandOn.Title(fault, fault.Node), HandOn.Key, HandOn.Edits(fault, fault.Node), FixReach.Member);
     }
 }

@@ -15,8 +15,12 @@ public sealed class MT3002RepeatAttributeFix() : MemTraceFix("MT3002")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal("Repeat the attribute", "MemTrace.MT3002.Repeat", Edits(fault), FixReach.Member);
+        yield return new FixProposal(Title(fault), "MemTrace.MT3002.Repeat", Edits(fault), FixReach.Member);
     }
+
+    private static string Title(Fault fault) => fault.Diagnostic.Properties.TryGetValue(ContractProperties.Repeat, out var repeat) && !string.IsNullOrEmpty(repeat)
+        ? "Use the attributes of the base member"
+        : "Add the attributes to the base member";
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)
     {

@@ -13,7 +13,7 @@ public sealed class MT3003RemoveAttributeFix() : MemTraceFix("MT3003")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal("Remove the attribute", "MemTrace.MT3003.Remove", Edits(fault), FixReach.Member);
+        yield return new FixProposal($"Remove [{fault.Node.FirstAncestorOrSelf<AttributeSyntax>()?.Name}]", "MemTrace.MT3003.Remove", Edits(fault), FixReach.Member);
     }
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)

@@ -14,7 +14,7 @@ public sealed class MT3005MarkParameterFix() : MemTraceFix("MT3005")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal("Mark the parameter [ReportsMemory]", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member);
+        yield return new FixProposal($"Add [ReportsMemory] to '{fault.Node.FirstAncestorOrSelf<ParameterSyntax>()?.Identifier.ValueText}'", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member);
     }
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)

@@ -20,13 +20,17 @@ internal static class MarkEdits
     {
         var here = edit.At(declaration);
         var source = here.Source;
-        var layout = new SourceLayout(source.Text);
+        var layout = source.Layout;
         var start = AnchorOf(declaration).SpanStart;
         var isOnLine = declaration is ParameterSyntax or AnonymousFunctionExpressionSyntax || !layout.IsFirstOnLine(start);
         here.Insert(start, "[" + attribute + "]" + (isOnLine ? " " : layout.EndOfLine + layout.IndentAt(start)));
         here.Import(source, start, attribute.Substring(0, attribute.IndexOf('(') is var end and >= 0 ? end : attribute.Length));
         return edit;
     }
+
+    /// <summary>The title of an action that adds an attribute to declarations.</summary>
+    public static string Title(MemoryAttributeKind kind, IEnumerable<ISymbol?> symbols) =>
+        "Add [" + MemoryAttributeNames.ShortName(kind) + "] to " + string.Join(", ", symbols.Select(static symbol => symbol is { Name.Length: > 0 } ? "'" + symbol.Name + "'" : "the lambda"));
 
     /// <summary>The attribute lists of a declaration.</summary>
     public static SyntaxList<AttributeListSyntax> ListsOf(SyntaxNode declaration) => declaration switch
@@ -57,7 +61,7 @@ internal static class MarkEdits
         }
 
         // What stands in front of the list, a comment, is the declaration's.
-        return edit.Replace(Microsoft.CodeAnalysis.Text.TextSpan.FromBounds(list.SpanStart, list.GetLastToken().GetNextToken().SpanStart), string.Empty);
+        return edit.DropComments(list).Replace(Microsoft.CodeAnalysis.Text.TextSpan.FromBounds(list.SpanStart, list.GetLastToken().GetNextToken().SpanStart), string.Empty);
     }
 
     /// <summary>Adds <c>using MemTrace;</c> where the attribute cannot be named without it.</summary>
@@ -65,7 +69,7 @@ internal static class MarkEdits
     {
         if (!source.Model.LookupNamespacesAndTypes(position, name: name + MemoryAttributeNames.Suffix).IsEmpty || source.Root is not CompilationUnitSyntax unit)
             return edit;
-        var layout = new SourceLayout(source.Text);
+        var layout = source.Layout;
         var directive = "using " + MemoryAttributeNames.Namespace + ";" + layout.EndOfLine;
         var next = unit.Usings.FirstOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None) && other.GlobalKeyword.IsKind(SyntaxKind.None)
             && other.Name?.ToString() is { } text && text != "System" && !text.StartsWith("System.", StringComparison.Ordinal)

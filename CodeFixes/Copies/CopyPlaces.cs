@@ -107,7 +107,7 @@ internal sealed class CopyPlaces(Fault fault)
         {
             case LocalDeclarationStatementSyntax declaration:
                 var canBeUsing = declaration.UsingKeyword.IsKind(SyntaxKind.None) && declaration.Declaration.Variables.Count == 1
-                    && declaration.Parent is BlockSyntax or GlobalStatementSyntax;
+                    && declaration.Parent is BlockSyntax or GlobalStatementSyntax && LocalUses.IsReadOnly(fault, local.Name);
                 return
                 [
                     Bound(
@@ -325,7 +325,10 @@ internal sealed class CopyPlaces(Fault fault)
     /// <summary>A name for a value; whether it may be null, the value tells better than the type of a local does.</summary>
     private CopyPlace Bound(
         string name, ISymbol? symbol, ITypeSymbol type, ExpressionSyntax value, int position, Func<NewStatement[], SourceEdit> write, Func<NewStatement[], SourceEdit>? writeUsing = null) =>
-        new(name, symbol, type, position, MayBeNull(value), write, writeUsing);
+        new(name, symbol, type, position, MayBeNull(value), write, IsDisposable(type) ? writeUsing : null);
+
+    private static bool IsDisposable(ITypeSymbol type) =>
+        type.IsRefLikeType || type is ITypeParameterSymbol || type.AllInterfaces.Append(type).Any(static candidate => candidate.SpecialType == SpecialType.System_IDisposable);
 
     private bool MayBeNull(ExpressionSyntax value)
     {

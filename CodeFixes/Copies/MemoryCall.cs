@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Copies;
 
@@ -21,8 +22,16 @@ internal sealed record MemoryCall(InvocationExpressionSyntax Node, IMethodSymbol
         _ => null,
     };
 
+    /// <summary>The code whose comments describe the call.</summary>
+    public SyntaxNode Host => (SyntaxNode?)Statement ?? Node;
+
     /// <summary>The copy is reported, or released, under the name that it has at a place.</summary>
     public bool IsOf(CopyPlace place) => (Argument?.Expression ?? Receiver)?.ToString().TrimEnd('!') == place.Name;
+
+    /// <summary>The name of the trace: the receiver, or else the method. It is empty for a copy that reports itself.</summary>
+    public string Trace => Argument is null ? string.Empty
+        : (Receiver ?? (Node.Parent as ConditionalAccessExpressionSyntax)?.Expression) is { } receiver and not ThisExpressionSyntax ? TraceChoice.NameOf(receiver.ToString())
+        : Method.Name;
 
     /// <summary>What it is called on; null for a member of the type itself.</summary>
     public ExpressionSyntax? Receiver => (Node.Expression as MemberAccessExpressionSyntax)?.Expression;

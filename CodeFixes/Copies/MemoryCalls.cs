@@ -25,7 +25,7 @@ internal sealed class MemoryCalls
         var releases = ImmutableArray.CreateBuilder<MemoryCall>();
         foreach (var call in _member.DescendantNodes().OfType<InvocationExpressionSyntax>())
         {
-            if (fault.Source.Model.GetOperation(call, fault.CancellationToken) is IInvocationOperation operation && Mentions(Whole(call)))
+            if (fault.Source.Model.GetOperation(call, fault.CancellationToken) is IInvocationOperation operation && (Mentions(Whole(call)) || call.ArgumentList.Arguments.Any(IsWrongAmount)))
                 Sort(call, operation, reports, releases);
         }
 
@@ -39,12 +39,19 @@ internal sealed class MemoryCalls
     /// <summary>In the order of the text.</summary>
     public ImmutableArray<MemoryCall> Releases { get; }
 
+    /// <summary>The traces that the copy is reported to.</summary>
+    public IReadOnlyList<string> Traces => [.. Reports.Select(static report => report.Trace).Distinct()];
+
     private SemanticModel Model => _fault.Source.Model;
 
     /// <summary>Whether the copy, or something computed from it, is named in the node.</summary>
     public bool Mentions(SyntaxNode node) => node.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name =>
         _names.Any(known => known.Name == name.Identifier.ValueText)
         && Model.GetSymbolInfo(name, _fault.CancellationToken).Symbol is { } symbol && _names.Contains(symbol));
+
+    /// <summary>Whether an argument is the number that the finding points at. An estimate does not mention the copy.</summary>
+    private bool IsWrongAmount(ArgumentSyntax argument) =>
+        _fault.Diagnostic.Id == "MT1005" && _fault.Node != _fault.Acquisition && argument.Expression.IsEquivalentTo(_fault.Node, topLevel: false);
 
     /// <summary>Of <c>copy?.Dispose()</c> the call is only the half behind the question mark.</summary>
     private static SyntaxNode Whole(InvocationExpressionSyntax call) => call.Parent is ConditionalAccessExpressionSyntax access && access.WhenNotNull == call ? access : call;
@@ -61,10 +68,10 @@ internal sealed class MemoryCalls
         foreach (var argument in operation.Arguments)
         {
             // Of `copy!` the operation is the copy.
-            if (argument.Parameter is not { } parameter || argument.Syntax.FirstAncestorOrSelf<ArgumentSyntax>() is not { } syntax || !call.Span.Contains(syntax.Span) || !Mentions(syntax))
+            if (argument.Parameter is not { } parameter || argument.Syntax.FirstAncestorOrSelf<ArgumentSyntax>() is not { } syntax || !call.Span.Contains(syntax.Span) || !(Mentions(syntax) || IsWrongAmount(syntax)))
                 continue;
             var part = contract.Parameter(parameter.Ordinal);
-            if (part.Reports is { } reported)
+            if (part.Reports is { } reported && (syntax.Expression == _fault.Node || Mentions(syntax)))
                 reports.Add(new MemoryCall(call, target, syntax, reported.Portion, NumericTypes.IsNumeric(parameter.Type)));
             if (part.Releases)
                 releases.Add(new MemoryCall(call, target, syntax, MemoryPortion.All, NumericTypes.IsNumeric(parameter.Type)));

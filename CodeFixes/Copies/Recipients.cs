@@ -11,7 +11,12 @@ internal static class Recipients
     private const int MaximumDepth = 3;
 
     /// <summary>The finding as each of them sees it, the nearest first.</summary>
-    public static IEnumerable<Fault> Of(Fault fault) => Of(fault, []);
+    public static IEnumerable<Fault> Of(Fault fault)
+    {
+        // Each enumeration needs a set of its own.
+        foreach (var recipient in Of(fault, []))
+            yield return recipient;
+    }
 
     private static IEnumerable<Fault> Of(Fault fault, HashSet<SyntaxNode> seen)
     {

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Editing;
@@ -19,8 +17,8 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
     /// <summary>A statement that stood elsewhere, with what its author said of it.</summary>
     public static NewStatement Moved(StatementSyntax statement)
     {
-        var comments = statement.GetLeadingTrivia().Where(static part => part.IsKind(SyntaxKind.SingleLineCommentTrivia)).Select(static part => part.ToString());
-        var remark = statement.GetTrailingTrivia().FirstOrDefault(static part => part.IsKind(SyntaxKind.SingleLineCommentTrivia));
+        var comments = Editing.Comments.Above(statement).Select(static part => part.ToString());
+        var remark = statement.GetTrailingTrivia().FirstOrDefault(Editing.Comments.IsComment);
         return new NewStatement(statement.ToString(), default, [.. comments], remark.ToString());
     }
 

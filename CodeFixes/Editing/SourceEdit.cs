@@ -13,9 +13,12 @@ namespace MemTrace.CodeFixes.Editing;
 /// </summary>
 internal sealed class SourceEdit(AnalyzedDocument source)
 {
+    private const string EmptyBlock = "{ }";
+
     private readonly List<TextChange> _changes = [];
     private readonly HashSet<StatementSyntax> _removed = [];
-    private readonly SourceLayout _layout = new(source.Text);
+    private readonly SourceLayout _layout = source.Layout;
+    private readonly List<TextSpan> _outdated = [];
     private readonly List<SourceEdit> _others = [];
 
     /// <summary>The file.</summary>
@@ -23,6 +26,9 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
     /// <summary>The edits of other files.</summary>
     public IReadOnlyList<SourceEdit> Others => _others;
+
+    /// <summary>Whether a missing release of the copy counts against the edit even if it was missing before.</summary>
+    public bool MustNotLeak { get; set; }
 
     /// <summary>In the order of the text; empty where two of them overlap: such an edit cannot be made.</summary>
     public ImmutableArray<TextChange> Changes
@@ -51,6 +57,10 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         }
     }
 
+    /// <summary>Whether the edit changes something, leaves no empty body, and loses no comment other than those of the code that it removes or rewrites.</summary>
+    public bool IsPossible => (!Changes.IsEmpty || (_changes.Count == 0 && _others.Count != 0)) && !_changes.Exists(LosesComment) && !_removed.Any(NegatesCommentedTest)
+        && !Removals().Any(static removal => removal.NewText == EmptyBlock);
+
     /// <summary>The edit for the file that a node stands in.</summary>
     public SourceEdit At(SyntaxNode node)
     {
@@ -71,6 +81,21 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     public SourceEdit Replace(TextSpan span, string text)
     {
         _changes.Add(new TextChange(span, text));
+        return this;
+    }
+
+    /// <summary>Removes the comments of code whose meaning the edit changes. They describe what the code did before.</summary>
+    public SourceEdit DropComments(SyntaxNode code)
+    {
+        _outdated.Add(code.FullSpan);
+        if (code is not StatementSyntax)
+            return this;
+        foreach (var span in new[] { TextSpan.FromBounds(Comments.Start(code), code.SpanStart), TextSpan.FromBounds(code.Span.End, Comments.End(code)) })
+        {
+            if (!span.IsEmpty)
+                Replace(span, string.Empty);
+        }
+
         return this;
     }
 
@@ -98,7 +123,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
             return Wrap(anchor, statements, []);
         var indent = _layout.IndentAt(anchor.SpanStart);
         return _layout.IsFirstOnLine(anchor.SpanStart)
-            ? Insert(anchor.SpanStart, Lines(statements, indent).Substring(indent.Length) + (statements[^1].IsBraced(_layout) ? _layout.EndOfLine : string.Empty) + indent)
+            ? Insert(Comments.Start(anchor), Lines(statements, indent).Substring(indent.Length) + (statements[^1].IsBraced(_layout) ? _layout.EndOfLine : string.Empty) + indent)
             : Insert(anchor.SpanStart, string.Concat(statements.Select(static statement => statement.OnOneLine() + " ")));
     }
 
@@ -128,14 +153,21 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         if (isOnLine)
             return Insert(test.Span.End, " " + head + " { " + string.Join(" ", body.Select(static statement => statement.OnOneLine())) + " }");
         if (test.Statement is not BlockSyntax && body is [{ Body.IsDefault: true }])
-            return Insert(test.Span.End, _layout.EndOfLine + indent + head + _layout.EndOfLine + Lines(body, indent + _layout.Unit).TrimEnd('\r', '\n'));
-        var start = test.Statement is BlockSyntax && _layout.OpensBehindHead ? " " : _layout.EndOfLine + indent;
-        return Insert(test.Span.End, start + head + _layout.Open(indent) + Lines(body, indent + _layout.Unit) + indent + "}");
+            return Insert(Comments.End(test), _layout.EndOfLine + indent + head + _layout.EndOfLine + Lines(body, indent + _layout.Unit).TrimEnd('\r', '\n'));
+        var start = test.Statement is BlockSyntax && _layout.OpensBehindHead && Comments.End(test) == test.Span.End ? " " : _layout.EndOfLine + indent;
+        return Insert(Comments.End(test), start + head + _layout.Open(indent) + Lines(body, indent + _layout.Unit) + indent + "}");
     }
 
     /// <summary>Replaces one statement by others.</summary>
     public SourceEdit ReplaceStatement(StatementSyntax old, params NewStatement[] statements)
     {
+        // The comment at the end of the line goes with the first statement, which does what the old one did.
+        if (statements is [{ Body.IsDefault: true } first, _, ..] && NewStatement.Moved(old).Remark is { Length: > 0 } remark && _layout.IsFirstOnLine(old.SpanStart) && !_outdated.Contains(old.FullSpan))
+        {
+            statements = [first with { Remark = remark }, .. statements.Skip(1)];
+            Replace(TextSpan.FromBounds(old.Span.End, Comments.End(old)), string.Empty);
+        }
+
         // An `if` that stands alone would take the `else` of the one around it.
         if (!IsInList(old) && (statements.Length > 1 || !statements[0].Body.IsDefault))
             return Wrap(old, statements, [], keepsAnchor: false);
@@ -167,9 +199,8 @@ internal sealed class SourceEdit(AnalyzedDocument source)
             return Insert(last.Span.End, " } finally { " + string.Join(" ", inFinally.Select(static statement => statement.OnOneLine())) + " }");
         }
 
-        // Comments and blank lines above the first statement stay above the try.
-        Insert(first.SpanStart, "try" + _layout.Open(indent) + indent + _layout.Unit);
-        IndentBehindFirstLine(first.SpanStart, last.Span.End);
+        Insert(Comments.Start(first), "try" + _layout.Open(indent) + indent + _layout.Unit);
+        IndentBehindFirstLine(Comments.Start(first), last.Span.End);
 
         var next = _layout.OpensBehindHead ? "} finally" : "}" + end + indent + "finally";
         return Insert(last.FullSpan.End, (SourceLayout.EndsLine(last.GetTrailingTrivia()) ? string.Empty : end) + indent + next + _layout.Open(indent) + Lines(inFinally, indent + _layout.Unit) + indent + "}" + end);
@@ -200,6 +231,14 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
     private static bool IsInList(StatementSyntax statement) => statement.Parent is BlockSyntax or SwitchSectionSyntax or GlobalStatementSyntax;
 
+    private bool LosesComment(TextChange change) => !change.Span.IsEmpty && source.Root.DescendantTrivia(change.Span).Any(trivia =>
+        Comments.IsComment(trivia) && change.Span.Contains(trivia.Span) && !_outdated.Exists(span => span.Contains(trivia.Span))
+        && !_changes.Exists(other => other.NewText!.Contains(trivia.ToString())));
+
+    /// <summary>Removing the first branch of an <c>if</c> negates its condition. A comment above it may describe either branch.</summary>
+    private bool NegatesCommentedTest(StatementSyntax removed) =>
+        Emptied(removed).Parent is IfStatementSyntax { Else: not null } test && !_removed.Contains(test) && Comments.Above(test).Count != 0;
+
     /// <summary>The inner ones of what is removed go with the outer ones; a branch that nothing is left of goes with them.</summary>
     private IEnumerable<TextChange> Removals()
     {
@@ -227,7 +266,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         }
 
         if (!IsInList(statement))
-            return new TextChange(statement.Span, "{ }");
+            return new TextChange(statement.Span, EmptyBlock);
         SyntaxNode host = statement.Parent is GlobalStatementSyntax global ? global : statement;
         var end = host.FullSpan.End;
         if (!_layout.IsFirstOnLine(host.SpanStart))
@@ -235,8 +274,9 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         // A directive belongs to the lines around it, not to the statement.
         if (host.DescendantTrivia().Any(part => part.IsDirective && part.SpanStart > host.SpanStart))
             return new TextChange(host.Span, string.Empty);
-        if (host.GetLeadingTrivia().Any(static part => part.IsDirective))
-            return new TextChange(TextSpan.FromBounds(source.Text.Lines.GetLineFromPosition(host.SpanStart).Start, end), string.Empty);
+        // So does a comment that a blank line sets apart.
+        if (host.GetLeadingTrivia().Any(part => part.IsDirective || (Comments.IsComment(part) && part.SpanStart < Comments.Start(host))))
+            return new TextChange(TextSpan.FromBounds(source.Text.Lines.GetLineFromPosition(Comments.Start(host)).Start, end), string.Empty);
 
         var siblings = Siblings(statement);
         var index = siblings.IndexOf(statement);
@@ -316,10 +356,11 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         var start = alone.GetFirstToken().GetPreviousToken().Span.End;
         var isOnOwnLine = _layout.IsFirstOnLine(alone.SpanStart);
         var kept = isOnOwnLine ? source.Text.ToString(TextSpan.FromBounds(alone.FullSpan.Start, alone.SpanStart)) : inner;
-        var opening = _layout.Open(outer) + Lines(before, inner) + (keepsAnchor ? kept : string.Empty);
+        var content = keepsAnchor ? Lines(before, inner) + kept : kept.TrimEnd(' ', '\t') + Lines(before, inner);
+        var opening = _layout.Open(outer) + content;
         // What stood between the head and the statement on the head's line, a comment, stays there.
         if (isOnOwnLine && source.Text.ToString(TextSpan.FromBounds(start, alone.FullSpan.Start)).TrimEnd() is { Length: > 0 } comment)
-            opening = comment + end + outer + "{" + end + Lines(before, inner) + (keepsAnchor ? kept : string.Empty);
+            opening = comment + end + outer + "{" + end + content;
         Replace(TextSpan.FromBounds(start, keepsAnchor ? alone.SpanStart : alone.Span.End), keepsAnchor ? opening : opening.TrimEnd('\r', '\n'));
         // The lines of an `else if` stand as far out as its head.
         if (keepsAnchor && !isOnOwnLine)
@@ -328,6 +369,6 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         // An `else` goes on on the line after.
         if (!SourceLayout.EndsLine(alone.GetTrailingTrivia()) && alone.GetLastToken().GetNextToken().IsKind(SyntaxKind.ElseKeyword))
             closing += end + outer;
-        return Insert(alone.Span.End, closing);
+        return Insert(Comments.End(alone), closing);
     }
 }

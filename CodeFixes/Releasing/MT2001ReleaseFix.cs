@@ -19,46 +19,63 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
         // What is kept is released later, by whoever keeps it.
         if (Keepers.Of(fault) is { Exist: true } keepers)
         {
-            yield return new FixProposal(Keepers.Title, Keepers.Key, keepers.Marked(MemoryPortion.None));
+            if (keepers.OtherUsers.Any())
+                yield return new FixProposal(keepers.Title, Keepers.Key, keepers.Marked(MemoryPortion.None));
             yield break;
         }
 
-        yield return new FixProposal("Report the copy itself", "MemTrace.MT2001.Copy", new[] { WholeReport.ByCopy(fault, new SourceEdit(fault.Source)) }.OfType<SourceEdit>());
-        yield return new FixProposal("Release what is lost", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
-        yield return new FixProposal("Release with 'using'", "MemTrace.MT2001.Using", Usings(fault));
-        yield return new FixProposal("Release in 'finally'", "MemTrace.MT2001.Finally", Finallies(fault));
-        yield return new FixProposal("Release on the missing path", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
+        yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
+        yield return new FixProposal("Release the copy before it is replaced or removed", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
+        yield return new FixProposal($"Release {fault.CopyName} with 'using'", "MemTrace.MT2001.Using", Usings(fault));
+        yield return new FixProposal($"Release {fault.CopyName} in a 'finally' block", "MemTrace.MT2001.Finally", Finallies(fault));
+        yield return new FixProposal($"Release {fault.CopyName} on the path that misses it", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
     }
 
     private static IEnumerable<SourceEdit> Usings(Fault fault)
     {
         var releases = Releases(fault);
+        if (releases.Any(release => EarlyRelease.Is(fault, release)))
+            yield break;
         foreach (var place in CopyPlaces.Of(fault).Where(static place => place.WriteUsing is not null))
         {
-            yield return DeadCode.Remove(place.WriteUsing!([]), fault.Source, Bodies.Member(fault.Acquisition), releases, [], fault.CancellationToken);
+            foreach (var edit in WholeReport.ByCopy(fault, Using))
+                yield return edit;
+            yield return Using();
             if (releases.Length > 0)
-                yield return place.WriteUsing([]);
-            if (WholeReport.ByCopy(fault, place.WriteUsing([])) is { } byCopy)
-                yield return byCopy;
+                yield return place.WriteUsing!([]);
+
+            SourceEdit Using() => DeadCode.Remove(place.WriteUsing!([]), fault.Source, Bodies.Member(fault.Acquisition), releases, [], fault.CancellationToken);
         }
     }
 
     private static IEnumerable<SourceEdit> Finallies(Fault fault)
     {
         var releases = Releases(fault);
-        foreach (var place in CopyPlaces.Of(fault).Where(static place => place.Symbol is ILocalSymbol or IParameterSymbol))
+        var early = releases.Where(release => EarlyRelease.Is(fault, release)).ToArray();
+        foreach (var place in CopyPlaces.Of(fault).Where(place => place.Symbol is ILocalSymbol or IParameterSymbol && LocalUses.IsReadOnly(fault, place.Symbol.Name)))
         {
             if (Rest(fault, place) is not { Length: > 0 } rest)
                 continue;
-            foreach (var way in ReleaseWriter.Ways(fault, place).Take(3))
+            if (early.Length != 0)
             {
-                yield return InFinally(way);
-                if (WholeReport.ByCopy(fault, InFinally(way)) is { } byCopy)
-                    yield return byCopy;
+                if (early is [var last] && last == releases[^1] && EarlyRelease.InFinally(WithoutReleases(), rest, last) is { } edit)
+                    yield return edit;
+                continue;
             }
 
-            SourceEdit InFinally(NewStatement[] way) => releases.Aggregate(new SourceEdit(fault.Source), static (edit, release) => edit.Remove(release)).WrapInTry(rest, way);
+            foreach (var way in ReleaseWriter.Ways(fault, place).Take(3))
+            {
+                foreach (var edit in WholeReport.ByCopy(fault, InFinally))
+                    yield return edit;
+                yield return InFinally();
+
+                // The last release moves with its comments.
+                SourceEdit InFinally() => WithoutReleases().WrapInTry(
+                    rest, releases is [.., var moved] && way is [{ Body.IsDefault: true } line] ? [NewStatement.Moved(moved) with { Head = line.Head }] : way);
+            }
         }
+
+        SourceEdit WithoutReleases() => releases.Aggregate(new SourceEdit(fault.Source), static (edit, release) => edit.Remove(release));
     }
 
     /// <summary>The statements after the copy was made, to the end of what surrounds them; those that only end a switch section stay out.</summary>

@@ -34,6 +34,7 @@ internal static class MissingPath
         // The other paths' way is the best one: the nearest of them.
         var same = fault.Calls.Reports
             .Where(report => !report.IsAmount && report.Portion == fault.Portion && report.Statement is not null && report.Argument?.Expression.ToString() == place.Name)
+            .Where(report => report.Trace == fault.Traces.Choose(fault.Calls.Traces))
             .OrderBy(report => Math.Abs(report.Node.SpanStart - place.Position))
             .SelectMany(report => NullGuard.Ways(fault, place, [NewStatement.Line(report.Statement!.ToString())]));
         var all = same.Concat(ReportWriter.Ways(fault, place));
@@ -80,6 +81,9 @@ internal static class MissingPath
 
     private static IEnumerable<(int, Func<NewStatement[], SourceEdit>)> AtExit(Fault fault, SyntaxNode node)
     {
+        // A path that ends after a statement must not release the copy before it: the statement may read entries of the copy.
+        if (fault.Diagnostic.Id == "MT2001" && node.FirstAncestorOrSelf<StatementSyntax>() is ExpressionStatementSyntax final)
+            yield return (final.Span.End, statements => new SourceEdit(fault.Source).InsertAfter(final, statements));
         if (node is BlockSyntax { Statements: [.., var last] })
             yield return (last.Span.End, statements => new SourceEdit(fault.Source).InsertAfter(last, statements));
         else if (node.FirstAncestorOrSelf<StatementSyntax>() is { } statement and not (BlockSyntax or LocalFunctionStatementSyntax))
@@ -115,10 +119,10 @@ internal static class MissingPath
     private static SourceEdit? WithoutTest(Fault fault, IfStatementSyntax test, NewStatement[] statements)
     {
         var inner = test.Statement is BlockSyntax { Statements: [var only] } ? only : test.Statement;
-        if (test.Parent is ElseClauseSyntax || statements is not [{ Body.IsDefault: true } line] || inner.ToString() != line.Head)
+        if (test.Parent is ElseClauseSyntax || statements is not [{ Body.IsDefault: true } line] || inner.ToString() != line.Head || Comments.Exist(inner))
             return null;
         if (Effects.IsPure(test.Condition))
-            return new SourceEdit(fault.Source).ReplaceStatement(test, NewStatement.Moved(inner));
+            return new SourceEdit(fault.Source).DropComments(test).ReplaceStatement(test, NewStatement.Moved(inner));
         // Of `if (TryTake(out var copy) && late)` the call is left.
         return test.Condition is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression } both && both.Left.Span.Contains(fault.Acquisition.Span) && Effects.IsPure(both.Right)
             ? new SourceEdit(fault.Source).Replace(both, both.Left.ToString())

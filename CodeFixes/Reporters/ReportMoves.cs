@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
 
 namespace MemTrace.CodeFixes.Reporters;
 
@@ -16,7 +17,8 @@ internal static class ReportMoves
     {
         var reports = fault.Calls.Reports;
         // Who is called by a delegate does more than report.
-        if (reports.IsEmpty || reports.Any(static report => report.Statement is null || report.Method.MethodKind == MethodKind.DelegateInvoke) || reports.Select(ReceiverOf).Distinct().Count() > 1)
+        if (reports.IsEmpty || reports.Any(static report => report.Statement is null || report.Method.MethodKind == MethodKind.DelegateInvoke) || fault.Calls.Traces.Count > 1
+            || ReportedNumbers.LeaveMember(fault))
             return [];
         return CopyPlaces.Of(fault).SelectMany(place => At(fault, place));
     }
@@ -24,11 +26,14 @@ internal static class ReportMoves
     private static IEnumerable<SourceEdit> At(Fault fault, CopyPlace place)
     {
         var calls = fault.Calls;
-        foreach (var way in Moved(fault, place).Concat(ReportWriter.Ways(fault, place)))
+        foreach (var way in Moved(fault, place).Concat(ReportWriter.Ways(fault, place).Select(way => Described(fault, way))))
         {
-            yield return Without(place.Write(way), calls.Reports);
+            var moved = Without(place.Write(way), calls.Reports);
+            // A copy that replaces its number needs a release of its own.
+            moved.MustNotLeak = calls.Reports.Any(static report => report.IsAmount) && calls.Releases.All(static release => release.IsAmount);
+            yield return moved;
             // A copy that is released where it was reported is released by its end instead.
-            if (fault.HasReleaseHalf && place.WriteUsing is { } write && calls.Releases.All(static release => release.Statement is not null))
+            if (fault.HasReleaseHalf && place.WriteUsing is { } write && calls.Releases.All(release => release.Statement is { } statement && !EarlyRelease.Is(fault, statement)))
                 yield return Without(write(way), calls.Reports.Concat(calls.Releases));
         }
 
@@ -46,5 +51,8 @@ internal static class ReportMoves
     private static NewStatement Sure(NewStatement report, CopyPlace place) =>
         place.MayBeNull ? report with { Head = report.Head.Replace(place.Name + "!", place.Name) } : report;
 
-    private static string? ReceiverOf(MemoryCall report) => report.Argument is null ? null : report.Receiver?.ToString();
+    /// <summary>A report that only moves keeps its comments, even if it now takes the copy instead of its byte count.</summary>
+    private static NewStatement[] Described(Fault fault, NewStatement[] way) => fault.Diagnostic.Id == "MT1006" && fault.Calls.Reports is [var only] && way is [{ Body.IsDefault: true } line]
+        ? [NewStatement.Moved(only.Statement!) with { Head = line.Head }]
+        : way;
 }

@@ -42,8 +42,7 @@ internal static class ReportWriter
     /// <param name="next">What stands behind the report of a copy with that name and type; null where that cannot be written.</param>
     private static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place, Func<string, ITypeSymbol, NewStatement[]?> next)
     {
-        // A trace that is told of this copy elsewhere is the one to tell here.
-        var search = new ReporterSearch(fault.Source, place.Position, fault.Calls.Reports.Select(static report => report.Receiver?.ToString()).OfType<string>(), fault.CancellationToken);
+        var search = new ReporterSearch(fault, place.Position);
         return EachCopy.Ways(fault, place.Name, place.Type, place.Symbol, Reports).SelectMany(way => NullGuard.Ways(fault, place, way));
 
         IEnumerable<NewStatement[]> Reports(string name, ITypeSymbol type, ISymbol? symbol) =>

@@ -2,7 +2,6 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
-using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Copies;
 
 namespace MemTrace.CodeFixes.Reporters;
@@ -12,11 +11,9 @@ namespace MemTrace.CodeFixes.Reporters;
 /// that accepts it; then members of the type itself, what these things hold, the copy's own reporting member, and marked static members.
 /// A member that takes the copy goes before all that take a number.
 /// </summary>
-/// <param name="source">The document.</param>
+/// <param name="fault">The finding.</param>
 /// <param name="position">The place.</param>
-/// <param name="told">What the copy is reported to already: the best reporters.</param>
-/// <param name="cancellationToken">Stops the search.</param>
-internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnumerable<string> told, CancellationToken cancellationToken)
+internal sealed class ReporterSearch(Fault fault, int position)
 {
     private const int ByParameter = 0;
     private const int ByLocal = 1;
@@ -28,11 +25,9 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
     private const int ByStatic = 7;
     private const int ByAmount = 100;
 
-    private readonly SemanticModel _model = source.Model;
-    private readonly ThisStyle _style = new(source.Root);
-    private readonly HashSet<string> _told = new(told.Select(static receiver => receiver + "."), StringComparer.Ordinal);
+    private readonly SemanticModel _model = fault.Source.Model;
 
-    /// <summary>Calls that report that portion of the copy here, the best first.</summary>
+    /// <summary>Calls that report that portion of the copy to the chosen trace, the best first.</summary>
     public IEnumerable<ReportCall> Calls(string copy, ITypeSymbol type, MemoryPortion portion, ISymbol? symbol)
     {
         // Static analysis of nullness would warn about the annotation, not about the place.
@@ -42,8 +37,12 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
             .ThenBy(static reporter => reporter.Rank)
             .ThenBy(static reporter => reporter.Method.ReturnsVoid ? 0 : 1)
             .Where(reporter => (reporter.Portion & portion) == portion)
+            .Where(reporter => !reporter.TakesAmount || Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position).Any())
+            .OrderBy(static reporter => reporter.TakesAmount ? 1 : 0)
             .ToArray();
-        foreach (var reporter in reporters.OrderBy(reporter => IsTold(reporter) ? 0 : 1).ThenBy(static reporter => reporter.TakesAmount ? 1 : 0))
+        // A copy that is reported elsewhere in the member belongs to those traces.
+        var trace = fault.Traces.Choose(fault.Calls.Traces is { Count: > 0 } known ? known : Nearest(reporters));
+        foreach (var reporter in reporters.Where(reporter => reporter.Trace == trace))
         {
             if (!reporter.TakesAmount)
             {
@@ -51,17 +50,27 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
                 continue;
             }
 
-            foreach (var amount in Amounts.Of(copy, plain, portion, _model, source.Contracts, position))
+            foreach (var amount in Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position))
                 yield return reporter.Call(amount);
         }
     }
 
-    /// <summary>The reporting members of a value's type.</summary>
-    public IEnumerable<Reporter> MembersOf(string receiver, ITypeSymbol holder, ITypeSymbol? copy, int rank) =>
-        source.Contracts.MembersInReach(_model, position, holder)
+    /// <summary>The reporting members of a value's type. Those that take a number are left out if another one can take the copy.</summary>
+    public IEnumerable<Reporter> MembersOf(string receiver, ITypeSymbol holder, ITypeSymbol? copy, int rank)
+    {
+        var members = fault.Source.Contracts.MembersInReach(_model, position, holder)
             .OfType<IMethodSymbol>()
             .Where(static method => !method.IsStatic || method.ReducedFrom is not null)
-            .SelectMany(method => As(receiver + ".", method, copy, rank));
+            .SelectMany(method => As(receiver + ".", method, copy, rank))
+            .ToArray();
+        return members.Any(static member => member is { TakesAmount: false, Portion: MemoryPortion.All }) && !ReportedNumbers.MustStay(fault)
+            ? members.Where(static member => !member.TakesAmount)
+            : members;
+    }
+
+    /// <summary>The traces to choose from: every variable, field and property, and whatever is as near as the best reporter.</summary>
+    private static string[] Nearest(Reporter[] reporters) =>
+        [.. reporters.Where(reporter => reporter.Rank % ByAmount <= ByProperty || reporter.Rank == reporters[0].Rank).Select(static reporter => reporter.Trace).Distinct()];
 
     private IEnumerable<Reporter> All(ITypeSymbol copy, string copyText, ISymbol? copySymbol)
     {
@@ -70,7 +79,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
             .Where(symbol => IsNameable(symbol, isStatic) && !SymbolEqualityComparer.Default.Equals(symbol, copySymbol))
             .ToArray();
         var values = new List<(string Text, ITypeSymbol Type, int Rank)>();
-        foreach (var symbol in reachable)
+        foreach (var symbol in fault.Calls.Reports.IsEmpty ? reachable.Except(TraceAliases.Of(fault, reachable), SymbolEqualityComparer.Default) : reachable)
         {
             var (type, rank) = symbol switch
             {
@@ -81,7 +90,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
                 _ => (null, 0),
             };
             if (type is not null && !NumericTypes.IsNumeric(type) && type.SpecialType != SpecialType.System_String)
-                values.Add((_style.NameOf(symbol), type, rank));
+                values.Add((fault.Source.ThisStyle.NameOf(symbol), type, rank));
         }
 
         foreach (var (text, type, rank) in values)
@@ -90,7 +99,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
                 yield return reporter;
         }
 
-        var current = _model.GetEnclosingSymbol(position, cancellationToken);
+        var current = _model.GetEnclosingSymbol(position, fault.CancellationToken);
         foreach (var method in reachable.OfType<IMethodSymbol>().Where(method => !SymbolEqualityComparer.Default.Equals(method, current)))
         {
             foreach (var reporter in As(string.Empty, method, copy, ByOwnMember))
@@ -110,8 +119,8 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
         }
 
         foreach (var reporter in MembersOf(copyText, copy, null, ByCopy))
-            yield return reporter;
-        foreach (var method in source.Contracts.Sites.Select(static site => site.Member).OfType<IMethodSymbol>().Where(static method => method.IsStatic && !method.IsExtensionMethod))
+            yield return reporter with { Trace = string.Empty };
+        foreach (var method in fault.Source.Contracts.Sites.Select(static site => site.Member).OfType<IMethodSymbol>().Where(static method => method.IsStatic && !method.IsExtensionMethod))
         {
             var type = method.ContainingType.ToMinimalDisplayString(_model, position);
             if (_model.IsAccessible(position, method) && !SymbolEqualityComparer.Default.Equals(method, current))
@@ -130,7 +139,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
     {
         if (method.MethodKind is not (MethodKind.Ordinary or MethodKind.ReducedExtension or MethodKind.LocalFunction) || !IsQuiet(method.ReturnType))
             yield break;
-        var contract = source.Contracts.For(method.ReducedFrom ?? method);
+        var contract = fault.Source.Contracts.For(method.ReducedFrom ?? method);
         if (copy is null)
         {
             var own = method.ReducedFrom is null ? contract.ReportsReceiver : contract.Parameter(0).Reports;
@@ -150,8 +159,6 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
             yield return new Reporter(receiver, method, reports.Portion, TakesAmount: false, rank);
     }
 
-    private bool IsTold(Reporter reporter) => _told.Contains(reporter.Receiver);
-
     private bool Accepts(ITypeSymbol parameter, ITypeSymbol copy)
     {
         if (parameter is ITypeParameterSymbol)
@@ -167,7 +174,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
     {
         ILocalSymbol { IsConst: true } => false,
         ILocalSymbol local => local.DeclaringSyntaxReferences.Length != 0 && local.DeclaringSyntaxReferences[0].Span.End <= position,
-        IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } constructor } => !isStatic || SymbolEqualityComparer.Default.Equals(constructor, _model.GetEnclosingSymbol(position, cancellationToken)),
+        IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } constructor } => !isStatic || SymbolEqualityComparer.Default.Equals(constructor, _model.GetEnclosingSymbol(position, fault.CancellationToken)),
         IParameterSymbol { RefKind: RefKind.Out } => false,
         IFieldSymbol or IPropertySymbol or IMethodSymbol => symbol.IsStatic || !isStatic || symbol is IMethodSymbol { MethodKind: MethodKind.LocalFunction },
         _ => symbol is IParameterSymbol,
@@ -175,7 +182,7 @@ internal sealed class ReporterSearch(AnalyzedDocument source, int position, IEnu
 
     private bool IsStaticHere()
     {
-        for (var symbol = _model.GetEnclosingSymbol(position, cancellationToken); symbol is not null and not INamedTypeSymbol; symbol = symbol.ContainingSymbol)
+        for (var symbol = _model.GetEnclosingSymbol(position, fault.CancellationToken); symbol is not null and not INamedTypeSymbol; symbol = symbol.ContainingSymbol)
         {
             if (symbol.IsStatic)
                 return true;

@@ -28,7 +28,7 @@ internal static class TestedReports
             if (taken is null)
                 yield return new SourceEdit(fault.Source).Remove(test);
             else if (Contents(taken) is { } statements)
-                yield return new SourceEdit(fault.Source).ReplaceStatement(test, statements);
+                yield return new SourceEdit(fault.Source).DropComments(test).ReplaceStatement(test, statements);
         }
     }
 

@@ -11,6 +11,8 @@ internal sealed class ThisStyle(SyntaxNode root)
         root.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Where(static access => access.Expression is ThisExpressionSyntax).Select(static access => access.Name.Identifier.ValueText),
         StringComparer.Ordinal);
 
+    private HashSet<string>? _plain;
+
     /// <summary>The name of a value, as this file would write it.</summary>
     public string NameOf(ISymbol symbol)
     {
@@ -19,6 +21,7 @@ internal sealed class ThisStyle(SyntaxNode root)
     }
 
     /// <summary>The member is named without <c>this.</c> somewhere.</summary>
-    private bool IsPlain(string name) => root.DescendantNodes().OfType<IdentifierNameSyntax>()
-        .Any(other => other.Identifier.ValueText == name && other.Parent is not (MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } or NameColonSyntax));
+    private bool IsPlain(string name) => (_plain ??= [.. root.DescendantNodes().OfType<IdentifierNameSyntax>()
+        .Where(static other => other.Parent is not (MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } or NameColonSyntax))
+        .Select(static other => other.Identifier.ValueText)]).Contains(name);
 }

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
 
 namespace MemTrace.CodeFixes.Reporters;
 
@@ -21,9 +22,9 @@ internal static class WholeReport
         if (NamedPlace(fault) is not { } place)
             yield break;
         // Of several reports the first one stays, and stands for all; else each is tried alone.
-        if (reports.Length > 1)
+        if (reports.Length > 1 && fault.Calls.Traces.Count == 1)
         {
-            foreach (var edit in Edits(fault, reports[0], place, Others(reports[0])).Take(2))
+            foreach (var edit in Edits(fault, reports[0], place, Others(reports[0])).Take(3))
                 yield return edit;
         }
 
@@ -31,7 +32,7 @@ internal static class WholeReport
         {
             foreach (var edit in Edits(fault, report, place, []).Take(reports.Length > 1 ? 2 : int.MaxValue))
                 yield return edit;
-            if (Others(report) is { Length: > 0 } others)
+            if (Others(report) is { Length: > 0 } others && fault.Calls.Traces.Count == 1)
             {
                 foreach (var edit in Edits(fault, report, place, others).Take(2))
                     yield return edit;
@@ -43,18 +44,28 @@ internal static class WholeReport
     }
 
     /// <summary>
-    /// Besides what the edit does, one report takes the copy in place of all numbers that were computed from it, where the copy is released: who releases it
-    /// would not give the numbers back. Null where no trace takes both.
+    /// One report takes the copy in place of all numbers that were computed from it, and the copy is released in place of the numbers.
+    /// None where no trace takes both.
     /// </summary>
-    public static SourceEdit? ByCopy(Fault fault, SourceEdit edit)
+    /// <param name="fault">The finding.</param>
+    /// <param name="start">Begins an edit that releases the copy; null to add a release only where one is needed.</param>
+    public static IEnumerable<SourceEdit> ByCopy(Fault fault, Func<SourceEdit>? start = null)
     {
         var amounts = fault.Calls.Reports.Where(static report => report.IsAmount).ToArray();
-        if (!fault.HasReleaseHalf || amounts.Length == 0 || NamedPlace(fault) is not { } place)
-            return null;
+        if (NamedPlace(fault) is not { } place)
+            return start is null ? InPlace(fault, byCopyOnly: true) : [];
+        if (amounts.Length == 0 || fault.Calls.Traces.Count > 1)
+            return [];
         return Calls(fault, amounts[0], place, MemoryPortion.All).FirstOrDefault(static whole => whole.Amount is null) is { } byCopy
-            ? Instead(fault, edit, amounts[0], byCopy, [.. amounts.Skip(1).Select(static other => other.Statement).OfType<StatementSyntax>()])
-            : null;
+            ? WithCopy(fault, place, amounts[0], byCopy, [.. amounts.Skip(1).Select(static other => other.Statement).OfType<StatementSyntax>()], start)
+            : [];
     }
+
+    /// <summary>Whether a fix may pass the copy's byte count to the traces that it is reported to.</summary>
+    public static bool AllowsBytes(Fault fault) => EachTraceHas(fault, static member => member.TakesAmount);
+
+    /// <summary>Whether these traces can take the missing portion by itself.</summary>
+    public static bool AllowsPortion(Fault fault) => EachTraceHas(fault, member => member.TakesAmount || member.Portion == fault.Portion);
 
     /// <summary>Reports the missing portion next to the one that is reported.</summary>
     public static IEnumerable<SourceEdit> MissingPortion(Fault fault)
@@ -75,8 +86,17 @@ internal static class WholeReport
         }
     }
 
+    private static bool EachTraceHas(Fault fault, Func<Reporter, bool> isUsable)
+    {
+        var model = fault.Source.Model;
+        var copy = NamedPlace(fault)?.Type ?? model.GetTypeInfo(fault.Acquisition, fault.CancellationToken).Type;
+        return copy is null || fault.Calls.Reports.All(report =>
+            report is not { Argument: not null, Receiver: { } receiver } || model.GetTypeInfo(receiver, fault.CancellationToken).Type is not { } holder
+            || new ReporterSearch(fault, report.Node.SpanStart).MembersOf(receiver.ToString(), holder, copy, 0).ToArray() is var members && (members.Length == 0 || members.Any(isUsable)));
+    }
+
     /// <summary>A copy that is made where it is reported stays there.</summary>
-    private static IEnumerable<SourceEdit> InPlace(Fault fault)
+    private static IEnumerable<SourceEdit> InPlace(Fault fault, bool byCopyOnly = false)
     {
         if (fault.Acquisition is not ExpressionSyntax acquisition || fault.Source.Model.GetTypeInfo(acquisition, fault.CancellationToken).Type is not { } type)
             yield break;
@@ -88,8 +108,8 @@ internal static class WholeReport
             yield break;
         var report = new MemoryCall(call, method, argument, MemoryPortion.All, IsAmount: argument.Expression != acquisition);
         var place = new CopyPlace(OneLine.Of(acquisition), null, type, call.SpanStart, MayBeNull: false, _ => new SourceEdit(fault.Source));
-        foreach (var whole in Calls(fault, report, place, MemoryPortion.All).Take(3))
-            yield return new SourceEdit(fault.Source).Replace(call, whole.Expression);
+        foreach (var whole in Calls(fault, report, place, MemoryPortion.All).Where(whole => whole.Amount is null ? !fault.HasReleaseHalf : !byCopyOnly).Take(3))
+            yield return Rewritten(fault, new SourceEdit(fault.Source), report, whole);
     }
 
     private static CopyPlace? NamedPlace(Fault fault) => CopyPlaces.Of(fault).FirstOrDefault(static place => place.Symbol is not null);
@@ -97,49 +117,72 @@ internal static class WholeReport
     private static IEnumerable<SourceEdit> Edits(Fault fault, MemoryCall report, CopyPlace place, StatementSyntax[] gone)
     {
         // A number that is needed elsewhere, to be subtracted, is better corrected where it is computed.
-        if (InitializerOf(fault, report) is { } initializer)
+        if (InitializerOf(fault, report) is { } initializer && AllowsBytes(fault))
         {
             foreach (var amount in Amounts.Of(place.Name, place.Type, MemoryPortion.All, fault.Source.Model, fault.Source.Contracts, initializer.SpanStart))
-                yield return Removed(fault, new SourceEdit(fault.Source).Replace(initializer, amount), gone, initializer);
+            {
+                var edit = new SourceEdit(fault.Source).DropComments(initializer.FirstAncestorOrSelf<StatementSyntax>()!).DropComments(report.Host);
+                yield return Removed(fault, edit.Replace(initializer, amount), gone, initializer);
+            }
         }
 
         foreach (var whole in Calls(fault, report, place, MemoryPortion.All))
         {
-            if (Instead(fault, new SourceEdit(fault.Source), report, whole, gone) is { } edit)
+            foreach (var edit in whole.Amount is null ? WithCopy(fault, place, report, whole, gone) : [WithAmount(fault, report, whole, gone)])
                 yield return edit;
         }
     }
 
-    /// <summary>Besides what the edit does, the call in place of the report; null where what is given back as a number later cannot follow it.</summary>
-    private static SourceEdit? Instead(Fault fault, SourceEdit edit, MemoryCall report, ReportCall whole, StatementSyntax[] gone)
+    /// <summary>The call in place of the report. What is given back later follows it.</summary>
+    private static SourceEdit WithAmount(Fault fault, MemoryCall report, ReportCall whole, StatementSyntax[] gone)
     {
-        edit.Replace(report.Node, whole.Expression);
-        var givenBack = GivenBack(fault, report);
-        if (whole.Amount is not null)
-        {
-            foreach (var release in givenBack)
-                edit.Replace(release.Argument!, whole.Amount);
-            return Removed(fault, edit, gone, report.Node);
-        }
-
-        // A copy that gives itself back needs no number for it.
-        return givenBack.Length == 0 || (fault.HasReleaseHalf && givenBack.All(static release => release.Statement is not null))
-            ? Removed(fault, edit, [.. gone, .. givenBack.Select(static release => release.Statement!)], report.Node)
-            : null;
+        var edit = Rewritten(fault, new SourceEdit(fault.Source), report, whole);
+        foreach (var release in GivenBack(fault, report))
+            edit.DropComments(release.Host).Replace(release.Argument!, whole.Amount!);
+        return Removed(fault, edit, gone, report.Node);
     }
+
+    /// <summary>The call in place of the report. A copy that gives itself back needs no number for it, but somebody must release it.</summary>
+    private static IEnumerable<SourceEdit> WithCopy(Fault fault, CopyPlace place, MemoryCall report, ReportCall whole, StatementSyntax[] gone, Func<SourceEdit>? start = null)
+    {
+        var keepsNumbers = fault.Calls.Reports.Any(other => other.IsAmount && other != report && !gone.Contains(other.Statement));
+        var givenBack = keepsNumbers ? GivenBack(fault, report) : fault.Calls.Releases.Where(static release => release.IsAmount);
+        StatementSyntax[] numbers = [.. givenBack.Select(static release => release.Statement!)];
+        if (ReportedNumbers.MustStay(fault) || ReportedNumbers.LeaveMember(fault) || numbers.Contains(null))
+            yield break;
+
+        var mayGo = !numbers.Any(number => EarlyRelease.Is(fault, number));
+        var isReleased = start is not null || fault.Calls.Releases.Any(static release => !release.IsAmount) || place.Symbol is ILocalSymbol { IsUsing: true };
+        if (mayGo && (isReleased || numbers.Length == 0))
+            yield return Write(start?.Invoke() ?? new SourceEdit(fault.Source) { MustNotLeak = !isReleased }, numbers);
+        if (isReleased || !fault.HasReleaseHalf)
+            yield break;
+        if (mayGo && place.WriteUsing is { } writeUsing)
+            yield return Write(writeUsing([]), numbers);
+        // The copy is released where the number was.
+        if (numbers.Length != 0 && ReleaseWriter.ByItself(fault, place, place.Name, place.Type).FirstOrDefault() is { } release)
+            yield return Write(numbers.Aggregate(new SourceEdit(fault.Source), (edit, number) => edit.ReplaceStatement(number, release)), [], numbers);
+
+        SourceEdit Write(SourceEdit edit, StatementSyntax[] removed, params SyntaxNode[] replaced) =>
+            Removed(fault, Rewritten(fault, edit, report, whole), [.. gone, .. removed], [report.Node, .. replaced]);
+    }
+
+    /// <summary>Replaces the call. Its comments still hold if it reported the right bytes, which is so where only the release was at fault.</summary>
+    private static SourceEdit Rewritten(Fault fault, SourceEdit edit, MemoryCall report, ReportCall whole) =>
+        (fault.Diagnostic.Id is "MT2001" or "MT2002" ? edit : edit.DropComments(report.Host)).Replace(report.Node, whole.Expression);
 
     /// <summary>The releases of the number that the report was passed.</summary>
     private static MemoryCall[] GivenBack(Fault fault, MemoryCall report) =>
         [.. fault.Calls.Releases.Where(release => release.IsAmount && release.Argument!.ToString() == report.Argument?.ToString())];
 
-    private static SourceEdit Removed(Fault fault, SourceEdit edit, StatementSyntax[] gone, SyntaxNode replaced) =>
-        DeadCode.Remove(edit, fault.Source, Bodies.Member(fault.Acquisition), gone, [replaced], fault.CancellationToken);
+    private static SourceEdit Removed(Fault fault, SourceEdit edit, StatementSyntax[] gone, params SyntaxNode[] replaced) =>
+        DeadCode.Remove(edit, fault.Source, Bodies.Member(fault.Acquisition), gone, replaced, fault.CancellationToken);
 
     /// <summary>Calls of the same trace for another portion: those that take the copy go first.</summary>
     private static IEnumerable<ReportCall> Calls(Fault fault, MemoryCall report, CopyPlace place, MemoryPortion portion)
     {
         var position = report.Node.SpanStart;
-        var search = new ReporterSearch(fault.Source, position, [], fault.CancellationToken);
+        var search = new ReporterSearch(fault, position);
         var copy = place.Type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
         if (report.Receiver is { } receiver && report.Argument is not null && fault.Source.Model.GetTypeInfo(receiver, fault.CancellationToken).Type is { } holder)
         {

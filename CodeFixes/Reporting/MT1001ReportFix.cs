@@ -18,11 +18,14 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
     {
         var keepers = Keepers.Of(fault);
         // Where the type reports what the field holds, a report here would be the second.
-        yield return new FixProposal(Keepers.Title, Keepers.Key, keepers.Marked(fault.Portion));
-        yield return new FixProposal("Report the copy", "MemTrace.MT1001.Report", Reports(fault, keepers));
-        yield return new FixProposal(HandOn.Title, HandOn.Key, HandOn.Edits(fault, fault.Acquisition), FixReach.Member);
-        if (!keepers.Exist && (fault.HasReleaseHalf || fault.Local is not null))
-            yield return new FixProposal("Wrap the copy in 'using'", "MemTrace.MT1001.Using", Usings(fault));
+        if (keepers.MayBeReported)
+            yield return new FixProposal(keepers.Title, Keepers.Key, keepers.Marked(fault.Portion));
+        if (!keepers.Exist)
+            yield return new FixProposal($"Declare {fault.CopyName} with 'using'", "MemTrace.MT1001.Using", Usings(fault));
+        foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, chosen => Reports(chosen, keepers)))
+            yield return proposal;
+        if (CanReturnCopies(fault))
+            yield return new FixProposal(HandOn.Title(fault, fault.Acquisition), HandOn.Key, HandOn.Edits(fault, fault.Acquisition), FixReach.Member);
     }
 
     /// <summary>
@@ -33,7 +36,9 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
     {
         var lost = OwnedLosses.Edits(fault, fault.HasReleaseHalf ? ReportWriter.LastWays : ReportWriter.Ways);
         var alone = lost.Concat(ReportWriter.ReportAfterAcquisition(fault));
-        var reports = fault.HasReleaseHalf ? Alternate(alone, Released(fault, keepers)) : alone;
+        var reports = !fault.HasReleaseHalf ? alone
+            : LocalUses.IsOnlyRead(fault) ? Released(fault, keepers).Take(1).Concat(alone)
+            : Alternate(alone, Released(fault, keepers));
         // Where another copy in the same variable is reported, one report stands for both.
         return reports.Concat(ReportMoves.OnceAfterAcquisition(fault));
     }
@@ -42,10 +47,15 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
         ? ReportWriter.ReportAfterAcquisition(fault).SelectMany(edit => keepers.Marked(MemoryPortion.None, edit))
         : ReportWriter.ReportAfterAcquisition(fault, asUsing: true);
 
+    private static bool CanReturnCopies(Fault fault) => fault.Source.Model.GetEnclosingSymbol(fault.Acquisition.SpanStart, fault.CancellationToken) is IMethodSymbol method
+        && method.Parameters.Where(static parameter => parameter.RefKind == RefKind.Out).Select(static parameter => parameter.Type).Append(method.ReturnType)
+            .Any(type => fault.Source.Shapes.Of(type).HasCopies);
+
+    /// <summary>For a copy whose <c>Dispose</c> reports it.</summary>
     private static IEnumerable<SourceEdit> Usings(Fault fault) => CopyPlaces.Of(fault)
-        .Where(static place => place.WriteUsing is not null)
-        .Select(static place => place.WriteUsing!([]))
-        .Concat(fault.HasReleaseHalf ? ReportWriter.ReportAfterAcquisition(fault, asUsing: true) : []);
+        .Where(place => place.WriteUsing is not null && fault.Source.Model.LookupSymbols(place.Position, place.Type, nameof(IDisposable.Dispose))
+            .Any(dispose => fault.Source.Contracts.For(dispose).ReportsReceiver is not null))
+        .Select(static place => place.WriteUsing!([]));
 
     private static IEnumerable<SourceEdit> Alternate(IEnumerable<SourceEdit> first, IEnumerable<SourceEdit> second)
     {

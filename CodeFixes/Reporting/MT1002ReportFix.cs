@@ -14,9 +14,13 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
         // One report right after the copy is made reads best, and holds when an exception leaves.
-        yield return new FixProposal("Report the copy once for all paths", "MemTrace.MT1002.Once", Everywhere(fault, ReportMoves.OnceAfterAcquisition));
-        yield return new FixProposal("Report the copy on the missing path", "MemTrace.MT1002.Path", Everywhere(fault, MissingPath.Edits)) { MayTakeSeveral = true };
+        yield return new FixProposal($"Report {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once));
+        foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1002.Path", " on the path that misses it", static chosen => Everywhere(chosen, MissingPath.Edits)))
+            yield return proposal with { MayTakeSeveral = true };
     }
+
+    /// <summary>A report with a comment stays where it is. The comment may say when it runs, and that would change.</summary>
+    private static IEnumerable<SourceEdit> Once(Fault fault) => fault.Calls.Reports.Any(static report => Comments.Exist(report.Host)) ? [] : ReportMoves.OnceAfterAcquisition(fault);
 
     /// <summary>Where the copy is made, then where it is passed to.</summary>
     private static IEnumerable<SourceEdit> Everywhere(Fault fault, Func<Fault, IEnumerable<SourceEdit>> edits) =>

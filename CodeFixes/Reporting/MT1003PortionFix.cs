@@ -13,11 +13,11 @@ public sealed class MT1003PortionFix() : MemTraceFix("MT1003")
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
         yield return new FixProposal(
-            "Report the whole copy", "MemTrace.MT1003.Whole", WholeReport.Edits(fault).Concat(ReportMoves.OnceAfterAcquisition(fault)));
+            $"Report all of {fault.CopyName}", "MemTrace.MT1003.Whole", WholeReport.Edits(fault).Concat(ReportMoves.OnceAfterAcquisition(fault))) { MayTakeSeveral = true };
         // Of a sum over some of the entries nobody knows what is missing.
-        if (fault.Portion == MemoryPortion.All)
+        if (fault.Portion == MemoryPortion.All || !WholeReport.AllowsPortion(fault))
             yield break;
         yield return new FixProposal(
-            "Report the missing portion too", "MemTrace.MT1003.Missing", WholeReport.MissingPortion(fault).Concat(MissingPath.Edits(fault)).Concat(ReportWriter.ReportAfterAcquisition(fault)));
+            $"Also report the rest of {fault.CopyName}", "MemTrace.MT1003.Missing", WholeReport.MissingPortion(fault).Concat(MissingPath.Edits(fault)).Concat(ReportWriter.ReportAfterAcquisition(fault)));
     }
 }

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Reporting;
@@ -13,7 +14,7 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal("Remove the second report", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
+        yield return new FixProposal($"Remove the duplicate report of {fault.CopyName}", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
     }
 
     private static IEnumerable<SourceEdit> Removals(Fault fault)
@@ -21,6 +22,13 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
         var member = Bodies.Member(fault.Acquisition);
         var here = fault.Node.AncestorsAndSelf().OfType<ExpressionStatementSyntax>().FirstOrDefault();
         var reports = ReportingStatements.Of(fault).ToArray();
+        // Of a report of the copy and one of its byte count, only the report of the copy is exact.
+        if (fault.Calls.Reports.Any(static report => !report.IsAmount))
+        {
+            foreach (var edit in WithoutAmounts(fault, member))
+                yield return edit;
+        }
+
         if (here is not null && reports.Contains(here))
             yield return Without(here);
 
@@ -45,5 +53,14 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
 
         SourceEdit Without(StatementSyntax report) =>
             DeadCode.Remove(new SourceEdit(fault.Source), fault.Source, member, [report], [], fault.CancellationToken);
+    }
+
+    /// <summary>Removes the reports and releases of numbers.</summary>
+    private static IEnumerable<SourceEdit> WithoutAmounts(Fault fault, SyntaxNode member)
+    {
+        var releases = fault.Calls.Releases.Where(static release => release.IsAmount).Select(static release => release.Statement).ToArray();
+        var statements = fault.Calls.Reports.Where(static report => report.IsAmount).Select(static report => report.Statement).Concat(releases).ToArray();
+        if (!statements.Contains(null) && !ReportedNumbers.MustStay(fault) && !ReportedNumbers.LeaveMember(fault) && !releases.Any(release => EarlyRelease.Is(fault, release!)))
+            yield return DeadCode.Remove(new SourceEdit(fault.Source), fault.Source, member, statements!, [], fault.CancellationToken);
     }
 }

@@ -19,17 +19,22 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         // An amount that keeps a total as well, `trace.Add(Interlocked.Add(ref _total, bytes))`, cannot just be replaced.
         if (fault.Node.DescendantNodesAndSelf().Any(node => node is ArgumentSyntax { RefKindKeyword.Text: "ref" } or AssignmentExpressionSyntax { Parent: not ExpressionStatementSyntax and not LambdaExpressionSyntax }))
             yield break;
-        yield return new FixProposal("Report the copy itself", "MemTrace.MT1005.Copy", new[] { WholeReport.ByCopy(fault, new SourceEdit(fault.Source)) }.OfType<SourceEdit>());
-        yield return new FixProposal("Use the copy's byte count", "MemTrace.MT1005.Bytes", Edits(fault));
-        yield return new FixProposal("Check the conversion", "MemTrace.MT1005.Checked", Checks(fault));
+        yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT1005.Copy", WholeReport.ByCopy(fault));
+        var allowsBytes = WholeReport.AllowsBytes(fault);
+        if (allowsBytes)
+            yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", Edits(fault));
+        // A copy that has a release should be reported itself. A checked conversion would only hide that.
+        if (allowsBytes || !fault.HasReleaseHalf)
+            yield return new FixProposal("Make the conversion 'checked'", "MemTrace.MT1005.Checked", Checks(fault));
         // Of a copy that nobody releases, either, the byte count alone would be the next finding.
         if (fault.HasReleaseHalf)
-            yield return new FixProposal("Report the copy where it is made", "MemTrace.MT1005.Once", ReportMoves.OnceAfterAcquisition(fault));
+            yield return new FixProposal($"Report {fault.CopyName} right after it is created", "MemTrace.MT1005.Once", ReportMoves.OnceAfterAcquisition(fault));
     }
 
     /// <summary>Conversions to narrower numbers, each of them checked.</summary>
     private static IEnumerable<SourceEdit> Checks(Fault fault) => Bodies.Member(fault.Acquisition).DescendantNodes().OfType<CastExpressionSyntax>()
         .Where(cast => cast.Parent is not CheckedExpressionSyntax && fault.Source.Model.GetTypeInfo(cast, fault.CancellationToken).Type is { } type && NumericTypes.IsNumeric(type))
+        .Where(cast => cast.Span.Contains(fault.Acquisition.Span) || fault.Calls.Mentions(cast))
         .OrderBy(cast => cast.Span.IntersectsWith(fault.Node.Span) ? 0 : 1)
         .Select(cast => new SourceEdit(fault.Source).Replace(cast, "checked(" + cast + ")"));
 
@@ -42,11 +47,13 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         {
             foreach (var bytes in Amounts.Of(place.Name, place.Type, portion, fault.Source.Model, fault.Source.Contracts, amount.SpanStart))
             {
-                var edit = new SourceEdit(fault.Source).Replace(amount, bytes);
+                var edit = new SourceEdit(fault.Source);
                 // The same number is given back later.
-                foreach (var release in fault.Calls.Releases.Where(release => release.IsAmount && release.Argument!.Expression.ToString() == amount.ToString()))
-                    edit.Replace(release.Argument!.Expression, bytes);
-                yield return edit;
+                var releases = fault.Calls.Releases.Where(release => release.IsAmount && release.Argument!.Expression.ToString() == amount.ToString());
+                ExpressionSyntax[] numbers = [.. releases.Select(static release => release.Argument!.Expression).Prepend(amount).Distinct()];
+                foreach (var number in numbers)
+                    edit.DropComments(fault.Calls.Reports.Concat(fault.Calls.Releases).FirstOrDefault(call => call.Argument == number.Parent)?.Host ?? number).Replace(number, bytes);
+                yield return DeadCode.Remove(edit, fault.Source, Bodies.Member(fault.Acquisition), [], numbers, fault.CancellationToken);
             }
         }
     }

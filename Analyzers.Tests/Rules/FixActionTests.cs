@@ -1,0 +1,117 @@
+using MemTrace.Analyzers.Tests.Package;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeActions;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+/// <summary>What the light bulb shows, and what an action does when its edit fails the check.</summary>
+public sealed class FixActionTests
+{
+    [Theory]
+    [InlineData("MT1001", "Report 'batch' to 'trace'")]
+    [InlineData("MT1002", "Report 'batch' to 'trace' on the path that misses it")]
+    [InlineData("MT1003", "Report all of 'batch'")]
+    [InlineData("MT1004", "Remove the duplicate report of 'batch'")]
+    [InlineData("MT1005", "Report 'batch' instead of a number", "Report 'batch' right after it is created")]
+    [InlineData("MT1006", "Report 'batch' before the 'await' or 'yield'")]
+    [InlineData(
+        "MT2001",
+        "Release 'batch' with 'using'",
+        "Release 'batch' in a 'finally' block",
+        "Release 'batch' on the path that misses it"
+    )]
+    [InlineData("MT2003", "Remove the duplicate release of 'batch'")]
+    [InlineData("MT3001", "Add [TracksMemory] to 'Take'")]
+    [InlineData("MT3002", "Use the attributes of the base member")]
+    [InlineData("MT3003", "Remove [TracksMemory]")]
+    [InlineData("MT3005", "Add [ReportsMemory] to 'batch'")]
+    public async Task Titles_NameWhatChanges(string rule, params string[] titles)
+    {
+        (_, IReadOnlyList<CodeAction> actions) = await OpenAsync(FaultySources.ByRule[rule]);
+
+        Assert.Equal(titles, actions.Select(action => action.Title));
+    }
+
+    [Theory]
+    [InlineData("Trace hot, Trace cold", "hot", "cold")]
+    [InlineData("Trace hot, Meter cold", "hot", "cold")]
+    [InlineData("Traces all", "all.Hot", "all.Cold")]
+    [InlineData("Traces all, Trace own", "own")]
+    public async Task EachOfTheNearestTraces_GetsAnAction(string parameters, params string[] traces)
+    {
+        (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(
+            $$"""
+            class Meter { public void Add([ReportsMemory] long bytes) { } }
+            class Traces { public Trace Hot { get; } = new(); public Trace Cold { get; } = new(); }
+            class C { void Run(Cache cache, {{parameters}}) { using var lease = cache.Rent(); } }
+            """
+        );
+
+        Assert.Equal(traces.Select(trace => $"Report 'lease' to '{trace}'"), actions.Select(action => action.Title));
+        Assert.Distinct(actions.Select(action => action.EquivalenceKey));
+        foreach ((CodeAction action, string trace) in actions.Zip(traces))
+        {
+            await workspace.ApplyAsync(action);
+            Assert.Contains($"cache.Rent(); {trace}.", await workspace.TextAsync(), StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData(
+        "class C { void Run(Cache cache, Trace? trace) { var batch = cache.Take(); } }",
+        "it would cause CS8602: "
+    )]
+    [InlineData(
+        "class C { void Run(Cache cache, bool early) { var lease = cache.RentReported(); if (early) lease.Dispose(); Sink.Flag(); lease.Dispose(); } }",
+        "it would cause MT2001: "
+    )]
+    [InlineData(
+        "class C { void Run(Cache cache, Trace trace) { var batch = cache.Take(); trace.Add((short)batch.Count); } }",
+        "MT1005 would still be reported."
+    )]
+    public async Task EditThatFailsItsCheck_ChangesNothingAndSaysWhy(string source, string reason)
+    {
+        (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(source);
+
+        await workspace.ApplyAsync(actions[^1]);
+
+        Assert.Equal(source, await workspace.TextAsync());
+        Assert.StartsWith(
+            "This fix changes nothing, because " + reason,
+            Assert.Single(await workspace.WarningsAsync()),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task FixThatSettlesOnlySomePaths_ChangesNothing()
+    {
+        // A statement fits before 'return', but not before a throw expression.
+        const string Source = """
+            class C(Cache cache, Trace trace)
+            {
+                public void Run(bool stop, string? name)
+                {
+                    var batch = cache.Take();
+                    if (stop)
+                        return;
+                    Sink.Use(name ?? throw new ArgumentNullException(nameof(name)));
+                    trace.Report(batch);
+                }
+            }
+            """;
+        (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(Source);
+
+        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == "MemTrace.MT1002.Path"));
+
+        Assert.Equal(Source, await workspace.TextAsync());
+        Assert.Single(await workspace.WarningsAsync());
+    }
+
+    private static async Task<(FixWorkspace, IReadOnlyList<CodeAction>)> OpenAsync(string source)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([source]);
+        Diagnostic finding = (await workspace.FindingsAsync())[0];
+        return (workspace, await workspace.ActionsAsync(finding));
+    }
+}

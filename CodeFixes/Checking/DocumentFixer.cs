@@ -1,0 +1,173 @@
+using System.Globalization;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Text;
+
+namespace MemTrace.CodeFixes.Checking;
+
+/// <summary>
+/// Fixes findings in one document. An edit is kept if its finding is gone and neither the compiler nor a rule reports
+/// anything new. A check analyzes the whole file, so edits that do not overlap are checked together.
+/// </summary>
+/// <param name="propose">Returns the proposals to try for a finding, in order.</param>
+/// <param name="mayEditOtherFiles">Whether an edit may also change another file.</param>
+/// <param name="cancellationToken">Cancels the work.</param>
+internal sealed class DocumentFixer(
+    Func<AnalyzedDocument, Diagnostic, IEnumerable<FixProposal>> propose,
+    bool mayEditOtherFiles,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>The number of edited documents that were checked so far.</summary>
+    public int Checks { get; private set; }
+
+    /// <summary>Returns the changed solution and, if a finding was not fixed, the reason.</summary>
+    public async Task<(Solution Solution, string? Failure)> FixAsync(
+        AnalyzedDocument source,
+        IEnumerable<Diagnostic> findings
+    )
+    {
+        var selected = findings.OrderBy(finding => finding.Location.SourceSpan.Start).ToList();
+        string? failure = null;
+        while (true)
+        {
+            var sites = selected.Select(finding => new FixSite(source, finding, Proposals)).ToList();
+            var document = source;
+            while (sites.Where(site => site.Candidate is not null).ToList() is { Count: > 0 } open)
+                document = await FixBatchAsync(document, open, sites).ConfigureAwait(false);
+
+            failure ??= sites.Find(site => site.Finding is not null)?.Failure;
+            if (!sites.Exists(site => site.IsPartlyFixed))
+                return (document.Document.Project.Solution, failure);
+
+            // A finding is fixed completely or not at all, so start again without those that were left half done.
+            selected = [.. selected.Where((_, index) => !sites[index].IsPartlyFixed)];
+        }
+    }
+
+    private IEnumerable<FixProposal> Proposals(AnalyzedDocument source, Diagnostic finding) =>
+        propose(source, finding)
+            .Select(proposal =>
+                proposal with
+                {
+                    Edits = proposal.Edits.Where(edit => mayEditOtherFiles || edit.Others.Count == 0),
+                }
+            );
+
+    /// <summary>
+    /// Checks the candidates together and replaces those that fail, until all pass. A site that leaves the batch
+    /// without failing waits for the next one. The first site never does, so every batch makes progress.
+    /// </summary>
+    private async Task<AnalyzedDocument> FixBatchAsync(
+        AnalyzedDocument source,
+        List<FixSite> batch,
+        List<FixSite> sites
+    )
+    {
+        while ((batch = Compatible(source, batch)).Count > 0)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            Checks++;
+            var changes = new DiagnosticChanges(source, [.. batch.SelectMany(site => site.Candidate!.Changes)]);
+            var edited = await ApplyAsync(source, batch, changes.Text).ConfigureAwait(false);
+
+            // The compiler goes first: it is faster, and the rules skip a body that has errors.
+            var problems = changes.Compare(source.Problems(cancellationToken), edited.Problems(cancellationToken), []);
+            if (RejectCauses(batch, changes, problems.Added))
+                continue;
+
+            var before = await source.FindingsAsync(cancellationToken).ConfigureAwait(false);
+            var after = await edited.FindingsAsync(cancellationToken).ConfigureAwait(false);
+            var findings = changes.Compare(
+                before.Where(old => !batch.Exists(site => site.Forbids(old))),
+                after,
+                [.. batch.Select(site => site.Finding!)]
+            );
+            if (RejectCauses(batch, changes, [.. findings.Added.Where(added => IsHarm(batch, changes, added))]))
+                continue;
+
+            var unfixed = batch.Where(site => !site.IsProgress(findings.After(site.Finding!))).ToList();
+            foreach (var site in unfixed)
+                site.RejectUnfixed(findings.After(site.Finding!)!);
+            if (unfixed.Count > 0)
+                continue;
+
+            foreach (var site in sites.Where(site => site.Finding is not null))
+                site.MoveTo(edited, findings.After(site.Finding!), wasEdited: batch.Contains(site));
+            return edited;
+        }
+
+        return source;
+    }
+
+    /// <summary>The sites whose candidates can be applied and judged together.</summary>
+    private static List<FixSite> Compatible(AnalyzedDocument source, List<FixSite> sites)
+    {
+        var batch = new List<FixSite>();
+        var taken = new List<TextSpan>();
+        foreach (var site in sites)
+        {
+            if (site.Candidate is not { } candidate)
+                continue;
+            if (batch.Count > 0 && candidate.Proposal.Reach != batch[0].Candidate!.Proposal.Reach)
+                continue;
+            // An edit lays out the code between its changes, so no other edit may change that code.
+            var spans = candidate
+                .Changes.GroupBy(change => source.MemberAt(change.Span.Start), change => change.Span)
+                .Select(member => TextSpan.FromBounds(member.First().Start, member.Last().End))
+                .ToList();
+            if (spans.Exists(span => taken.Exists(span.IntersectsWith)))
+                continue;
+            taken.AddRange(spans);
+            batch.Add(site);
+        }
+
+        return batch;
+    }
+
+    private Task<AnalyzedDocument> ApplyAsync(AnalyzedDocument source, List<FixSite> batch, SourceText text)
+    {
+        var solution = source.Document.WithText(text).Project.Solution;
+        foreach (var other in batch.SelectMany(site => site.Candidate!.Edit.Others))
+            solution = solution.WithDocumentText(
+                other.Source.Document.Id,
+                other.Source.Text.WithChanges(other.Changes)
+            );
+        return source.EditedAsync(solution, cancellationToken);
+    }
+
+    /// <summary>A new attribute gives obligations to callers. Their findings do not count against the edit.</summary>
+    private static bool IsHarm(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
+        batch[0].Candidate!.Proposal.Reach == FixReach.File
+        || added.Id == Descriptors.MT3002ContractChanged.Id
+        || added.Id == Descriptors.MT3003AttributeDoesNotApply.Id
+        || batch.Exists(site => site.Member == changes.OldMember(added));
+
+    /// <summary>Rejects the candidates that caused the new diagnostics. Returns false if there are none.</summary>
+    private static bool RejectCauses(List<FixSite> batch, DiagnosticChanges changes, IReadOnlyList<Diagnostic> added)
+    {
+        var blamed = new HashSet<FixSite>();
+        foreach (var (diagnostic, suspects) in added.Select(one => (one, Suspects(batch, changes, one))).ToList())
+        {
+            if (suspects.Exists(blamed.Contains))
+                continue;
+            blamed.UnionWith(suspects);
+            if (suspects is [var cause])
+                cause.Reject($"it would cause {diagnostic.Id}: {diagnostic.GetMessage(CultureInfo.InvariantCulture)}");
+            else
+                batch.RemoveAll(suspects.Skip(suspects.Count / 2).Contains); // The next check narrows it down.
+        }
+
+        return added.Count > 0;
+    }
+
+    /// <summary>The sites that a new diagnostic points at, or else those in its member, or else all.</summary>
+    private static List<FixSite> Suspects(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added)
+    {
+        var member = changes.OldMember(added);
+        var near = batch.FindAll(site => site.Member == member);
+        var starts = added.AdditionalLocations.Take(1).Append(added.Location).Select(changes.OldStart).ToList();
+        var named = near.FindAll(site => starts.Contains(site.Finding!.Location.SourceSpan.Start));
+        return new[] { named, near, [.. batch] }.First(sites => sites.Count > 0);
+    }
+}

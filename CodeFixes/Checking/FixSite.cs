@@ -1,0 +1,111 @@
+using System.Globalization;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Checking;
+
+/// <summary>A finding that is being fixed, and the edit to try for it next.</summary>
+internal sealed class FixSite
+{
+    // Every edit that is tried costs one analysis of the file.
+    private const int MaximumEdits = 12;
+    private const int MaximumSteps = 4;
+
+    private readonly Func<AnalyzedDocument, Diagnostic, IEnumerable<FixProposal>> _propose;
+    private AnalyzedDocument _source;
+    private IEnumerator<FixCandidate> _candidates;
+
+    // The first edit that fixed one of several paths. It is used if no edit fixes them all.
+    private FixCandidate? _firstStep;
+    private string? _key;
+    private int _steps;
+
+    public FixSite(
+        AnalyzedDocument source,
+        Diagnostic finding,
+        Func<AnalyzedDocument, Diagnostic, IEnumerable<FixProposal>> propose
+    )
+    {
+        (_source, Finding, _propose) = (source, finding, propose);
+        _candidates = Candidates().GetEnumerator();
+        Next();
+    }
+
+    /// <summary>The finding in the current document, or null once it is fixed.</summary>
+    public Diagnostic? Finding { get; private set; }
+
+    /// <summary>The edit to try, or null if none is left.</summary>
+    public FixCandidate? Candidate { get; private set; }
+
+    /// <summary>Why the first candidate was rejected.</summary>
+    public string? Failure { get; private set; }
+
+    public SyntaxNode Member => _source.MemberAt(Finding!.Location.SourceSpan.Start);
+
+    public bool IsPartlyFixed => _steps > 0 && Finding is not null;
+
+    /// <summary>Whether the candidate did its job, given what is left of the finding.</summary>
+    public bool IsProgress(Diagnostic? left) => left is null || (Candidate!.IsStep && HasOtherPath(left));
+
+    /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
+    public bool Forbids(Diagnostic old) =>
+        Candidate!.Edit.MustNotLeak
+        && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
+        && old.AdditionalLocations is [var acquisition, ..]
+        && Finding!.AdditionalLocations.FirstOrDefault()?.SourceSpan == acquisition.SourceSpan;
+
+    public void Reject(string reason)
+    {
+        Failure ??= reason;
+        Next();
+    }
+
+    public void RejectUnfixed(Diagnostic left)
+    {
+        if (Candidate!.Proposal.MayTakeSeveral && _steps + 1 < MaximumSteps && HasOtherPath(left))
+            _firstStep ??= Candidate with { IsStep = true };
+        Reject($"{left.Id} would still be reported.");
+    }
+
+    /// <summary>Continues in the edited document, with what is left of the finding there.</summary>
+    public void MoveTo(AnalyzedDocument edited, Diagnostic? left, bool wasEdited)
+    {
+        if (wasEdited)
+            (_key, _steps) = (Candidate!.Proposal.Key, _steps + 1);
+        // A site that had no edit may have one now. One whose edits all failed is not tried again.
+        var isOpen = left is not null && (Candidate is not null || Failure is null);
+        (_source, Finding, Candidate) = (edited, left, null);
+        if (!isOpen)
+            return;
+        _candidates = Candidates().GetEnumerator();
+        Next();
+    }
+
+    private void Next() => Candidate = _candidates.MoveNext() ? _candidates.Current : null;
+
+    private IEnumerable<FixCandidate> Candidates()
+    {
+        foreach (var proposal in _propose(_source, Finding!).Where(proposal => _key is null || proposal.Key == _key))
+        {
+            _firstStep = null;
+            foreach (var edit in proposal.Edits.Where(edit => edit.IsPossible).Take(MaximumEdits))
+                yield return new FixCandidate(proposal, edit, edit.Changes);
+            if (_firstStep is not null)
+                yield return _firstStep;
+        }
+    }
+
+    private bool HasOtherPath(Diagnostic left) => PathOf(left) != PathOf(Finding!);
+
+    /// <summary>Describes a path by the text of its lines, because an edit changes their positions.</summary>
+    private static string PathOf(Diagnostic finding) =>
+        finding.GetMessage(CultureInfo.InvariantCulture)
+        + string.Join(
+            "|",
+            finding
+                .AdditionalLocations.Skip(1)
+                .Select(step =>
+                    step.SourceTree?.GetText().Lines.GetLineFromPosition(step.SourceSpan.Start).ToString().Trim()
+                )
+        );
+}
