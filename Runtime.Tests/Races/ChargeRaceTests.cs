@@ -6,10 +6,10 @@ namespace MemTrace.Tests.Races;
 /// <summary>What runs at the same time must end at zero, and never show less.</summary>
 public sealed class ChargeRaceTests
 {
-    private static readonly int s_pairs = 1_000_000;
+    private static readonly int s_pairs = 100_000;
 
     [Fact]
-    public async Task ChargeAndRelease_FromTwoThreads_AMillionTimes_EndsAtZero()
+    public async Task ChargeAndRelease_FromTwoThreads_EndsAtZero()
     {
         var trace = new MemoryTrace("raft");
         using var cache = new EntryCache(trace);

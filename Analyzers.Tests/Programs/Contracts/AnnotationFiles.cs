@@ -1,4 +1,4 @@
-namespace PooledArray_ReturnedAlsoWhenEmpty.Correct // MT4002, MT4002, MT4002, MT4002
+namespace PooledArray_ReturnedAlsoWhenEmpty.Correct
 {
     // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
     // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
