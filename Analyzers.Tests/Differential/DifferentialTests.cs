@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Differential;
 /// <summary>Random programs of fixed seeds: what the analyzers say of each must be what its runs show.</summary>
 public sealed class DifferentialTests
 {
-    private const int ProgramsPerBatch = 10;
+    private const int ProgramsPerBatch = 15;
 
     private static readonly Dictionary<string, Func<int, ProofProgram>> Generators = new(
     [

@@ -12,7 +12,7 @@ using MemTrace.CodeFixes;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>
-/// A project in memory, with the corpus' vocabulary, in which fixes are looked up and applied as an IDE and <c>dotnet format</c> do it.
+/// A project in memory, with the test vocabulary, in which fixes are looked up and applied as an IDE and <c>dotnet format</c> do it.
 /// </summary>
 internal sealed class FixWorkspace
 {
@@ -62,7 +62,7 @@ internal sealed class FixWorkspace
 
     private static async Task<Solution> CreateBaseAsync()
     {
-        // As in the corpus the vocabulary is a reference, and only its usings are source: else each edit that is tried would bind and analyse it again.
+        // The vocabulary is a reference, and only its usings are source: else each edit that is tried would bind and analyse it again.
         var empty = TestCompilation.Empty;
         var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, allowUnsafe: true, concurrentBuild: false, nullableContextOptions: NullableContextOptions.Enable);
         var solution = new AdhocWorkspace().CurrentSolution.AddProject(ProjectInfo.Create(

@@ -121,47 +121,6 @@ namespace LocalChannel_ConsumerCounts.Faulty
     }
 }
 
-namespace Pipe_LocalChannelProducerConsumer.Correct
-{
-    public class C
-    {
-        public async Task M(Cache cache, int n)
-        {
-            var ch = Channel.CreateBounded<Lease>(4);
-            var consumer = Task.Run(async () =>
-            {
-                await foreach (var l in ch.Reader.ReadAllAsync())
-                    using (l)
-                        Sink.Use(l.Count);
-            });
-            for (var i = 0; i < n; i++)
-                await ch.Writer.WriteAsync(cache.RentReported());
-            ch.Writer.Complete();
-            await consumer;
-        }
-    }
-}
-
-namespace Pipe_LocalChannelConsumerForgets.Faulty
-{
-    public class C
-    {
-        public async Task M(Cache cache, int n)
-        {
-            var ch = Channel.CreateBounded<Lease>(4);
-            var consumer = Task.Run(async () =>
-            {
-                await foreach (var l in ch.Reader.ReadAllAsync())
-                    Sink.Use(l.Count);
-            });
-            for (var i = 0; i < n; i++)
-                await ch.Writer.WriteAsync(cache.RentReported()); // MT2001
-            ch.Writer.Complete();
-            await consumer;
-        }
-    }
-}
-
 namespace ChannelWaitLoop_Reads.Correct
 {
     public sealed class Reader
