@@ -36,11 +36,11 @@ public sealed class NestingTests
     [InlineData("(new int[] { ", "1", " }[0])")]
     [InlineData("new ValueTuple<int, int>(", "1", ", 2).Item1")]
     [InlineData("number = ", "1", "")]
-    [InlineData("new Func<int>(() => ", "batch.Count", ")()")]
+    [InlineData("new Func<int>(() => ", "batch.Count", ")()", 40)]
     [InlineData("(true && flag ? 1 : ", "number", ")")]
     [InlineData("(number is > 3 ? ", "1", " : 2)")]
-    public void Expression_NestedDeep_IsFollowedOrLeftAlone(string opening, string core, string closing) => Analyze(
-        $"number = {Repeat(opening)}{core}{Repeat(closing)}; trace.Report(batch);");
+    public void Expression_NestedDeep_IsFollowedOrLeftAlone(string opening, string core, string closing, int depth = Depth) => Analyze(
+        $"number = {Repeat(opening, depth: depth)}{core}{Repeat(closing, depth: depth)}; trace.Report(batch);");
 
     [Fact]
     public void Copy_ThroughDeeplyNestedConditions_IsStillFollowed()

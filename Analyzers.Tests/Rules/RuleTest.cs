@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Testing;
@@ -16,22 +15,12 @@ namespace MemTrace.Analyzers.Tests.Rules;
 internal sealed class RuleTest<TAnalyzer> : CSharpAnalyzerTest<TAnalyzer, DefaultVerifier>
     where TAnalyzer : DiagnosticAnalyzer, new()
 {
-    private static readonly ImmutableArray<MetadataReference> References =
-    [
-        .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
-            .Where(path => Path.GetDirectoryName(path) == Path.GetDirectoryName(typeof(object).Assembly.Location))
-            .Select(path => MetadataReference.CreateFromFile(path)),
-        MetadataReference.CreateFromFile(typeof(TracksMemoryAttribute).Assembly.Location),
-    ];
-
-    private static readonly string Vocabulary = TestCompilation.VocabularySource;
-
     private RuleTest(string source)
     {
         ReferenceAssemblies = new ReferenceAssemblies("net10.0");
-        TestState.AdditionalReferences.AddRange(References);
+        TestState.AdditionalReferences.AddRange(TestCompilation.Empty.References);
         TestState.Sources.Add(("/Test.cs", source));
-        TestState.Sources.Add(("/Vocabulary.cs", Vocabulary));
+        TestState.Sources.Add(("/Vocabulary.cs", TestCompilation.Empty.SyntaxTrees[0].ToString()));
         CompilerDiagnostics = CompilerDiagnostics.Errors;
     }
 
