@@ -69,19 +69,21 @@ public sealed class ApplyPathTests
     }
 
     [Fact]
-    public void ReleaseTwice_IsRefused_AndChangesNothing()
+    public void ReleaseTwice_ChangesNothing()
     {
         var raft = new CacheScenario();
         raft.Append(Entries(1, 4));
         var other = raft.CopyAndReport(1, 3);
         var copy = raft.CopyAndReport(2, 5);
         raft.Release(copy);
+        var next = raft.CopyAndReport(2, 5);
         var before = raft.Trace.Snapshot();
 
-        var error = Assert.Throws<InvalidOperationException>(copy.Dispose);
+        copy.Dispose();
 
-        Assert.Contains("[2, 5)", error.Message);
         Assert.Equal(before, raft.Trace.Snapshot());
+        Assert.Equal((true, false), (next.IsReported, copy.IsReported));
+        Assert.Throws<ObjectDisposedException>(() => copy[0]);
         raft.Release(other);
     }
 

@@ -216,14 +216,14 @@ public sealed class BadInputTests
     }
 
     [Fact]
-    public void ReleasedCopy_ThatIsReleasedAgain_OrEnumerated_IsRefused()
+    public void ReleasedCopy_ThatIsEnumerated_IsRefused()
     {
         var copy = _raft.Cache.CopyRange(5, 7);
         var enumerator = copy.GetEnumerator();
         Assert.True(enumerator.MoveNext());
         copy.Dispose();
         Refuses<ObjectDisposedException>(() => enumerator.MoveNext(), "The copy is released");
-        Refuses<InvalidOperationException>(copy.Dispose, "[5, 7)", "released twice");
+        Refuses<ObjectDisposedException>(() => copy.GetEnumerator(), "The copy is released");
         Assert.False(copy.IsReported);
     }
 

@@ -105,7 +105,22 @@ public sealed class PayloadCopyTests
         _raft.Report(copy);
         _raft.AssertPayload(resident: 2 * Cost(16), dangling: Cost(16));
         _raft.Release(copy);
+        Assert.Equal(0, KeptPayload());
+    }
+
+    [Fact]
+    public void BorrowedEntry_KeepsItsBytes_AfterItLeftTheCache()
+    {
+        _raft.Append(new LogEntry(1, 1, 0, new byte[] { 1 }), new LogEntry(2, 1, 0, new byte[] { 2 }));
+        _raft.Cache.MarkPersisted(2);
+        Assert.True(_raft.Cache.TryGetEntry(1, out var borrowed));
+        Assert.True(_raft.Cache.TryGetTerm(2, out _));
+
+        _raft.Step(() => _raft.Cache.CompactTo(3));
         Assert.Equal(Cost(16), KeptPayload());
+        _raft.Append(new LogEntry(3, 1, 0, new byte[] { 3 }), new LogEntry(4, 1, 0, new byte[] { 4 }));
+
+        Assert.Equal([1], borrowed.Data.ToArray());
     }
 
     [Fact]
@@ -135,7 +150,7 @@ public sealed class PayloadCopyTests
 
         _raft.AssertPayload(resident: Cost(1024), shared: Cost(1024), dangling: Cost(1024));
         _raft.Release(copy);
-        Assert.Equal(Cost(1024), KeptPayload());
+        _raft.AssertPayload(resident: 2 * Cost(1024));
     }
 
     [Fact]
@@ -170,14 +185,14 @@ public sealed class PayloadCopyTests
     [Theory]
     [InlineData(1)]
     [InlineData(64)]
-    public void ApplyLoop_AtASteadyState_AllocatesNothing(int batch)
+    public void ApplyLoop_AtASteadyState_AllocatesOnlyTheCopyObjects(int batch)
     {
         var entries = new LogEntry[batch];
         var payload = new byte[256];
         Loop(rounds: 5_000 / batch + 50);
         var before = GC.GetAllocatedBytesForCurrentThread();
         Loop(rounds: 5_000 / batch + 50);
-        Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+        Assert.Equal((5_000 / batch + 50) * ObjectSizes.CachedEntries, GC.GetAllocatedBytesForCurrentThread() - before);
         Recount.AssertExact(_raft.Cache);
 
         void Loop(int rounds)
@@ -197,11 +212,7 @@ public sealed class PayloadCopyTests
 
     private static byte[] BufferOf(LogEntry entry) => MemoryMarshal.TryGetArray(entry.Data, out var segment) ? segment.Array! : [];
 
-    private byte[] BufferAt(long index)
-    {
-        Assert.True(_raft.Cache.TryGetEntry(index, out var entry));
-        return BufferOf(entry);
-    }
+    private byte[] BufferAt(long index) => BufferOf(Recount.Peek(_raft.Cache, index));
 
     private long KeptPayload() => Recount.PooledPayload(_raft.Cache);
 }

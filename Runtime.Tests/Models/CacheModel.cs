@@ -19,6 +19,8 @@ internal sealed class CacheModel
     private readonly List<ModelCopy> _copies = [];
     private readonly List<ModelCopy> _reported = [];
     private readonly List<ModelCopy> _dropped = [];
+    private readonly List<CachedEntries> _released = [];
+    private readonly List<ModelEntry> _borrowed = [];
     private readonly byte[][] _palette = [.. Enumerable.Range(0, PaletteSize).Select(at => new byte[20 + 9 * at])];
     private long _last;
     private long _persisted;
@@ -51,6 +53,32 @@ internal sealed class CacheModel
                 break;
             case ModelAction.CopyRange or ModelAction.CopyAndReport when _entries.Count > 0:
                 CopyRange(step);
+                break;
+            case ModelAction.TryCopyRange:
+                TryCopyRange(First - 1 + step.First % (_entries.Count + 2), count: step.Second % 5 - 1);
+                break;
+            case ModelAction.TruncateFrom:
+                TruncateFrom(Math.Max(1, _last + 2 - step.First % (_entries.Count + 4)));
+                break;
+            case ModelAction.Reset:
+                _last = _persisted = Math.Max(0, _last - 10 + step.First % 20);
+                _cache.Reset(_last + 1);
+                _entries.Clear();
+                break;
+            case ModelAction.MarkPersistedWithTerm:
+                var written = Math.Max(0, _last + 1 - step.First % (_entries.Count + 2));
+                _cache.MarkPersisted(written, term: step.Second % 3);
+                if (_entries.GetValueOrDefault(written)?.Record.Term == step.Second % 3) _persisted = Math.Max(_persisted, written);
+                break;
+            case ModelAction.Borrow when _entries.Count > 0:
+                Assert.True(_cache.TryGetEntry(First + step.First % _entries.Count, out var borrowed));
+                _entries[borrowed.Index].AssertIsSame(borrowed);
+                _borrowed.Add(_entries[borrowed.Index]);
+                break;
+            case ModelAction.ReleaseAgain when _released.Count > 0:
+                var stale = _released[step.First % _released.Count];
+                stale.Dispose();
+                Assert.Throws<ObjectDisposedException>(() => stale.Count);
                 break;
             case ModelAction.CopyOf:
                 CopyOf(step);
@@ -105,12 +133,8 @@ internal sealed class CacheModel
     /// <summary>Compares what takes longer: each entry, the sizes of each copy, and the containers as found by walking the heap.</summary>
     public void AssertSameThroughout()
     {
-        foreach (var (index, entry) in _entries)
-        {
-            Assert.True(_cache.TryGetEntry(index, out var actual));
-            entry.AssertIsSame(actual);
-        }
-
+        foreach (var (index, entry) in _entries) entry.AssertIsSame(Recount.Peek(_cache, index));
+        foreach (var entry in _borrowed) entry.AssertIsSame(entry.Record);
         foreach (var copy in _copies)
         {
             copy.AssertIntact();
@@ -119,8 +143,6 @@ internal sealed class CacheModel
         }
 
         foreach (var copy in _dropped) copy.AssertIntact();
-        // To tell the sizes, buffers may have been entered into tables.
-        NotePeaks();
         foreach (var peak in _peaks) peak.AssertWithin();
         Recount.AssertExact(_cache, [.. _reported.Select(copy => (copy.Copy, _nodes[copy.Node]))]);
     }
@@ -202,6 +224,21 @@ internal sealed class CacheModel
         if (step.Action == ModelAction.CopyAndReport) Report(added, step.Third);
     }
 
+    private void TryCopyRange(long first, int count)
+    {
+        var isHeld = count > 0 && first >= First && first + count <= _last + 1;
+        Assert.Equal(isHeld, _cache.TryCopyRange(first, first + count, out var copy));
+        Assert.Equal(isHeld, copy is not null);
+        if (copy is not null) _copies.Add(new ModelCopy(copy, [.. Enumerable.Range(0, count).Select(at => _entries[first + at])]));
+    }
+
+    private void TruncateFrom(long first)
+    {
+        _cache.TruncateFrom(first);
+        foreach (var index in _entries.Keys.Where(index => index >= first).ToList()) _entries.Remove(index);
+        (_last, _persisted) = (Math.Min(_last, first - 1), Math.Min(_persisted, first - 1));
+    }
+
     private void CopyOf(ModelStep step)
     {
         var first = Math.Max(1, First - 2 + step.First % 5);
@@ -226,6 +263,7 @@ internal sealed class CacheModel
     {
         copy.AssertIntact();
         copy.Copy.Dispose();
+        _released.Add(copy.Copy);
         _copies.Remove(copy);
         _reported.Remove(copy);
     }
@@ -278,11 +316,7 @@ internal sealed class CacheModel
 
     private void TakeIn(List<ModelEntry> entries)
     {
-        foreach (var entry in entries)
-        {
-            Assert.True(_cache.TryGetEntry(entry.Record.Index, out var record));
-            _entries.Add(entry.Record.Index, AfterTaking(entry, record));
-        }
+        foreach (var entry in entries) _entries.Add(entry.Record.Index, AfterTaking(entry, Recount.Peek(_cache, entry.Record.Index)));
     }
 
     // With payload shared, the record is as it came. With payload copied, it has a buffer of its own, and the caller's may be used again.
@@ -295,7 +329,7 @@ internal sealed class CacheModel
     }
 
     private bool IsTheCaches(byte[] buffer) =>
-        _entries.Values.Select(entry => entry.Record).Concat(_copies.Concat(_dropped).SelectMany(copy => copy.Records))
+        _entries.Values.Concat(_borrowed).Select(entry => entry.Record).Concat(_copies.Concat(_dropped).SelectMany(copy => copy.Records))
             .Any(record => ModelCopy.BufferOf(record.Data) == buffer || ModelCopy.BufferOf(record.Context) == buffer);
 
     // Payload by chance: buffers of their own, empty ones, slices of a few that come again and again, and now and then a context.

@@ -15,7 +15,7 @@ public sealed class CacheModelTests
         Run(steps);
     }
 
-    /// <summary>Buffers are found by address, so a collector that moves them at any moment must not confuse the books.</summary>
+    /// <summary>A collector that moves buffers at any moment must not confuse the books.</summary>
     [Fact]
     public async Task AnySequence_WhileTheCollectorMovesEverything_AgreesWithTheModel()
     {

@@ -23,7 +23,13 @@ internal sealed record ModelSequence(PayloadPolicy Policy, ModelStep[] Steps, lo
             (1, Gen.Const(ModelAction.EvictHalf)),
             (1, Gen.Const(ModelAction.EvictAll)),
             (1, Gen.Const(ModelAction.Drop)),
-            (1, Gen.Const(ModelAction.ResetPeak)))
+            (1, Gen.Const(ModelAction.ResetPeak)),
+            (2, Gen.Const(ModelAction.TryCopyRange)),
+            (1, Gen.Const(ModelAction.TruncateFrom)),
+            (1, Gen.Const(ModelAction.Reset)),
+            (2, Gen.Const(ModelAction.MarkPersistedWithTerm)),
+            (1, Gen.Const(ModelAction.Borrow)),
+            (1, Gen.Const(ModelAction.ReleaseAgain)))
         from first in Gen.Int[0, 1000]
         from second in Gen.Int[0, 1000]
         from third in Gen.Int[0, 1000]

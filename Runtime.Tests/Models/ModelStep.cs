@@ -19,4 +19,10 @@ internal enum ModelAction
     EvictAll,
     Drop,
     ResetPeak,
+    TryCopyRange,
+    TruncateFrom,
+    Reset,
+    MarkPersistedWithTerm,
+    Borrow,
+    ReleaseAgain,
 }

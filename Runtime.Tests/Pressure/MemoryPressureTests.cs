@@ -91,7 +91,13 @@ public sealed class MemoryPressureTests
     }
 
     [Fact]
-    public void BeforeTheFirstCheck_NothingIsRejected() => Assert.False(Over(10).MustReject(1000));
+    public void BeforeTheFirstCheck_TheLimitAlreadyHolds()
+    {
+        _root.Add(400);
+        var pressure = Over(1000);
+        Assert.True(pressure.MustReject(601));
+        Assert.False(pressure.MustReject(600));
+    }
 
     [Fact]
     public void UsageThatLagsBehind_DoesNotEvictTheSameBytesTwice()
@@ -144,17 +150,17 @@ public sealed class MemoryPressureTests
     }
 
     [Fact]
-    public void CallbackThatThrows_ComesThrough_AndTheNextCheckBeginsAnew()
+    public void CallbackThatThrows_ComesThrough_AfterTheCheckIsComplete()
     {
         using var cache = Filled(50);
         using var other = Filled(60);
-        var pressure = Over(1000, new MemoryPressureOptions { Evicted = (_, _) => throw new InvalidOperationException("not now") });
+        var pressure = Over(100, new MemoryPressureOptions { Evicted = (_, _) => throw new InvalidOperationException("not now") });
         pressure.Register(cache);
         pressure.Register(other);
         Assert.Equal("not now", Assert.Throws<InvalidOperationException>(() => pressure.Check()).Message);
-        Assert.Equal((50, 0), (cache.Count, other.Count));
-        Assert.Throws<InvalidOperationException>(() => pressure.Check());
-        Assert.Equal((0, 2), (cache.Count, pressure.Evictions));
+        Assert.Equal((0, 0, 2), (cache.Count, other.Count, pressure.Evictions));
+        Assert.Equal(MemoryPressureLevel.High, pressure.Level);
+        Assert.True(pressure.MustReject(1));
         pressure.Check();
     }
 

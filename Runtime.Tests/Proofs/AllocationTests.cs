@@ -31,7 +31,7 @@ public sealed class AllocationTests
     [InlineData(1)]
     [InlineData(64)]
     [InlineData(1024)]
-    public void ApplyLoop_AtASteadyState_AllocatesNothing(int batch)
+    public void ApplyLoop_AtASteadyState_AllocatesOnlyTheCopyObjects(int batch)
     {
         var trace = new MemoryTrace("raft");
         using var cache = new EntryCache(trace);
@@ -41,7 +41,7 @@ public sealed class AllocationTests
 
         var before = GC.GetAllocatedBytesForCurrentThread();
         Loop(rounds: 10_000 / batch + 10);
-        Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+        Assert.Equal((10_000 / batch + 10) * ObjectSizes.CachedEntries, GC.GetAllocatedBytesForCurrentThread() - before);
         Recount.AssertExact(cache);
 
         void Loop(int rounds)
@@ -68,7 +68,8 @@ public sealed class AllocationTests
         cache.Append(_entries);
         for (var at = 0; at < Copies; at++)
         {
-            _copies[at] = cache.CopyRange(1 + at * 4, 9 + at * 5);
+            // The first is so large that the table of holds does not grow again.
+            _copies[at] = at == 0 ? cache.CopyRange(1, 34) : cache.CopyRange(1 + at * 2, 5 + at * 2);
             trace.Report(_copies[at]);
         }
 

@@ -72,7 +72,7 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
             var copies = held.ReadObjectField("<Copies>k__BackingField");
             var list = copies.ReadObjectField("_items").AsArray();
             for (var at = 0; at < copies.ReadField<int>("_size"); at++) sum.AddCopy(list.GetObjectValue(at));
-            var node = cache.ReadObjectField("_ledger").ReadObjectField("<Home>k__BackingField").ReadObjectField("<Node>k__BackingField");
+            var node = cache.ReadObjectField("_ledger").ReadObjectField("_charges").ReadObjectField("<Home>k__BackingField").ReadObjectField("<Node>k__BackingField");
             sums.Add(node.ReadStringField("<Name>k__BackingField")!, sum);
         }
 

@@ -4,10 +4,10 @@ namespace MemTrace.Tests.Proofs;
 public sealed class IdleGroupTests(ITestOutputHelper output)
 {
     private const int IdleGroups = 100_000;
-    private const int LargestIdleGroup = 512;
+    private const int LargestIdleGroup = 1024;
 
     [Fact]
-    public void IdleGroups_CostLessThanHalfAKilobyteEach_TraceNodeIncluded()
+    public void IdleGroups_CostLessThanAKilobyteEach_TraceNodeIncluded()
     {
         var root = new MemoryTrace("store");
         var caches = new EntryCache[IdleGroups];

@@ -30,6 +30,8 @@ foreach (var policy in new[] { PayloadPolicy.Share, PayloadPolicy.Copy })
     copy.Dispose();
 }
 
+root.LimitBytes = 100;
+using (await root.Child("raft").ReserveAsync(100)) Expect(100, root.TotalBytes, "reserved");
 Expect(0, root.TotalBytes, "in the end");
 Console.WriteLine($"{(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
 return failures;

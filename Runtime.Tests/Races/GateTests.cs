@@ -26,7 +26,7 @@ public sealed class GateTests
         var charges = new PartCharges(node, new CopyLedger(new MemoryTrace("other"), s_noOptions.MaxIdleBytes, s_noOptions.PayloadPolicy));
         Action enter = what switch
         {
-            "attach" => () => node.Attach(charges),
+            "attach" => () => node.TryAttach(charges, isHome: true),
             "child" => () => node.Child("child"),
             "contents" => () => node.Contents(),
             "detach" => () => node.Detach(charges),

@@ -10,7 +10,6 @@ namespace MemTrace.Tests.Support;
 internal static class Recount
 {
     private const int ArrayOverhead = 24;
-    private static readonly string[] s_pools = ["OldestFreeCopy", "FreeHold", "FreeRange", "FreeShared"];
 
     /// <summary>The parts, by node. The copies stand in the order in which they were reported.</summary>
     public static Dictionary<MemoryTrace, MemoryParts> Of(EntryCache cache, IReadOnlyList<(CachedEntries Copy, MemoryTrace Node)> reported)
@@ -31,14 +30,16 @@ internal static class Recount
         var root = cache.IsDisposed ? ledger : cache;
         var storageAndIdle = walk.Add([root, .. reported.Select(one => (object)AccountOf(one.Copy))]);
         others.Exclude(ledger);
-        var books = FieldOf<object?>(ledger, "_books");
-        var idle = books is null ? 0 : s_pools.Sum(pool => others.Add(books.GetType().GetProperty(pool)!.GetValue(books)));
+        var idle = others.Add(FieldOf<object?>(FieldOf<object>(ledger, "_pool"), "_oldestAccount"));
         var pooled = PooledBuffers(cache);
         AssertNobodyHolds(pooled, cache, reported);
         AssertNothingElseIsKept(walk.Payload, pooled, cache, reported);
         Charge(expected, cache.Trace, new MemoryParts { Storage = storageAndIdle - idle, Idle = idle + pooled.Sum(CostOf) });
         return expected;
     }
+
+    /// <summary>A cached entry. Unlike <see cref="EntryCache.TryGetEntry"/>, it does not keep the entry's buffer from being reused.</summary>
+    public static LogEntry Peek(EntryCache cache, long index) => FieldOf<CopyLedger>(cache, "_ledger").Entries[index];
 
     /// <summary>What the payload buffers cost that the cache keeps for reuse.</summary>
     public static long PooledPayload(EntryCache cache) => PooledBuffers(cache).Sum(CostOf);
@@ -48,8 +49,7 @@ internal static class Recount
     {
         var expected = new Dictionary<MemoryTrace, MemoryParts> { [cache.Trace] = default };
         var cached = new HashSet<object>(ReferenceEqualityComparer.Instance);
-        for (var index = cache.FirstIndex; index <= cache.LastIndex; index++)
-            if (cache.TryGetEntry(index, out var entry)) AddBuffers(cached, entry);
+        for (var index = cache.FirstIndex; index <= cache.LastIndex; index++) AddBuffers(cached, Peek(cache, index));
 
         var copied = new HashSet<object>(ReferenceEqualityComparer.Instance);
         foreach (var (copy, node) in reported)
@@ -74,8 +74,7 @@ internal static class Recount
         var own = new HashSet<object>(ReferenceEqualityComparer.Instance);
         foreach (var entry in copy.Span) AddBuffers(own, entry);
         var cached = new HashSet<object>(ReferenceEqualityComparer.Instance);
-        for (var index = cache.FirstIndex; index <= cache.LastIndex; index++)
-            if (cache.TryGetEntry(index, out var entry)) AddBuffers(cached, entry);
+        for (var index = cache.FirstIndex; index <= cache.LastIndex; index++) AddBuffers(cached, Peek(cache, index));
         var objects = HeapWalk.SizeOf(copy) + HeapWalk.SizeOf(FieldOf<LogEntry[]>(copy, "_records"));
         return (own.Where(buffer => !cached.Contains(buffer)).Sum(CostOf), own.Where(cached.Contains).Sum(CostOf) + objects);
     }
@@ -93,7 +92,7 @@ internal static class Recount
     private static List<object> PooledBuffers(EntryCache cache)
     {
         var walk = new HeapWalk();
-        if (FieldOf<object?>(FieldOf<object>(cache, "_ledger"), "_books") is { } books) walk.Add(FieldOf<object>(books, "Payload"));
+        walk.Add(FieldOf<object>(FieldOf<object>(cache, "_ledger"), "_pool"));
         return walk.Payload;
     }
 
@@ -116,8 +115,7 @@ internal static class Recount
     private static HashSet<object> HeldBuffers(EntryCache cache, IReadOnlyList<(CachedEntries Copy, MemoryTrace Node)> reported)
     {
         var held = new HashSet<object>(ReferenceEqualityComparer.Instance);
-        for (var index = cache.FirstIndex; index <= cache.LastIndex && !cache.IsDisposed; index++)
-            if (cache.TryGetEntry(index, out var entry)) AddBuffers(held, entry);
+        for (var index = cache.FirstIndex; index <= cache.LastIndex; index++) AddBuffers(held, Peek(cache, index));
         foreach (var (copy, _) in reported)
             foreach (var entry in copy.Span) AddBuffers(held, entry);
         return held;

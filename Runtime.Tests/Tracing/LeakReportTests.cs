@@ -41,7 +41,7 @@ public sealed class LeakReportTests
             """,
             report.ToString());
         Assert.Equal(2, _root.Child("raft-2").FindLeaks().Copies.Count);
-        Assert.Empty(_root.Child("apply").FindLeaks().Copies);
+        Assert.Equal(2, Assert.Single(_root.Child("apply").FindLeaks().Copies).FirstIndex);
     }
 
     [Fact]

@@ -79,7 +79,7 @@ public sealed class MemoryTraceMetricsTests
             };
             listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) =>
             {
-                if (tags.IsEmpty) (told.TryGetValue(instrument.Name, out var values) ? values : told[instrument.Name] = []).Add(value);
+                if (tags is [{ Key: "trace", Value: "guarded-root" }]) (told.TryGetValue(instrument.Name, out var values) ? values : told[instrument.Name] = []).Add(value);
             });
             using var metrics = new MemoryTraceMetrics(root, pressure: pressure);
             using var unlimited = new MemoryTraceMetrics(root, pressure: new MemoryPressure(new ProcessMemoryUsage()));
@@ -109,7 +109,7 @@ public sealed class MemoryTraceMetricsTests
     }
 
     // Other tests publish through the same meter at the same time, so only this tree's measurements count.
-    private static Dictionary<(string Trace, string Part), long> Collect(MemoryTrace root, string instrument)
+    internal static Dictionary<(string Trace, string Part), long> Collect(MemoryTrace root, string instrument)
     {
         var collected = new Dictionary<(string Trace, string Part), long>();
         using var listener = new MeterListener();

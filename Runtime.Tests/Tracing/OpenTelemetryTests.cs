@@ -18,6 +18,7 @@ public sealed class OpenTelemetryTests
         ["memtrace.cache.misses"] = ("{lookup}", MetricType.LongSum),
         ["memtrace.cache.evictions"] = ("{entry}", MetricType.LongSum),
         ["memtrace.copies.unreported"] = ("{copy}", MetricType.LongSumNonMonotonic),
+        ["memtrace.copies.disposed_twice"] = ("{call}", MetricType.LongSum),
         ["memtrace.copies.unreleased"] = ("{copy}", MetricType.LongSumNonMonotonic),
     };
 
@@ -36,7 +37,7 @@ public sealed class OpenTelemetryTests
             Assert.Equal(s_expected[metric.Name], (metric.Unit, metric.MetricType));
             Assert.NotEmpty(metric.Description);
             Assert.Equal(MemoryTraceMetrics.MeterName, metric.MeterName);
-            Assert.Matches(new Regex("^[a-z]+(\\.[a-z]+)*$"), metric.Name);
+            Assert.Matches(new Regex("^[a-z]+(\\.[a-z_]+)*$"), metric.Name);
         });
         Assert.Contains(5_000_000, exported.Where(metric => metric.Name == "memtrace.limit").SelectMany(Points).Select(point => point.Bytes));
     }

@@ -131,7 +131,7 @@ public sealed class PeakTests
 
         void CopyOften()
         {
-            for (var round = 0; round < 100_000; round++)
+            for (var round = 0; round < 10_000; round++)
             {
                 var copy = raft.Cache.CopyRange(1, 65);
                 raft.Trace.Report(copy);

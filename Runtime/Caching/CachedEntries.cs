@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Numerics;
 
 namespace MemTrace;
 
@@ -9,23 +8,21 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// Reporting, releasing and the byte counts are safe from any thread; the entries may be read by many threads until one releases the
-/// copy. Released copies are reused by their cache. Using one that was released is detected as long as it has not been handed out
-/// again; a cache whose <see cref="EntryCacheOptions.MaxIdleBytes"/> is zero never reuses, so it always detects it.
+/// copy. An instance is never reused, so a second <see cref="Dispose"/> does nothing, and any other use after the release throws.
 /// </remarks>
 public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
 {
-    // An array that is this many times too large is not used for a small copy: its whole size would be charged.
-    private const int LargestWaste = 4;
-    private const int SmallestWasted = 16;
+    private readonly int _count;
 
-    private readonly LogEntry[] _records;
-    private int _count;
+    // Null once the copy is released, because the array then belongs to the cache's pool.
+    private volatile LogEntry[]? _records;
 
-    internal CachedEntries(CopyAccount account, int capacity)
+    internal CachedEntries(CopyLedger ledger, CopyAccount account, LogEntry[] records, int count)
     {
+        Ledger = ledger;
         Account = account;
-        _records = new LogEntry[BitOperations.RoundUpToPowerOf2((uint)capacity)];
-        ObjectBytes = ObjectSizes.CachedEntries + HeapSize.OfArray(_records);
+        _records = records;
+        _count = count;
     }
 
     /// <summary>The index of the first entry.</summary>
@@ -42,14 +39,7 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
 
     /// <summary>The entries. They may be read until the copy is released.</summary>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
-    public ReadOnlySpan<LogEntry> Span
-    {
-        get
-        {
-            ThrowIfReleased();
-            return _records.AsSpan(0, _count);
-        }
-    }
+    public ReadOnlySpan<LogEntry> Span => new(_records ?? throw Released(), 0, _count);
 
     /// <summary>The entry at a place in the copy, counted from zero.</summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such place.</exception>
@@ -71,12 +61,12 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
     /// </summary>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
     [MemoryBytes(MemoryPortion.Dangling)]
-    public long DanglingBytes => Account.Ledger.SizesOf(this).Dangling;
+    public long DanglingBytes => Ledger.SizesOf(this).Dangling;
 
     /// <summary>Everything else the copy holds, in bytes: its records and itself, and the payload that the cache holds too.</summary>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
     [MemoryBytes(MemoryPortion.NonDangling)]
-    public long NonDanglingBytes => Account.Ledger.SizesOf(this).NonDangling;
+    public long NonDanglingBytes => Ledger.SizesOf(this).NonDangling;
 
     /// <summary>All bytes that the copy holds: the sum of the two portions at one moment.</summary>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
@@ -85,60 +75,51 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
     {
         get
         {
-            var (dangling, nonDangling) = Account.Ledger.SizesOf(this);
+            var (dangling, nonDangling) = Ledger.SizesOf(this);
             return dangling + nonDangling;
         }
     }
 
     /// <summary>Whether its bytes count in a trace: it was reported, and is not released.</summary>
-    public bool IsReported => Account.Charges is not null;
+    public bool IsReported => Ledger.IsReported(this);
 
-    internal CopyAccount Account { get; }
+    internal CopyLedger Ledger { get; }
 
-    internal CachedEntries? NextFree { get; set; }
-
-    internal bool IsReleased => Volatile.Read(ref _count) == 0;
+    /// <summary>Null once the copy is released. Used inside the ledger's gate only.</summary>
+    internal CopyAccount? Account { get; private set; }
 
     /// <summary>What the copy object and its records cost, in bytes.</summary>
-    internal long ObjectBytes { get; }
+    internal long ObjectBytes => ObjectSizes.CachedEntries + HeapSize.OfArray(_records);
 
     /// <summary>
     /// Releases the copy: its bytes leave the trace, and its entries must not be used any longer. A copy that was never reported is
-    /// just given up.
+    /// just given up. A second call does nothing, and is counted in the metric <c>memtrace.copies.disposed_twice</c>.
     /// </summary>
-    /// <exception cref="InvalidOperationException">The copy is released already. Nothing changes.</exception>
     [ReleasesMemory]
-    public void Dispose() => Account.Ledger.Release(this);
+    public void Dispose()
+    {
+        if (!Ledger.TryRelease(this)) Ledger.Node.CountSecondDispose();
+    }
 
     /// <summary>Enumerates the entries. Prefer <see cref="Span"/> where it can be used: it costs nothing.</summary>
-    public IEnumerator<LogEntry> GetEnumerator()
-    {
-        for (var at = 0; at < Count; at++) yield return this[at];
-    }
+    /// <exception cref="ObjectDisposedException">The copy is released, now or during the enumeration.</exception>
+    public IEnumerator<LogEntry> GetEnumerator() => _records is null ? throw Released() : Enumerate();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    internal bool Suits(int count) => _records.Length >= count && _records.Length <= Math.Max(SmallestWasted, count * (long)LargestWaste);
-
-    internal Span<LogEntry> Take(int count)
+    /// <summary>Marks the copy as released, and returns its array, cleared so that it keeps no payload alive.</summary>
+    internal LogEntry[] TakeRecords()
     {
-        _count = count;
-        return _records.AsSpan(0, count);
+        var records = _records!;
+        (_records, Account) = (null, null);
+        records.AsSpan(0, _count).Clear();
+        return records;
     }
 
-    internal ReadOnlySpan<LogEntry> Records(int first, int end) => _records.AsSpan(first, end - first);
+    private static ObjectDisposedException Released() => new(nameof(CachedEntries), "The copy is released; its entries may be gone.");
 
-    // A copy that waits for reuse must not keep payload alive.
-    internal void Clear()
+    private IEnumerator<LogEntry> Enumerate()
     {
-        _records.AsSpan(0, _count).Clear();
-        Volatile.Write(ref _count, 0);
+        for (var at = 0; at < Count; at++) yield return this[at];
     }
-
-    internal void ThrowIfReleased()
-    {
-        if (IsReleased) ThrowReleased();
-    }
-
-    private static void ThrowReleased() => throw new ObjectDisposedException(nameof(CachedEntries), "The copy is released; its entries may be gone.");
 }

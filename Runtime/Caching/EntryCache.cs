@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace MemTrace;
@@ -7,8 +8,8 @@ namespace MemTrace;
 /// exactly, and hands out copies that are charged there once they are reported.
 /// </summary>
 /// <remarks>
-/// A log has one writer, and so has its cache: one thread at a time appends, and copies what it knows to be there. Everything is safe
-/// from any thread nevertheless: copies are reported and released, entries evicted and the trace read whenever it suits. Payload is
+/// All members are safe from any thread. Entries can be evicted between two calls, so a reader that races with eviction or with the
+/// writer uses <see cref="TryCopyRange"/>. Payload is
 /// shared by reference, or copied (<see cref="EntryCacheOptions.PayloadPolicy"/>): each buffer is charged once, as a whole, whichever
 /// and however many entries slice it. See docs/accounting.md for the formulas.
 /// </remarks>
@@ -18,10 +19,16 @@ public sealed class EntryCache : IDisposable
     private readonly Action<OutstandingCopy>? _copyOutstandingAtDispose;
     private readonly bool _capturesStacks;
 
+    // Written inside the gate when a call is done, and read without it.
+    private long _firstIndex = 1;
+    private long _lastIndex;
+    private long _persistedIndex;
+
     /// <summary>Makes an empty cache that charges to the node.</summary>
     /// <param name="trace">The node; several caches may share it.</param>
     /// <param name="options">How the cache behaves; null for the defaults.</param>
     /// <exception cref="ArgumentNullException"><paramref name="trace"/> is null.</exception>
+    /// <exception cref="InvalidOperationException">The node has been removed from its tree.</exception>
     public EntryCache(MemoryTrace trace, EntryCacheOptions? options = null)
     {
         ArgumentNullException.ThrowIfNull(trace);
@@ -44,13 +51,17 @@ public sealed class EntryCache : IDisposable
     }
 
     /// <summary>The index of the oldest entry; of an empty cache, one more than <see cref="LastIndex"/>.</summary>
-    public long FirstIndex => _ledger.Entries.First;
+    public long FirstIndex => Volatile.Read(ref _firstIndex);
 
     /// <summary>The index of the newest entry; of an empty cache, of the newest it had, or zero.</summary>
-    public long LastIndex => _ledger.Entries.End - 1;
+    public long LastIndex => Volatile.Read(ref _lastIndex);
 
     /// <summary>Entries up to this index are on disk, and may leave the cache.</summary>
-    public long PersistedIndex { get; private set; }
+    public long PersistedIndex
+    {
+        get => Volatile.Read(ref _persistedIndex);
+        private set => Volatile.Write(ref _persistedIndex, value);
+    }
 
     /// <summary>How many copies were handed out that are neither reported nor released. Safe from any thread.</summary>
     public int UnreportedCopies => _ledger.UnreportedCopies;
@@ -80,16 +91,18 @@ public sealed class EntryCache : IDisposable
         ThrowIfNotConsecutive(entries);
         var first = entries[0].Index;
         if (Held != 0 && first > LastIndex + 1) throw LeavesGap(nameof(entries), first);
-        _ledger.ThrowIfNotCopied(entries);
+        _ledger.ThrowIfUnusable(entries);
         _ledger.CountUse();
         _ledger.Append(entries);
         PersistedIndex = Math.Min(PersistedIndex, first - 1);
+        PublishIndexes();
     }
 
     /// <summary>Puts entries before the oldest, as a warm-up from disk does. They count as persisted.</summary>
     /// <exception cref="ArgumentException">
-    /// There are no entries, they are not consecutive, they do not end right below <see cref="FirstIndex"/> of a cache that is not empty, or
-    /// with <see cref="PayloadPolicy.Copy"/> one is too large for an array. Nothing changes.
+    /// There are no entries, they are not consecutive, they do not end right below <see cref="FirstIndex"/>, or with
+    /// <see cref="PayloadPolicy.Copy"/> one is too large for an array. Nothing changes. This includes a warm-up that an eviction has
+    /// overtaken. Only an empty cache accepts entries that end later.
     /// </exception>
     /// <exception cref="ObjectDisposedException">The cache is disposed, or the memory of an entry is: what its manager throws comes through. Nothing changes.</exception>
     public void Prepend(ReadOnlySpan<LogEntry> entries)
@@ -97,15 +110,48 @@ public sealed class EntryCache : IDisposable
         using var inside = Enter();
         ThrowIfNotConsecutive(entries);
         var last = entries[^1].Index;
-        if (Held != 0 && last != FirstIndex - 1)
+        if (last < FirstIndex - 1 || (Held != 0 && last != FirstIndex - 1))
             throw new ArgumentException($"Entries up to {last} do not end right below {FirstIndex}, where the cache begins.", nameof(entries));
-        _ledger.ThrowIfNotCopied(entries);
+        _ledger.ThrowIfUnusable(entries);
         _ledger.Prepend(entries);
+        PublishIndexes();
         PersistedIndex = Math.Max(PersistedIndex, last);
     }
 
     /// <summary>
-    /// Looks an entry up, for the writer. It is a borrow, good until the cache next changes: whoever keeps it longer takes a copy.
+    /// Drops the entry with this index and all after it, persisted or not, so that the log ends at the index before. An index above
+    /// <see cref="LastIndex"/> drops nothing. Copies keep their entries.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The index is negative.</exception>
+    /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
+    public void TruncateFrom(long index)
+    {
+        using var inside = Enter();
+        ArgumentOutOfRangeException.ThrowIfNegative(index);
+        PersistedIndex = Math.Min(PersistedIndex, index - 1);
+        _ledger.TruncateFrom(index);
+        PublishIndexes();
+    }
+
+    /// <summary>
+    /// Drops all entries, persisted or not, after a snapshot is installed. The log continues at <paramref name="nextIndex"/>, and all
+    /// before it counts as persisted. Copies keep their entries.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">No entry can have the index.</exception>
+    /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
+    public void Reset(long nextIndex)
+    {
+        using var inside = Enter();
+        ArgumentOutOfRangeException.ThrowIfNegative(nextIndex);
+        ArgumentOutOfRangeException.ThrowIfEqual(nextIndex, long.MaxValue);
+        _ledger.Reset(nextIndex);
+        PublishIndexes();
+        PersistedIndex = nextIndex - 1;
+    }
+
+    /// <summary>
+    /// Looks an entry up. Its bytes stay intact even if the entry is evicted, but the trace then no longer counts them: to keep an entry,
+    /// take a copy. With <see cref="PayloadPolicy.Copy"/>, the entry's buffer is not reused afterwards.
     /// </summary>
     /// <returns>Whether the cache holds the entry.</returns>
     /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
@@ -113,18 +159,20 @@ public sealed class EntryCache : IDisposable
     {
         using var inside = Enter();
         var found = _ledger.Entries.Contains(index);
-        entry = found ? _ledger.Entries[index] : default;
+        entry = found ? _ledger.Borrow(index) : default;
         _ledger.CountLookup(found);
         return found;
     }
 
-    /// <summary>Looks the term of an entry up, for the writer.</summary>
+    /// <summary>Looks the term of an entry up.</summary>
     /// <returns>Whether the cache holds the entry.</returns>
     /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
     public bool TryGetTerm(long index, out long term)
     {
-        var found = TryGetEntry(index, out var entry);
-        term = entry.Term;
+        using var inside = Enter();
+        var found = _ledger.Entries.Contains(index);
+        term = found ? _ledger.Entries[index].Term : 0;
+        _ledger.CountLookup(found);
         return found;
     }
 
@@ -159,9 +207,42 @@ public sealed class EntryCache : IDisposable
 
         if (endIndex > LastIndex + 1) throw NotHeld(nameof(endIndex), endIndex, firstIndex, endIndex);
         ArgumentOutOfRangeException.ThrowIfNegative(maxBytes);
-        if (maxBytes != long.MaxValue) endIndex = EndWithin(firstIndex, endIndex, maxBytes);
-        _ledger.CountLookup(true);
-        return _ledger.Take(firstIndex, endIndex, new CopyOrigin(filePath, lineNumber, stack));
+        return Take(firstIndex, endIndex, maxBytes, new CopyOrigin(filePath, lineNumber, stack));
+    }
+
+    /// <summary>Copies entries if the cache holds all of them.</summary>
+    /// <param name="firstIndex">The index of the first.</param>
+    /// <param name="endIndex">The index after the last.</param>
+    /// <param name="copy">The copy, or null.</param>
+    /// <param name="maxBytes">
+    /// The copy ends before the data and contexts of its entries exceed so many bytes, but has at least one entry.
+    /// </param>
+    /// <param name="filePath">Where the copy is taken, filled in by the compiler.</param>
+    /// <param name="lineNumber">Where the copy is taken, filled in by the compiler.</param>
+    /// <returns>False if the range is empty or reversed, or reaches beyond what the cache holds.</returns>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="maxBytes"/> is negative.</exception>
+    /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
+    public bool TryCopyRange(
+        long firstIndex,
+        long endIndex,
+        [TracksMemory, NotNullWhen(true)] out CachedEntries? copy,
+        long maxBytes = long.MaxValue,
+        [CallerFilePath] string filePath = "",
+        [CallerLineNumber] int lineNumber = 0)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(maxBytes);
+        var stack = Stack();
+        using var inside = Enter();
+        copy = null;
+        if (firstIndex >= endIndex) return false;
+        if (firstIndex < FirstIndex || endIndex > LastIndex + 1)
+        {
+            _ledger.CountLookup(false);
+            return false;
+        }
+
+        copy = Take(firstIndex, endIndex, maxBytes, new CopyOrigin(filePath, lineNumber, stack));
+        return true;
     }
 
     /// <summary>
@@ -181,11 +262,12 @@ public sealed class EntryCache : IDisposable
         var stack = Stack();
         using var inside = Enter();
         ThrowIfNotConsecutive(entries);
-        _ledger.ThrowIfNotCopied(entries);
+        _ledger.ThrowIfUnusable(entries);
         return _ledger.TakeOf(entries, new CopyOrigin(filePath, lineNumber, stack));
     }
 
     /// <summary>Says that entries up to the index are on disk. An index below <see cref="PersistedIndex"/> changes nothing: it is old news.</summary>
+    /// <remarks>If entries can be overwritten while a write is under way, use <see cref="MarkPersisted(long, long)"/>.</remarks>
     /// <exception cref="ArgumentOutOfRangeException">
     /// The index is negative, none that an entry can have, or above <see cref="LastIndex"/> of a cache that is not empty.
     /// </exception>
@@ -199,12 +281,31 @@ public sealed class EntryCache : IDisposable
         PersistedIndex = Math.Max(PersistedIndex, index);
     }
 
-    /// <summary>Drops the entries below the index, as far as they are persisted. Capacity is kept for what comes.</summary>
+    /// <summary>
+    /// Says that entries up to the one with this index and term are on disk. The call is ignored if the cache does not hold that entry,
+    /// for example because it was overwritten or truncated while it was being written.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The index or the term is negative.</exception>
+    /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
+    public void MarkPersisted(long index, long term)
+    {
+        using var inside = Enter();
+        ArgumentOutOfRangeException.ThrowIfNegative(index);
+        ArgumentOutOfRangeException.ThrowIfNegative(term);
+        if (_ledger.Entries.Contains(index) && _ledger.Entries[index].Term == term) PersistedIndex = Math.Max(PersistedIndex, index);
+    }
+
+    /// <summary>
+    /// Drops the entries below the index, as far as they are persisted. Capacity is kept for what comes, unless it is left over from a
+    /// backlog.
+    /// </summary>
     /// <returns>How many bytes left the trace with them: their payload, as far as no reported copy holds it.</returns>
     /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
     public long CompactTo(long index)
     {
         using var inside = Enter();
+        // Shrinking before the drop leaves alone a cache that fills and empties in turns.
+        if (index > FirstIndex) _ledger.ShrinkAfterBacklog();
         return DropBefore(index);
     }
 
@@ -214,8 +315,7 @@ public sealed class EntryCache : IDisposable
     /// </summary>
     /// <returns>
     /// By how many bytes what the cache and its copies charge became less: payload, as far as no reported copy holds it, and capacity;
-    /// with <see cref="EvictionScope.All"/> also what was kept for reuse. Where copies hold everything, it may be a few bytes below zero:
-    /// keeping apart what left and what stayed costs an object.
+    /// with <see cref="EvictionScope.All"/> also what was kept for reuse.
     /// </returns>
     /// <exception cref="ArgumentOutOfRangeException">The scope is none of those there are.</exception>
     /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
@@ -248,11 +348,16 @@ public sealed class EntryCache : IDisposable
             if (_ledger.IsClosed) return;
             outstanding = _ledger.Outstanding();
             _ledger.Close();
+            PublishIndexes();
         }
 
+        Disposed?.Invoke(this);
         if (_copyOutstandingAtDispose is null) return;
         foreach (var copy in outstanding) _copyOutstandingAtDispose(copy);
     }
+
+    /// <summary>Raised once, outside of the gate, after <see cref="IsDisposed"/> has become true.</summary>
+    internal event Action<EntryCache>? Disposed;
 
     /// <summary>How many bytes <see cref="Evict"/> of all would free now, about: what is shared with copies is not among them.</summary>
     internal long EvictableBytes
@@ -260,14 +365,21 @@ public sealed class EntryCache : IDisposable
         get
         {
             using var inside = new GateScope(_ledger);
-            return _ledger.IsClosed ? 0 : _ledger.FreeableBefore(Math.Min(PersistedIndex, LastIndex) + 1);
+            return _ledger.IsClosed ? 0 : _ledger.EstimateFreeable(Math.Min(PersistedIndex, LastIndex) + 1);
         }
     }
 
     /// <summary>How many times the cache was appended to, copied from or looked up: one that stands still is idle.</summary>
     internal int Uses => _ledger.Uses;
 
-    internal bool IsDisposed => _ledger.IsClosed;
+    internal bool IsDisposed
+    {
+        get
+        {
+            using var inside = new GateScope(_ledger);
+            return _ledger.IsClosed;
+        }
+    }
 
     // The same as the count, for whoever is inside the gate.
     private int Held => _ledger.Entries.Count;
@@ -302,7 +414,22 @@ public sealed class EntryCache : IDisposable
     private long DropBefore(long index)
     {
         index = Math.Min(Math.Min(index, PersistedIndex + 1), LastIndex + 1);
-        return Held == 0 || index <= _ledger.Entries.First ? 0 : _ledger.DropBefore(index);
+        if (index <= FirstIndex) return 0;
+        var freed = _ledger.DropBefore(index);
+        PublishIndexes();
+        return freed;
+    }
+
+    private void PublishIndexes()
+    {
+        Volatile.Write(ref _lastIndex, _ledger.Entries.End - 1);
+        Volatile.Write(ref _firstIndex, _ledger.Entries.First);
+    }
+
+    private CachedEntries Take(long first, long end, long maxBytes, in CopyOrigin origin)
+    {
+        _ledger.CountLookup(true);
+        return _ledger.Take(first, maxBytes == long.MaxValue ? end : EndWithin(first, end, maxBytes), origin);
     }
 
     private long EndWithin(long first, long end, long maxBytes)
@@ -324,27 +451,10 @@ public sealed class EntryCache : IDisposable
         if (entries.IsEmpty) throw new ArgumentException("There are no entries; at least one is expected.", nameof(entries));
         // Taken in, it would overwrite all there is.
         if (entries[0].IsDefault) throw new ArgumentException("The first entry is a default value that nobody filled in; one with an index and a term is expected.", nameof(entries));
-        var lengths = entries[0].WholeLength;
         for (var at = 1; at < entries.Length; at++)
-        {
-            lengths |= entries[at].WholeLength;
             if (entries[at].Index != entries[0].Index + at) throw NotConsecutive(nameof(entries), entries[at - 1].Index, entries[at].Index);
-        }
-
-        if (lengths < 0) ThrowIfUnreadable(entries);
     }
 
     private static ArgumentException NotConsecutive(string parameter, long index, long next) =>
         new($"Entry {next} follows entry {index}: entries must be consecutive, so {index + 1} is expected.", parameter);
-
-    // Memory of the caller's own making may refuse to be read, as when it was given back already; better now than when half is done.
-    private static void ThrowIfUnreadable(ReadOnlySpan<LogEntry> entries)
-    {
-        foreach (ref readonly var entry in entries)
-        {
-            if (entry.WholeLength != LogEntry.NotOneArray) continue;
-            _ = entry.Data;
-            _ = entry.Context;
-        }
-    }
 }

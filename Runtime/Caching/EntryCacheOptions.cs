@@ -7,9 +7,8 @@ public sealed class EntryCacheOptions
     public const long DefaultMaxIdleBytes = 128 * 1024;
 
     /// <summary>
-    /// How many bytes the cache may keep for reuse, so that a steady state allocates nothing; they are charged as idle. A copy that is
-    /// larger than this is not kept. Zero keeps nothing: then no released copy is handed out again, and each use of one is detected, which
-    /// is what a test wants.
+    /// How many bytes the cache may keep for reuse, so that a steady state allocates only the object of each copy; they are charged as
+    /// idle. The records of a copy that is larger than this are not kept. Zero keeps nothing.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is negative.</exception>
     public long MaxIdleBytes
@@ -25,8 +24,8 @@ public sealed class EntryCacheOptions
     /// <summary>What the cache does with the payload of entries that come in; unless it is set, payload is shared by reference.</summary>
     /// <remarks>
     /// With <see cref="PayloadPolicy.Copy"/>, <see cref="MaxIdleBytes"/> also bounds the payload buffers that are kept for reuse, and what
-    /// an entry's data refers to may be overwritten as soon as the entry has left the cache and the copies that it was read from are
-    /// released: to keep payload longer, copy its bytes.
+    /// an entry of a copy refers to may be overwritten once that copy is released: to keep payload longer, copy its bytes. The payload of
+    /// an entry from <see cref="EntryCache.TryGetEntry"/> is never overwritten.
     /// </remarks>
     /// <exception cref="ArgumentOutOfRangeException">The value is none of those there are.</exception>
     public PayloadPolicy PayloadPolicy

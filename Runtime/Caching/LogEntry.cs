@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace MemTrace;
@@ -40,9 +42,7 @@ public readonly struct LogEntry
         Type = type;
         (DataBuffer, _dataStart, _dataLength) = Split(data);
         (ContextBuffer, _contextStart, _contextLength) = Split(context);
-        WholeLength = DataBuffer is null && ContextBuffer is null ? 0
-            : DataBuffer is byte[] array && ContextBuffer is null ? array.Length
-            : NotOneArray;
+        HasManager = DataBuffer is not (null or byte[]) || ContextBuffer is not (null or byte[]);
     }
 
     // The entry with its payload, data and context, in one buffer that has room for it.
@@ -51,9 +51,8 @@ public readonly struct LogEntry
         (Index, Term, Type) = (entry.Index, entry.Term, entry.Type);
         (_dataLength, _contextLength) = (entry._dataLength, entry._contextLength);
         _contextStart = _dataLength;
-        // Data that is empty names the buffer nevertheless: by it an entry is found that is charged for one whole array.
+        // Data that is empty names the buffer nevertheless: the cache finds a pooled buffer by it.
         DataBuffer = buffer;
-        WholeLength = buffer.Length;
         entry.Data.Span.CopyTo(buffer);
         if (_contextLength == 0) return;
         ContextBuffer = buffer;
@@ -76,7 +75,7 @@ public readonly struct LogEntry
     public ReadOnlyMemory<byte> Context => Join(ContextBuffer, _contextStart, _contextLength);
 
     /// <summary>Whether it is what an array has where no entry was put.</summary>
-    internal bool IsDefault => Index == 0 && Term == 0 && Type == 0 && WholeLength == 0;
+    internal bool IsDefault => Index == 0 && Term == 0 && Type == 0 && PayloadLength == 0;
 
     /// <summary>How many bytes of data and context the entry carries; what it keeps alive may be more.</summary>
     internal long PayloadLength => (long)_dataLength + _contextLength;
@@ -87,26 +86,16 @@ public readonly struct LogEntry
     /// <summary>The array or memory manager that the context slices; null if there is none.</summary>
     internal object? ContextBuffer { get; }
 
-    /// <summary>
-    /// The length of the one array that is the entry's whole payload, zero if it has none, or <see cref="NotOneArray"/>. Kept here so
-    /// that charging an entry does not touch the memory of its payload.
-    /// </summary>
-    internal int WholeLength { get; }
+    /// <summary>Whether the data or the context belongs to a memory manager, so that reading it may throw.</summary>
+    internal bool HasManager { get; }
 
     /// <summary>The same entry with its payload copied into the buffer, which is at least <see cref="PayloadLength"/> long.</summary>
     internal LogEntry CopiedTo(byte[] buffer) => new(this, buffer);
-
-    /// <summary>The <see cref="WholeLength"/> of an entry that has a context, or data that is no array.</summary>
-    internal const int NotOneArray = -1;
 
     /// <summary>Whether the two records stand for the same entry: same place, same content.</summary>
     internal bool IsSameEntry(in LogEntry other) =>
         Index == other.Index && Term == other.Term && Type == other.Type &&
         Data.Span.SequenceEqual(other.Data.Span) && Context.Span.SequenceEqual(other.Context.Span);
-
-    /// <summary>Whether the two records refer to the same buffers.</summary>
-    internal bool HasSameBuffers(in LogEntry other) =>
-        ReferenceEquals(DataBuffer, other.DataBuffer) && ReferenceEquals(ContextBuffer, other.ContextBuffer);
 
     private static (object? Buffer, int Start, int Length) Split(ReadOnlyMemory<byte> memory)
     {
@@ -121,6 +110,13 @@ public readonly struct LogEntry
     {
         null => default,
         byte[] array => new ReadOnlyMemory<byte>(array, start, length),
-        _ => ((System.Buffers.MemoryManager<byte>)buffer).Memory.Slice(start, length),
+        _ => Managed<byte>.CreateMemory((MemoryManager<byte>)buffer, start, length),
     };
+
+    private static class Managed<T>
+    {
+        // The start counts from the manager's span. Its Memory property may begin elsewhere, so slicing that would be wrong.
+        [UnsafeAccessor(UnsafeAccessorKind.Method)]
+        public static extern Memory<T> CreateMemory(MemoryManager<T> manager, int start, int length);
+    }
 }

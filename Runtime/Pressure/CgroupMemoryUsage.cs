@@ -1,33 +1,34 @@
-using System.Globalization;
-
 namespace MemTrace;
 
 /// <summary>
-/// The memory of the control group that the process runs in, as a container's limit sees it: <c>memory.current</c> and
-/// <c>memory.max</c> (Linux kernel, admin-guide/cgroup-v2), or the version 1 files <c>memory.usage_in_bytes</c> and
-/// <c>memory.limit_in_bytes</c>.
+/// The memory of a Linux control group, version 1 or 2, read as the .NET runtime reads it. Usage leaves out the inactive page cache, which
+/// the kernel reclaims before it ends a process. The limit is the lowest of the group and the groups above it.
 /// </summary>
 public sealed class CgroupMemoryUsage : IMemoryUsageSource
 {
-    // Version 1 writes "no limit" as the largest number of whole pages; pages have up to 64 KiB.
-    private const long NoLimit = long.MaxValue & ~0xFFFFL;
-
-    private static readonly (string Used, string Limit)[] s_files =
-    [
-        ("memory.current", "memory.max"),
-        ("memory/memory.usage_in_bytes", "memory/memory.limit_in_bytes"),
-        ("memory.usage_in_bytes", "memory.limit_in_bytes"),
-    ];
+    private const string OwnGroup = "/sys/fs/cgroup";
 
     private readonly string _directory;
 
+    // Null unless the group is that of this process.
+    private readonly string? _processDirectory;
+    private volatile CgroupFiles? _files;
+
     /// <summary>Makes a source that reads the files whenever it is asked.</summary>
-    /// <param name="directory">Where the files are.</param>
+    /// <param name="directory">
+    /// The directory of a group. The default stands for the group of this process, which is looked up in <c>/proc/self</c>.
+    /// </param>
     /// <exception cref="ArgumentException"><paramref name="directory"/> is null or empty.</exception>
-    public CgroupMemoryUsage(string directory = "/sys/fs/cgroup")
+    public CgroupMemoryUsage(string directory = OwnGroup)
+        : this(directory, directory is OwnGroup or OwnGroup + "/" ? "/proc/self" : null)
+    {
+    }
+
+    internal CgroupMemoryUsage(string directory, string? processDirectory)
     {
         ArgumentException.ThrowIfNullOrEmpty(directory);
         _directory = directory;
+        _processDirectory = processDirectory;
     }
 
     /// <inheritdoc/>
@@ -36,27 +37,11 @@ public sealed class CgroupMemoryUsage : IMemoryUsageSource
     /// <summary>Reads the usage and the limit; a limit of <c>max</c>, or of all pages that can be counted, is none.</summary>
     /// <exception cref="FileNotFoundException">There are no such files: the process is in no group that counts its memory.</exception>
     /// <exception cref="FormatException">A file holds no number.</exception>
-    public MemoryUsage Read()
-    {
-        foreach (var (used, limit) in s_files)
-        {
-            var path = Path.Combine(_directory, used);
-            if (!File.Exists(path)) continue;
-            var limitPath = Path.Combine(_directory, limit);
-            return new MemoryUsage(Number(path), File.Exists(limitPath) ? Number(limitPath) : long.MaxValue);
-        }
+    public MemoryUsage Read() => (_files ??= FindFiles()).Read();
 
-        throw new FileNotFoundException($"No memory files of a control group in '{_directory}'.", Path.Combine(_directory, s_files[0].Used));
-    }
-
-    private static long Number(string path)
-    {
-        var text = File.ReadAllText(path).Trim();
-        if (text == "max") return long.MaxValue;
-        if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)) return number >= NoLimit ? long.MaxValue : number;
-        // On some kernels that is a number that a signed one cannot hold.
-        return ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out _)
-            ? long.MaxValue
-            : throw new FormatException($"'{path}' holds '{text}', which is no number of bytes.");
-    }
+    private CgroupFiles FindFiles() =>
+        (_processDirectory is not null && CgroupLocation.Find(_processDirectory) is { } own ? CgroupFiles.In(own) : null)
+        ?? CgroupFiles.In(_directory)
+        ?? CgroupFiles.In(Path.Combine(_directory, "memory"))
+        ?? throw new FileNotFoundException($"No memory files of a control group in '{_directory}'.", Path.Combine(_directory, "memory.current"));
 }

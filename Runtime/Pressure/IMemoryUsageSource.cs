@@ -5,7 +5,7 @@ public interface IMemoryUsageSource
 {
     /// <summary>
     /// Whether what is freed shows at once. Where it shows only after a garbage collection, as in anything the operating system
-    /// measures, what was evicted since the last full collection is taken off before it is judged, or the same bytes would be evicted
+    /// measures, what was evicted and is not yet collected is taken off before it is judged, or the same bytes would be evicted
     /// again and again.
     /// </summary>
     bool ShowsFreedBytesAtOnce { get; }

@@ -1,8 +1,10 @@
+using System.Runtime.ExceptionServices;
+
 namespace MemTrace;
 
 /// <summary>
 /// Keeps memory under a limit: reads the usage, evicts entries of many caches when it is high, and answers whether to take in more.
-/// Idle caches go first, those with the most to free before the others; entries that are not persisted never go.
+/// Idle caches go first, the longest idle and then the largest; entries that are not persisted never go.
 /// </summary>
 /// <remarks>
 /// All members are safe from any thread. Call <see cref="Check"/> from a timer or a loop of the store; only one check runs at a time.
@@ -12,17 +14,16 @@ public sealed class MemoryPressure
     private readonly IMemoryUsageSource _source;
     private readonly MemoryPressureOptions _options;
     private readonly Lock _checking = new();
-
-    // Invariant: used under the lock on themselves.
-    private readonly Dictionary<EntryCache, int> _usesAtLastCheck = new(ReferenceEqualityComparer.Instance);
+    private readonly RegisteredCaches _caches = new();
 
     // Invariant: only the running check uses these two.
-    private long _freedSinceCollection;
-    private int _collections;
+    private readonly UncollectedBytes _uncollected;
+    private Exception? _callbackFailure;
 
+    private volatile bool _hasReadUsage;
     private long _knownUsed;
     private long _admitted;
-    private long _limit = long.MaxValue;
+    private long _limit;
     private long _peakUsed;
     private long _evictedBytes;
     private long _evictions;
@@ -41,6 +42,8 @@ public sealed class MemoryPressure
             throw new ArgumentException($"The marks {options.LowMark} (low), {options.NearHighMark} (near high) and {options.HighMark} (high) are not in order between 0 and 1.", nameof(options));
         _source = source;
         _options = options;
+        _limit = options.LimitBytes ?? long.MaxValue;
+        _uncollected = new UncollectedBytes(source, options.RequestsCollections);
     }
 
     /// <summary>The level that the last check found.</summary>
@@ -49,7 +52,7 @@ public sealed class MemoryPressure
     /// <summary>The highest usage that a check read, in bytes.</summary>
     public long PeakUsedBytes => Volatile.Read(ref _peakUsed);
 
-    /// <summary>The limit that the last check knew, in bytes; <see cref="long.MaxValue"/> if there is none, or before the first check.</summary>
+    /// <summary>The limit in bytes: that of the options, or the one that the source last gave; <see cref="long.MaxValue"/> if there is none.</summary>
     public long LimitBytes => Volatile.Read(ref _limit);
 
     /// <summary>How many bytes evictions freed.</summary>
@@ -66,7 +69,7 @@ public sealed class MemoryPressure
     public void Register(EntryCache cache)
     {
         ArgumentNullException.ThrowIfNull(cache);
-        lock (_usesAtLastCheck) _usesAtLastCheck[cache] = cache.Uses;
+        _caches.Add(cache);
     }
 
     /// <summary>Keeps the guard from evicting from the cache. One that it does not know changes nothing.</summary>
@@ -74,49 +77,57 @@ public sealed class MemoryPressure
     public void Unregister(EntryCache cache)
     {
         ArgumentNullException.ThrowIfNull(cache);
-        lock (_usesAtLastCheck) _usesAtLastCheck.Remove(cache);
+        _caches.Remove(cache);
     }
 
     /// <summary>
-    /// Reads the usage, evicts if it is high, and tells the level that is left. What the source or a callback throws comes through; the
-    /// next check begins anew.
+    /// Reads the usage, evicts if it is high, and tells the level that is left. What the source throws comes through. If a callback throws,
+    /// the check is completed first, and then the first exception comes through.
     /// </summary>
     public MemoryPressureLevel Check()
     {
-        MemoryPressureLevel before, after;
-        MemoryUsage usage;
         lock (_checking)
         {
-            before = _level;
-            usage = Read();
+            _callbackFailure = null;
+            _caches.NoteUses();
+            var admitted = Volatile.Read(ref _admitted);
+            var usage = Read();
             if (usage.UsedBytes > _peakUsed) Volatile.Write(ref _peakUsed, usage.UsedBytes);
-            if (usage.UsedBytes >= Mark(_options.HighMark, usage.LimitBytes))
+            var high = Mark(_options.HighMark, usage.LimitBytes);
+            if (usage.UsedBytes >= high)
             {
-                Evict(usage.UsedBytes - Mark(_options.LowMark, usage.LimitBytes));
+                var doubtful = _uncollected.AwaitCollection(usage.UsedBytes - high);
+                if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes));
                 usage = Read();
             }
 
-            Volatile.Write(ref _limit, usage.LimitBytes);
-            Volatile.Write(ref _knownUsed, usage.UsedBytes);
-            Volatile.Write(ref _admitted, 0);
-            after = usage.UsedBytes >= Mark(_options.HighMark, usage.LimitBytes) ? MemoryPressureLevel.High
+            if (usage.UsedBytes >= high) _uncollected.RequestCollection(usage.UsedBytes - high);
+            Publish(usage);
+            // What was admitted during this check may be missing from its reading, so it still counts.
+            Interlocked.Add(ref _admitted, -Math.Min(admitted, Volatile.Read(ref _admitted)));
+
+            var before = _level;
+            var after = usage.UsedBytes >= high ? MemoryPressureLevel.High
                 : usage.UsedBytes >= Mark(_options.NearHighMark, usage.LimitBytes) ? MemoryPressureLevel.NearHigh
                 : MemoryPressureLevel.Normal;
             _level = after;
-            if (before != after) _options.LevelChanged?.Invoke(after, usage);
+            if (before != after) CallBack(_options.LevelChanged, after, usage);
+            if (_callbackFailure is { } failure) ExceptionDispatchInfo.Throw(failure);
+            return after;
         }
-
-        return after;
     }
 
     /// <summary>
     /// Whether so many more bytes must be turned away, because they might not fit under the limit. What is not turned away is taken to
-    /// be in use until the next check has read the usage. Cheap: reads nothing but two numbers.
+    /// be in use until the next check has read the usage. Cheap: it reads the source only if no check has done so yet.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
     public bool MustReject(long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
+        if (!_hasReadUsage)
+            lock (_checking)
+                if (!_hasReadUsage) Publish(Read());
         var admitted = Volatile.Read(ref _admitted);
         while (true)
         {
@@ -138,42 +149,34 @@ public sealed class MemoryPressure
     private MemoryUsage Read()
     {
         var usage = _source.Read();
-        var collections = GC.CollectionCount(GC.MaxGeneration);
-        if (_source.ShowsFreedBytesAtOnce || collections != _collections) _freedSinceCollection = 0;
-        _collections = collections;
-        return new MemoryUsage(Math.Max(0, usage.UsedBytes - _freedSinceCollection), _options.LimitBytes ?? usage.LimitBytes);
+        return new MemoryUsage(Math.Max(0, usage.UsedBytes - _uncollected.Certain), _options.LimitBytes ?? usage.LimitBytes);
     }
 
-    // Whole idle caches first, the largest before the others; then the older halves of those in use, until there is enough.
+    private void Publish(MemoryUsage usage)
+    {
+        Volatile.Write(ref _limit, usage.LimitBytes);
+        Volatile.Write(ref _knownUsed, usage.UsedBytes);
+        _hasReadUsage = true;
+    }
+
+    private void CallBack<T1, T2>(Action<T1, T2>? callback, T1 first, T2 second)
+    {
+        try
+        {
+            callback?.Invoke(first, second);
+        }
+        catch (Exception failure)
+        {
+            _callbackFailure ??= failure;
+        }
+    }
+
     private void Evict(long wanted)
     {
-        var idle = new List<(long Bytes, EntryCache Cache)>();
-        var inUse = new List<(long Bytes, EntryCache Cache)>();
-        lock (_usesAtLastCheck)
+        foreach (var (cache, scope) in _caches.EvictionOrder())
         {
-            foreach (var (cache, uses) in _usesAtLastCheck)
-            {
-                if (cache.IsDisposed)
-                {
-                    _usesAtLastCheck.Remove(cache);
-                    continue;
-                }
-
-                var now = cache.Uses;
-                var bytes = cache.EvictableBytes;
-                if (bytes > 0) (now == uses ? idle : inUse).Add((bytes, cache));
-                _usesAtLastCheck[cache] = now;
-            }
-        }
-
-        foreach (var (caches, scope) in new[] { (idle, EvictionScope.All), (inUse, EvictionScope.Half), (inUse, EvictionScope.All) })
-        {
-            caches.Sort(static (left, right) => right.Bytes.CompareTo(left.Bytes));
-            foreach (var (_, cache) in caches)
-            {
-                if (wanted <= 0) return;
-                wanted -= Evict(cache, scope);
-            }
+            if (wanted <= 0) return;
+            wanted -= Evict(cache, scope);
         }
     }
 
@@ -191,10 +194,10 @@ public sealed class MemoryPressure
         }
 
         if (freed <= 0) return 0;
-        _freedSinceCollection += freed;
+        _uncollected.Add(freed);
         Interlocked.Add(ref _evictedBytes, freed);
         Interlocked.Increment(ref _evictions);
-        _options.Evicted?.Invoke(cache, freed);
+        CallBack(_options.Evicted, cache, freed);
         return freed;
     }
 }

@@ -18,6 +18,12 @@ public sealed class MemoryPressureOptions
     /// </summary>
     public double LowMark { get; init; } = 0.7;
 
+    /// <summary>
+    /// Whether a check may start a full garbage collection when usage stays high and the source shows freed bytes only after one. Without
+    /// it, a process that rejects all writes may never allocate enough to collect, and rejects for ever. The default is true.
+    /// </summary>
+    public bool RequestsCollections { get; init; } = true;
+
     /// <summary>Called when the level has changed, on the checking thread, after evictions, outside of all locks but the checking one.</summary>
     public Action<MemoryPressureLevel, MemoryUsage>? LevelChanged { get; init; }
 

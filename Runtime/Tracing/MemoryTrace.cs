@@ -6,11 +6,16 @@ namespace MemTrace;
 /// A node of a tree of byte counters. Numbers are charged by <see cref="Add"/>; caches and reported copies charge themselves, part by
 /// part, and their parts stand below the node as children named resident, shared, dangling, copies, storage and idle.
 /// </summary>
-/// <remarks>All members are safe from any thread. Charging never touches the nodes above: sums are made when they are asked for.</remarks>
+/// <remarks>All members are safe from any thread. Charging touches no node above, except those with a limit: sums are made when they are asked for.</remarks>
 [DebuggerDisplay("{Name}: {TotalBytes} bytes")]
-public sealed class MemoryTrace
+public sealed partial class MemoryTrace
 {
+    /// <summary>How many levels a tree may have below its root.</summary>
+    public const int MaxDepth = 256;
+
     private const int NoPart = -1;
+
+    private static long s_lastNumber;
 
     private readonly int _part = NoPart;
     private Gate _gate;
@@ -18,7 +23,7 @@ public sealed class MemoryTrace
 
     // Invariant: the charges of all caches that use this node; used inside the gate only.
     private PartCharges? _charges;
-    private long _addedBytes;
+    private OwnCounter _own;
 
     // What only few nodes have; null until it is needed.
     private Remembered? _remembered;
@@ -35,6 +40,9 @@ public sealed class MemoryTrace
         ArgumentException.ThrowIfNullOrEmpty(name);
         Name = name;
         Parent = parent;
+        Depth = parent is null ? 0 : parent.Depth + 1;
+        _own = new OwnCounter(parent?._own.Quotas ?? []);
+        _isRemoved = parent is { _isRemoved: true };
         if (parent is not null) _part = Array.IndexOf(MemoryParts.Names, name);
     }
 
@@ -44,15 +52,15 @@ public sealed class MemoryTrace
     /// <summary>The node above; null at the root.</summary>
     public MemoryTrace? Parent { get; }
 
-    /// <summary>The bytes charged here: by number, and at a node that is named like a part, by that part of the caches of the node above.</summary>
-    public long OwnBytes => Volatile.Read(ref _addedBytes) + PartBytes;
+    /// <summary>The bytes charged here: by number, by reservations, and at a node that is named like a part, by that part of the caches of the node above.</summary>
+    public long OwnBytes => Saturating.Add(_own.Bytes, PartBytes);
 
-    /// <summary>The bytes charged here and below.</summary>
+    /// <summary>The bytes charged here and below, or <see cref="long.MaxValue"/> if the sum is larger.</summary>
     public long TotalBytes
     {
         get
         {
-            var total = PartBytes + SumBytes();
+            var total = Saturating.Add(PartBytes, SumBytes());
             Remember().Peak.Raise(total);
             return total;
         }
@@ -63,9 +71,11 @@ public sealed class MemoryTrace
 
     /// <summary>The child of that name, made if there is none yet.</summary>
     /// <exception cref="ArgumentException">The name is null or empty.</exception>
+    /// <exception cref="InvalidOperationException">The child would be more than <see cref="MaxDepth"/> levels below the root.</exception>
     public MemoryTrace Child(string name)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
+        if (Depth == MaxDepth) throw new InvalidOperationException($"'{Name}' cannot have the child '{name}': a tree has at most {MaxDepth} levels below its root.");
         _gate.Enter();
         try
         {
@@ -84,23 +94,20 @@ public sealed class MemoryTrace
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The number is negative. Nothing changes.</exception>
     /// <exception cref="OverflowException">The sum would exceed the largest number. Nothing changes.</exception>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
     public void Add([ReportsMemory] long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        var known = Volatile.Read(ref _addedBytes);
-        while (true)
+        _own.Gate.Enter();
+        var known = _own.Added;
+        if (_isRemoved || known > long.MaxValue - bytes)
         {
-            if (known > long.MaxValue - bytes)
-                throw new OverflowException($"Adding {bytes} bytes to the {known} of '{Name}' exceeds what can be counted.");
-            var seen = Interlocked.CompareExchange(ref _addedBytes, known + bytes, known);
-            if (seen == known)
-            {
-                Remember().Peak.Raise(known + bytes);
-                return;
-            }
-
-            known = seen;
+            _own.Gate.Exit();
+            ThrowIfRemoved();
+            throw new OverflowException($"Adding {bytes} bytes to the {known} of '{Name}' exceeds what can be counted.");
         }
+
+        ChangeOwnAndExit(added: bytes, reserved: 0);
     }
 
     /// <summary>Gives back bytes that were charged by <see cref="Add"/>.</summary>
@@ -109,25 +116,25 @@ public sealed class MemoryTrace
     public void Subtract([ReleasesMemory] long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        var known = Volatile.Read(ref _addedBytes);
-        while (true)
+        _own.Gate.Enter();
+        var known = _own.Added;
+        if (known < bytes)
         {
-            if (known < bytes)
-                throw new InvalidOperationException($"Subtracting {bytes} bytes from the {known} that were added to '{Name}' would go below zero.");
-            var seen = Interlocked.CompareExchange(ref _addedBytes, known - bytes, known);
-            if (seen == known) return;
-            known = seen;
+            _own.Gate.Exit();
+            throw new InvalidOperationException($"Subtracting {bytes} bytes from the {known} that were added to '{Name}' would go below zero.");
         }
+
+        ChangeOwnAndExit(added: -bytes, reserved: 0);
     }
 
     /// <summary>Charges a copy here, until it is released.</summary>
     /// <exception cref="ArgumentNullException">The copy is null.</exception>
-    /// <exception cref="InvalidOperationException">The copy is reported already. Nothing changes.</exception>
+    /// <exception cref="InvalidOperationException">The copy is reported already, or the node has been removed. Nothing changes.</exception>
     /// <exception cref="ObjectDisposedException">The copy is released. Nothing changes.</exception>
     public void Report([ReportsMemory] CachedEntries copy)
     {
         ArgumentNullException.ThrowIfNull(copy);
-        copy.Account.Ledger.Report(copy, this);
+        copy.Ledger.Report(copy, this);
     }
 
     /// <summary>
@@ -137,18 +144,19 @@ public sealed class MemoryTrace
     public MemoryTraceSnapshot Snapshot() => new TreeReading(this).Read();
 
     /// <summary>
-    /// The copies that are outstanding, of all caches that charge to this node or below, by the place that took them. Each cache stands
-    /// still while its own are listed.
+    /// The copies that are outstanding, by the place that took them: all copies of the caches at this node or below, and the copies of other
+    /// caches that are reported here or below. Each cache stands still while its own are listed.
     /// </summary>
     public LeakReport FindLeaks()
     {
-        var ledgers = new HashSet<CopyLedger>();
-        CollectLedgers(ledgers);
+        var charges = new HashSet<PartCharges>();
+        var nodes = new HashSet<MemoryTrace>();
+        CollectCharges(nodes, charges);
         var copies = new List<OutstandingCopy>();
-        foreach (var ledger in ledgers.OrderBy(ledger => ledger.Number))
+        foreach (var ledger in charges.Select(one => one.Ledger).Distinct().OrderBy(ledger => ledger.Number))
         {
             using var inside = new GateScope(ledger);
-            copies.AddRange(ledger.Outstanding());
+            copies.AddRange(ledger.Outstanding(nodes.Contains(ledger.Node) ? null : charges));
         }
 
         return new LeakReport(copies);
@@ -178,15 +186,13 @@ public sealed class MemoryTrace
         _ = TotalBytes;
     }
 
-    /// <summary>The node and the nodes below it, so many levels down; what is further down counts at the node above.</summary>
-    internal List<(string Path, TraceReading Reading)> ReadTree(int depth)
-    {
-        var nodes = new List<(string Path, TraceReading Reading)>();
-        ReadTree(Name, depth, nodes);
-        return nodes;
-    }
+    internal ref OwnCounter Own => ref _own;
 
-    internal long AddedBytes => Volatile.Read(ref _addedBytes);
+    /// <summary>How many levels it is below the root.</summary>
+    internal int Depth { get; }
+
+    /// <summary>Nodes in the order in which they were made.</summary>
+    internal long Number { get; } = Interlocked.Increment(ref s_lastNumber);
 
     internal (PartCharges[] Charges, MemoryTrace[] Children) Contents()
     {
@@ -203,13 +209,43 @@ public sealed class MemoryTrace
         }
     }
 
-    internal void Attach(PartCharges charges)
+    /// <summary>Makes the charges count here, unless the node has been removed. Called inside the gate of their cache.</summary>
+    /// <param name="charges">Charges of zero bytes.</param>
+    /// <param name="isHome">Whether this is the cache's own node. Other charges can be found again by <see cref="FindCharges"/>.</param>
+    internal bool TryAttach(PartCharges charges, bool isHome)
     {
         _gate.Enter();
-        charges.NextAtNode = _charges;
-        if (_charges is not null) _charges.PreviousAtNode = charges;
-        _charges = charges;
+        var isAttached = !_isRemoved;
+        if (isAttached)
+        {
+            if (!isHome) (Remember().OtherCaches ??= []).Add(charges.Ledger, charges);
+            charges.CountIn(_own.Quotas);
+            charges.NextAtNode = _charges;
+            if (_charges is not null) _charges.PreviousAtNode = charges;
+            _charges = charges;
+        }
+
         _gate.Exit();
+        return isAttached;
+    }
+
+    /// <summary>What a cache of another node charges here, if anything.</summary>
+    internal PartCharges? FindCharges(CopyLedger ledger)
+    {
+        _gate.Enter();
+        var charges = _remembered?.OtherCaches?.GetValueOrDefault(ledger);
+        _gate.Exit();
+        return charges;
+    }
+
+    /// <summary>Counts a second release of a copy here, or above if the node has been removed.</summary>
+    internal void CountSecondDispose()
+    {
+        _gate.Enter();
+        var isCounted = !_isRemoved;
+        if (isCounted) Remember().Counts += default(CacheCounts) with { DisposedTwice = 1 };
+        _gate.Exit();
+        if (!isCounted) Parent!.CountSecondDispose();
     }
 
     /// <summary>Forgets the charges of a cache that is gone, but for their peak, and for what the cache has seen: counts never fall.</summary>
@@ -218,6 +254,7 @@ public sealed class MemoryTrace
         _gate.Enter();
         Remember().Peak.Raise(charges.PeakBytes);
         Remember().Counts += charges.Ledger.CountsAt(charges) with { UnreportedCopies = 0 };
+        Remember().OtherCaches?.Remove(charges.Ledger);
         if (charges.PreviousAtNode is null) _charges = charges.NextAtNode;
         else charges.PreviousAtNode.NextAtNode = charges.NextAtNode;
         if (charges.NextAtNode is not null) charges.NextAtNode.PreviousAtNode = charges.PreviousAtNode;
@@ -238,11 +275,13 @@ public sealed class MemoryTrace
     // Who makes a child, or charges here for the first time, waits for that; who charges does not.
     private long SumBytes()
     {
-        var sum = Volatile.Read(ref _addedBytes);
+        // A quota has the sum already, and of one moment.
+        if (_remembered?.Quota is { } quota) return quota.UsedBytes;
+        var sum = _own.Bytes;
         _gate.Enter();
-        for (var charges = _charges; charges is not null; charges = charges.NextAtNode) sum += charges.TotalBytes;
+        for (var charges = _charges; charges is not null; charges = charges.NextAtNode) sum = Saturating.Add(sum, charges.TotalBytes);
         if (_children is not null)
-            foreach (var child in _children.Values) sum += child.SumBytes();
+            foreach (var child in _children.Values) sum = Saturating.Add(sum, child.SumBytes());
         _gate.Exit();
         return sum;
     }
@@ -264,7 +303,7 @@ public sealed class MemoryTrace
         if (_remembered is { } known)
         {
             known.Peak.Reset();
-            known.Peak.Raise(AddedBytes);
+            known.Peak.Raise(_own.Bytes);
         }
 
         var (charges, children) = Contents();
@@ -277,31 +316,34 @@ public sealed class MemoryTrace
         foreach (var child in children) child.ForgetPeak();
     }
 
-    private void ReadTree(string path, int depth, List<(string Path, TraceReading Reading)> nodes)
-    {
-        nodes.Add((path, Read(isWithBelow: depth == 0)));
-        if (depth == 0) return;
-        foreach (var child in Contents().Children) child.ReadTree($"{path}/{child.Name}", depth - 1, nodes);
-    }
-
-    private TraceReading Read(bool isWithBelow)
+    internal TraceReading Read(bool isWithBelow)
     {
         _gate.Enter();
-        var reading = new TraceReading(AddedBytes, default, _remembered?.Counts ?? default);
+        var reading = new TraceReading(_own.Added, _own.Reserved, default, _remembered?.Counts ?? default);
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
-            reading += new TraceReading(0, charges.Read(), charges.Ledger.CountsAt(charges));
+            reading += new TraceReading(0, 0, charges.Read(), charges.Ledger.CountsAt(charges));
         if (isWithBelow && _children is not null)
             foreach (var child in _children.Values) reading += child.Read(isWithBelow);
         _gate.Exit();
         return reading;
     }
 
-    private void CollectLedgers(HashSet<CopyLedger> ledgers)
+    private void CollectCharges(HashSet<MemoryTrace> nodes, HashSet<PartCharges> all)
     {
         var (charges, children) = Contents();
-        foreach (var one in charges)
-            if (ReferenceEquals(one.Ledger.Node, this)) ledgers.Add(one.Ledger);
-        foreach (var child in children) child.CollectLedgers(ledgers);
+        nodes.Add(this);
+        all.UnionWith(charges);
+        foreach (var child in children) child.CollectCharges(nodes, all);
+    }
+
+    // The caller has entered the counter's gate.
+    private void ChangeOwnAndExit(long added, long reserved)
+    {
+        _own.Change(added, reserved);
+        var bytes = _own.Bytes;
+        _own.Gate.Exit();
+        if (added + reserved > 0) Remember().Peak.Raise(bytes);
+        else Quota.WakeAll(_own.Quotas);
     }
 
     private Remembered Remember()
@@ -310,7 +352,7 @@ public sealed class MemoryTrace
         return _remembered;
     }
 
-    /// <summary>What stood here once: the peak, and what caches saw that are gone.</summary>
+    /// <summary>What most nodes go without: the peak, what caches saw that are gone, and the state of limits.</summary>
     private sealed class Remembered
     {
         /// <summary>The highest of what was charged by number, of the sums that were read, and of what caches came to that are gone.</summary>
@@ -318,5 +360,16 @@ public sealed class MemoryTrace
 
         /// <summary>Used inside the node's gate only.</summary>
         public CacheCounts Counts { get; set; }
+
+        /// <summary>The charges here of caches that belong to other nodes. Used inside the node's gate only.</summary>
+        public Dictionary<CopyLedger, PartCharges>? OtherCaches { get; set; }
+
+        /// <summary>Set once it counts the whole subtree, and kept from then on.</summary>
+        public volatile Quota? Quota;
+
+        /// <summary>Only a root has one.</summary>
+        public ReservationQueue? Reservations;
+
+        public int WaitingRequests;
     }
 }

@@ -8,14 +8,15 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// <list type="table">
-/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>.</description></item>
+/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>, and reservations the part <c>reserved</c>.</description></item>
 /// <item><term><c>memtrace.cache.hits</c>, <c>memtrace.cache.misses</c></term><description>Lookups, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.cache.evictions</c></term><description>Evicted entries, by <c>trace</c>.</description></item>
-/// <item><term><c>memtrace.limit</c>, <c>memtrace.rejections</c></term><description>What a <see cref="MemoryPressure"/> allows, in bytes, once it has found a limit, and how often it turned something away.</description></item>
+/// <item><term><c>memtrace.limit</c>, <c>memtrace.rejections</c></term><description>What a <see cref="MemoryPressure"/> allows, in bytes, once it has found a limit, and how often it turned something away, by the root's <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.copies.unreported</c>, <c>memtrace.copies.unreleased</c></term><description>Outstanding copies, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.copies.disposed_twice</c></term><description>Second calls of <see cref="CachedEntries.Dispose"/>, by <c>trace</c>.</description></item>
 /// </list>
-/// The attribute <c>trace</c> is the path from the root. Nodes further down than the depth count at the node above them, so that a
-/// tree with a node for each of a hundred thousand regions stays a handful of series.
+/// The attribute <c>trace</c> is the path from the root, with a backslash before each slash or backslash in a child's name. Nodes further
+/// down than the depth, and nodes beyond <see cref="MaxNodes"/>, count at the node above them.
 /// </remarks>
 public sealed class MemoryTraceMetrics : IDisposable
 {
@@ -25,9 +26,12 @@ public sealed class MemoryTraceMetrics : IDisposable
     /// <summary>The depth unless another is asked for: the root and the nodes right below it.</summary>
     public const int DefaultDepth = 1;
 
-    private readonly MemoryTrace _root;
-    private readonly int _depth;
     private readonly Meter _meter;
+
+    // Null once disposed. A factory's meter outlives this object and cannot drop instruments, so they must fall silent.
+    private volatile MetricSeries? _series;
+    private volatile MemoryPressure? _pressure;
+    private volatile bool _hasReservations;
 
     /// <summary>Begins to publish the tree.</summary>
     /// <param name="root">The node whose tree is published.</param>
@@ -40,8 +44,8 @@ public sealed class MemoryTraceMetrics : IDisposable
     {
         ArgumentNullException.ThrowIfNull(root);
         ArgumentOutOfRangeException.ThrowIfNegative(depth);
-        _root = root;
-        _depth = depth;
+        _series = new MetricSeries(root, depth);
+        _pressure = pressure;
         var options = new MeterOptions(MeterName);
         _meter = meterFactory?.Create(options) ?? new Meter(options);
         _meter.CreateObservableUpDownCounter("memtrace.usage", Usage, "By", "Bytes that are charged to the trace.");
@@ -50,33 +54,60 @@ public sealed class MemoryTraceMetrics : IDisposable
         _meter.CreateObservableCounter("memtrace.cache.evictions", () => Each(reading => reading.Counts.EvictedEntries), "{entry}", "Entries that were evicted from a cache.");
         _meter.CreateObservableUpDownCounter("memtrace.copies.unreported", () => Each(reading => reading.Counts.UnreportedCopies), "{copy}", "Copies whose bytes nobody reported.");
         _meter.CreateObservableUpDownCounter("memtrace.copies.unreleased", () => Each(reading => reading.Counts.UnreleasedCopies), "{copy}", "Reported copies that are not released.");
+        _meter.CreateObservableCounter("memtrace.copies.disposed_twice", () => Each(reading => reading.Counts.DisposedTwice), "{call}", "Calls of Dispose on a copy that was already released.");
         if (pressure is null) return;
-        _meter.CreateObservableUpDownCounter("memtrace.limit", () => Limit(pressure), "By", "Bytes that may be in use.");
-        _meter.CreateObservableCounter("memtrace.rejections", () => pressure.Rejections, "{request}", "Requests that were turned away for want of memory.");
+        _meter.CreateObservableUpDownCounter("memtrace.limit", () => OfPressure(guard => guard.LimitBytes), "By", "Bytes that may be in use.");
+        _meter.CreateObservableCounter("memtrace.rejections", () => OfPressure(guard => guard.Rejections), "{request}", "Requests that were turned away for want of memory.");
     }
 
+    /// <summary>
+    /// How many nodes get series of their own, the root included. Upper levels come first, then older nodes. With the default of 250,
+    /// <c>memtrace.usage</c> stays within the 2,000 series that OpenTelemetry accepts by default.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is less than one.</exception>
+    public int MaxNodes
+    {
+        get;
+        init
+        {
+            ArgumentOutOfRangeException.ThrowIfNegativeOrZero(value, nameof(MaxNodes));
+            field = value;
+        }
+    } = 250;
+
     /// <summary>Stops publishing.</summary>
-    public void Dispose() => _meter.Dispose();
+    public void Dispose()
+    {
+        (_series, _pressure) = (null, null);
+        _meter.Dispose();
+    }
+
+    private List<(string Path, TraceReading Reading)> Read() => _series?.Read(MaxNodes) ?? [];
 
     private List<Measurement<long>> Usage()
     {
         var measurements = new List<Measurement<long>>();
-        foreach (var (path, reading) in _root.ReadTree(_depth))
+        var nodes = Read();
+        if (nodes.Exists(node => node.Reading.Reserved != 0)) _hasReservations = true;
+        foreach (var (path, reading) in nodes)
         {
             for (var part = 0; part < MemoryParts.Count; part++)
                 measurements.Add(Measure(path, MemoryParts.Names[part], reading.Parts[(MemoryPart)part]));
             measurements.Add(Measure(path, "added", reading.Added));
+            if (_hasReservations) measurements.Add(Measure(path, "reserved", reading.Reserved));
         }
 
         return measurements;
     }
 
     private IEnumerable<Measurement<long>> Each(Func<TraceReading, long> select) =>
-        _root.ReadTree(_depth).Select(one => new Measurement<long>(select(one.Reading), new KeyValuePair<string, object?>("trace", one.Path)));
+        Read().Select(one => new Measurement<long>(select(one.Reading), new KeyValuePair<string, object?>("trace", one.Path)));
 
     // No limit is no number, and would be a very large one in a chart.
-    private static Measurement<long>[] Limit(MemoryPressure pressure) =>
-        pressure.LimitBytes is var bytes and not long.MaxValue ? [new Measurement<long>(bytes)] : [];
+    private Measurement<long>[] OfPressure(Func<MemoryPressure, long> select) =>
+        (_series, _pressure) is ({ } series, { } pressure) && select(pressure) is var value and not long.MaxValue
+            ? [new Measurement<long>(value, new KeyValuePair<string, object?>("trace", series.RootName))]
+            : [];
 
     private static Measurement<long> Measure(string path, string part, long bytes) =>
         new(bytes, new KeyValuePair<string, object?>("part", part), new KeyValuePair<string, object?>("trace", path));

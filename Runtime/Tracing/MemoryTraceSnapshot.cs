@@ -6,13 +6,17 @@ namespace MemTrace;
 /// <summary>A trace tree, or the difference of two, at one moment: what each node counts, in bytes. Immutable.</summary>
 public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 {
+    private const int ChildrenSearched = 8;
+
+    private Dictionary<string, MemoryTraceSnapshot>? _childrenByName;
+
     internal MemoryTraceSnapshot(string name, long ownBytes, MemoryParts parts, IReadOnlyList<MemoryTraceSnapshot> children)
     {
         Name = name;
         OwnBytes = ownBytes;
         Parts = parts;
         Children = children;
-        TotalBytes = ownBytes + children.Sum(child => child.TotalBytes);
+        TotalBytes = long.CreateSaturating(children.Aggregate((Int128)ownBytes, (sum, child) => sum + child.TotalBytes));
     }
 
     /// <summary>The name of the node.</summary>
@@ -31,7 +35,9 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
     public IReadOnlyList<MemoryTraceSnapshot> Children { get; }
 
     /// <summary>The child of that name; null if there is none.</summary>
-    public MemoryTraceSnapshot? Child(string name) => Children.FirstOrDefault(child => child.Name == name);
+    public MemoryTraceSnapshot? Child(string name) => Children.Count <= ChildrenSearched || name is null
+        ? Children.FirstOrDefault(child => child.Name == name)
+        : LazyInitializer.EnsureInitialized(ref _childrenByName, () => Children.ToDictionary(child => child.Name)).GetValueOrDefault(name);
 
     /// <summary>
     /// What changed since an earlier snapshot: each number minus the earlier one. A node that stands in only one of them counts as
@@ -57,7 +63,7 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Name, OwnBytes, TotalBytes, Children.Count);
 
-    /// <summary>The tree as text: a line a node, with the bytes here and below in a column.</summary>
+    /// <summary>The tree as text: a line a node, with the bytes here and below in a column. Control characters in names are escaped.</summary>
     public override string ToString()
     {
         var lines = new List<(string Label, long Bytes)>();
@@ -102,9 +108,12 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 
     private static string Format(long bytes) => bytes.ToString("N0", System.Globalization.CultureInfo.InvariantCulture);
 
+    private static string Printable(char character) =>
+        char.IsControl(character) || character is '\u2028' or '\u2029' ? $"\\u{(int)character:X4}" : character.ToString();
+
     private void Collect(List<(string Label, long Bytes)> lines, string branch, string indent)
     {
-        lines.Add((branch + Name, TotalBytes));
+        lines.Add((branch + string.Concat(Name.Select(Printable)), TotalBytes));
         for (var at = 0; at < Children.Count; at++)
         {
             var isLast = at == Children.Count - 1;

@@ -59,7 +59,7 @@ internal sealed class TreeReading
 
         public void Read()
         {
-            _addedBytes = trace.AddedBytes;
+            _addedBytes = trace.Own.Bytes;
             foreach (var one in charges) _parts += one.Read();
             foreach (var child in children) child.Read();
         }
@@ -78,7 +78,7 @@ internal sealed class TreeReading
 
             foreach (var child in children)
                 if (!MemoryParts.Names.Contains(child.Name)) all.Add(child.ToSnapshot(0));
-            return new MemoryTraceSnapshot(Name, _addedBytes + partBytes, _parts, all);
+            return new MemoryTraceSnapshot(Name, Saturating.Add(_addedBytes, partBytes), _parts, all);
         }
     }
 }

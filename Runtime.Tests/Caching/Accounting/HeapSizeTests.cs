@@ -9,9 +9,9 @@ public sealed class HeapSizeTests
     [Fact]
     public void Objects_CostWhatTheirMethodTableSays()
     {
-        foreach (var type in new[] { typeof(BufferFilter), typeof(CachedEntries), typeof(CopyAccount), typeof(CopyLedger), typeof(EntryCache), typeof(Hold), typeof(PartCharges), typeof(SharedBuffer) })
+        foreach (var type in new[] { typeof(CachedEntries), typeof(CopyAccount), typeof(CopyLedger), typeof(EntryCache), typeof(PartCharges) })
             Assert.Equal(HeapWalk.SizeOf(RuntimeHelpers.GetUninitializedObject(type)), HeapSize.Of(type));
-        Assert.Equal(HeapSize.Of(typeof(PayloadRange)), HeapSize.Of<PayloadRange>());
+        Assert.Equal(HeapSize.Of(typeof(ReusePool)), HeapSize.Of<ReusePool>());
     }
 
     [Fact]

@@ -1,109 +1,134 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace MemTrace;
 
 /// <summary>
-/// Leads from a buffer to the unit that it is charged with: all shared buffers, and the buffers of ranges that the cache has let go.
-/// Open addressing with linear probing, by object address. A mutable struct: keep it in a field.
+/// A hash table of buffers by identity. Slots are numbered from one, and keep their numbers when the table grows. A
+/// mutable struct: keep it in a field.
 /// </summary>
-internal struct BufferTable
+/// <remarks>
+/// The identity hash survives garbage collections, which an address would not. A dictionary would not do, because holds
+/// refer to slots by number and the trace needs the exact size.
+/// </remarks>
+internal struct BufferTable()
 {
-    private const int SmallestCapacity = 16;
+    /// <summary>How many entries to pass to <see cref="Prefetch"/> at most.</summary>
+    public const int PrefetchBatch = 64;
 
-    private Slot[]? _slots;
-    private int _shift;
-    private int _epoch;
+    private const int SmallestPrefetched = 16 * 1024;
+
+    private BufferSlot[] _slots = [];
+
+    // Twice as many buckets as slots.
+    private int[] _buckets = [];
+    private int _firstFree;
+
+    /// <summary>The highest number that a slot has had. Slots up to it are in use or in the free list.</summary>
+    public int LastSlot { get; private set; }
 
     public int Count { get; private set; }
 
-    /// <summary>What the table's own array costs, in bytes.</summary>
-    public readonly long StorageBytes => HeapSize.OfArray(_slots);
+    public readonly int Capacity => _slots.Length;
 
-    public PayloadUnit? Find(object buffer)
+    public readonly long StorageBytes => Capacity == 0 ? 0 : HeapSize.OfArray(_slots) + HeapSize.OfArray(_buckets);
+
+    public readonly ref BufferSlot this[int slot] => ref _slots[slot - 1];
+
+    /// <summary>The slot of the buffer, or zero.</summary>
+    public readonly int Find(object buffer) => Count == 0 ? 0 : Find(buffer, HashOf(buffer));
+
+    /// <summary>The slot of the buffer. In a new slot, only the buffer is set.</summary>
+    public int FindOrAdd(object buffer, out bool isNew)
     {
-        if (Count == 0) return null;
-        // Locating may lay the table out anew, so the array is read afterwards.
-        var at = Locate(buffer);
-        return _slots![at].Unit;
+        uint hash = HashOf(buffer);
+        int slot = Count == 0 ? 0 : Find(buffer, hash);
+        isNew = slot == 0;
+        if (!isNew)
+            return slot;
+
+        if (_firstFree != 0)
+        {
+            slot = _firstFree;
+            _firstFree = this[slot].Next;
+        }
+        else
+        {
+            EnsureCapacity(Count + 1);
+            slot = ++LastSlot;
+        }
+
+        Count++;
+        this[slot].Buffer = buffer;
+        this[slot].Hash = hash;
+        AddToBucket(slot);
+        return slot;
     }
 
-    /// <summary>Sets the unit of the buffer, whether the buffer was there or not.</summary>
-    public void Set(object buffer, PayloadUnit unit)
+    /// <summary>
+    /// Loads the buckets and slots of the entries' data into the processor's cache. In a large table each lookup waits
+    /// for main memory. These loops let the waits of a batch overlap.
+    /// </summary>
+    public readonly void Prefetch(ReadOnlySpan<LogEntry> entries)
     {
-        if (_slots is null || (Count + 1) * 2 > _slots.Length) LayOut(Math.Max(SmallestCapacity, (_slots?.Length ?? 0) * 2));
-        var at = Locate(buffer);
-        ref var slot = ref _slots![at];
-        if (slot.Buffer is null) Count++;
-        slot = new Slot(buffer, unit);
+        if (Capacity < SmallestPrefetched)
+            return;
+
+        Span<uint> values = stackalloc uint[entries.Length];
+        for (int at = 0; at < values.Length; at++)
+            values[at] = entries[at].DataBuffer is { } buffer ? HashOf(buffer) : 0;
+        foreach (ref uint value in values)
+            value = (uint)BucketOf(value);
+        foreach (uint slot in values)
+            Volatile.Read(in this[Math.Max(1, (int)slot)].Next);
     }
 
-    public void Remove(object buffer)
+    public void Remove(int slot)
     {
-        var hole = Locate(buffer);
-        var slots = _slots!;
-        if (slots[hole].Buffer is null) return;
+        ref BufferSlot removed = ref this[slot];
+        ref int link = ref BucketOf(removed.Hash);
+        while (link != slot)
+            link = ref this[link].Next;
+
+        link = removed.Next;
+        removed = new BufferSlot { Next = _firstFree };
+        _firstFree = slot;
         Count--;
-        // An epoch that has passed meanwhile is no matter: the table is laid out anew before it is next asked.
-        var mask = slots.Length - 1;
-        for (var next = (hole + 1) & mask; slots[next].Buffer is { } moved; next = (next + 1) & mask)
-        {
-            var home = ObjectAddress.Hash(moved, _shift);
-            if (((next - home) & mask) < ((next - hole) & mask)) continue;
-            slots[hole] = slots[next];
-            hole = next;
-        }
-
-        slots[hole] = default;
-        if (_epoch != ObjectAddress.Epoch) _epoch = ObjectAddress.NoEpoch;
     }
 
-    /// <summary>Gives the table's array up, if it is empty.</summary>
-    public void Trim()
+    public void EnsureCapacity(int count)
     {
-        if (Count == 0) _slots = null;
-    }
+        if (count <= Capacity)
+            return;
 
-    // The slot of the buffer, or the empty one where it belongs.
-    private int Locate(object buffer)
-    {
-        while (true)
+        int capacity = (int)BitOperations.RoundUpToPowerOf2((uint)count);
+        int[] buckets = new int[2 * capacity];
+        Array.Resize(ref _slots, capacity);
+        _buckets = buckets;
+        for (int slot = 1; slot <= LastSlot; slot++)
         {
-            var epoch = ObjectAddress.Epoch;
-            if (epoch != _epoch) LayOut(_slots!.Length);
-            var slots = _slots!;
-            var mask = slots.Length - 1;
-            var at = ObjectAddress.Hash(buffer, _shift);
-            while (slots[at].Buffer is { } other && !ReferenceEquals(other, buffer)) at = (at + 1) & mask;
-            if (ObjectAddress.Epoch == _epoch) return at;
+            if (this[slot].Buffer is not null)
+                AddToBucket(slot);
         }
     }
 
-    private void LayOut(int capacity)
+    // The multiplication spreads the runtime's hash over the high bits, which choose the bucket.
+    private static uint HashOf(object buffer) => (uint)RuntimeHelpers.GetHashCode(buffer) * 0x9E3779B9;
+
+    private readonly ref int BucketOf(uint hash) => ref _buckets[(int)(((ulong)hash * (uint)_buckets.Length) >> 32)];
+
+    private readonly int Find(object buffer, uint hash)
     {
-        var old = _slots;
-        do
-        {
-            _epoch = ObjectAddress.Epoch;
-            var slots = new Slot[capacity];
-            _shift = 64 - BitOperations.Log2((uint)capacity);
-            if (old is null)
-            {
-                _slots = slots;
-                continue;
-            }
-
-            foreach (var slot in old)
-            {
-                if (slot.Buffer is null) continue;
-                var at = ObjectAddress.Hash(slot.Buffer, _shift);
-                while (slots[at].Buffer is not null) at = (at + 1) & (capacity - 1);
-                slots[at] = slot;
-            }
-
-            _slots = slots;
-        }
-        while (_epoch != ObjectAddress.Epoch);
+        int slot = BucketOf(hash);
+        while (slot != 0 && !ReferenceEquals(this[slot].Buffer, buffer))
+            slot = this[slot].Next;
+        return slot;
     }
 
-    private readonly record struct Slot(object Buffer, PayloadUnit Unit);
+    private readonly void AddToBucket(int slot)
+    {
+        ref int bucket = ref BucketOf(this[slot].Hash);
+        this[slot].Next = bucket;
+        bucket = slot;
+    }
 }

@@ -1,62 +1,66 @@
 namespace MemTrace;
 
-/// <summary>
-/// The books of one cache: which entries it holds, which copies are outstanding, and what all of that costs, part by part. Every
-/// byte is added, subtracted and moved by <see cref="Charge"/>, <see cref="Move"/> and <see cref="MoveAtHome"/> alone; where a unit of payload belongs is said by <see cref="PlaceOf"/> alone.
-/// </summary>
+/// <summary>The state of one cache: its entries, its outstanding copies, and what they cost.</summary>
 /// <remarks>
-/// What concerns entries is called by the cache, which has entered the gate; what concerns a copy enters it by itself. Inside, nothing
-/// ever waits or calls back.
+/// The cache enters the gate before it calls a member that concerns entries. The members that a copy calls enter it
+/// themselves. Each member does work in proportion to the entries that it is given or drops, amortized.
 /// </remarks>
-internal sealed partial class CopyLedger
+internal sealed class CopyLedger
 {
+    // Up to this many entries, tables do not shrink unless the cache is evicted.
+    private const int KeptCapacity = 4096;
+
     private static long s_lastNumber;
 
-    private readonly long _idleLimit;
-
-    private CopyBooks? _books;
+    private readonly CacheCharges _charges;
+    private readonly ReusePool _pool;
+    private readonly PayloadLedger _payload;
+    private readonly bool _copiesPayload;
+    private EntryRing _ring = new();
+    private OutstandingCopies _copies;
     private Gate _gate;
     private int _uses;
+    private long _hits;
+    private long _misses;
+    private long _evictedEntries;
 
-    // Invariant: what the ledger's objects and containers cost is charged as storage, but once the books are closed it stands here.
-    private long _uncharged;
-    private bool _isStorageCharged;
-
-    public CopyLedger(MemoryTrace node, long idleLimit, PayloadPolicy payloadPolicy)
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public CopyLedger(MemoryTrace node, long maxIdleBytes, PayloadPolicy payloadPolicy)
     {
         _copiesPayload = payloadPolicy == PayloadPolicy.Copy;
-        Home = new PartCharges(node, this);
-        _idleLimit = idleLimit;
-        ChargeStorage(ObjectSizes.EntryCache + ObjectSizes.CopyLedger + ObjectSizes.PartCharges);
-        OpenStorage();
-        Settle();
+        _charges = new CacheCharges(new PartCharges(node, this));
+        _pool = new ReusePool(maxIdleBytes);
+        _payload = new PayloadLedger(_charges, _pool);
+        using var inside = new GateScope(this);
+        _charges.Attach(node);
     }
 
     /// <summary>Ledgers in the order in which they were made; whoever enters several gates enters them in this order.</summary>
     public long Number { get; } = Interlocked.Increment(ref s_lastNumber);
 
-    // Made when first needed; where only reading is to be done, look at the field.
-    private CopyBooks Books
-    {
-        get
-        {
-            if (_books is null)
-            {
-                _books = new CopyBooks();
-                ChargeStorage(ObjectSizes.CopyBooks);
-            }
-
-            return _books;
-        }
-    }
-
     /// <summary>Whether the cache is disposed.</summary>
     public bool IsClosed { get; private set; }
 
-    public MemoryTrace Node => Home.Node;
+    public MemoryTrace Node => _charges.Home.Node;
 
-    /// <summary>What the cache and its copies charge to that node.</summary>
-    public PartCharges Home { get; }
+    public ref readonly EntryRing Entries => ref _ring;
+
+    public int UnreportedCopies => _copies.Unreported;
+
+    public int UnreleasedCopies => _copies.Unreleased;
+
+    /// <summary>Changes each time the cache is used.</summary>
+    public int Uses => Volatile.Read(ref _uses);
+
+    /// <summary>All that the cache and its copies charge, at every node, in bytes.</summary>
+    public long ChargedBytes
+    {
+        get
+        {
+            Settle();
+            return _charges.TotalBytes;
+        }
+    }
 
     public void EnterGate() => _gate.Enter();
 
@@ -66,160 +70,325 @@ internal sealed partial class CopyLedger
         _gate.Exit();
     }
 
-    /// <summary>How many lookups found their entries.</summary>
-    public long Hits { get; private set; }
-
-    /// <summary>How many lookups did not find their entries.</summary>
-    public long Misses { get; private set; }
-
-    /// <summary>How many entries were evicted.</summary>
-    public long EvictedEntries { get; private set; }
-
-    /// <summary>Changes each time the cache is used.</summary>
-    public int Uses => Volatile.Read(ref _uses);
-
     public void CountLookup(bool found)
     {
-        if (found) Hits++;
-        else Misses++;
+        if (found)
+            _hits++;
+        else
+            _misses++;
         CountUse();
     }
 
     public void CountUse() => Volatile.Write(ref _uses, _uses + 1);
 
-    public void CountEvicted(int entries) => EvictedEntries += entries;
+    public void CountEvicted(int entries) => _evictedEntries += entries;
 
     /// <summary>What the cache has seen, where it charges its own bytes; nothing at the other nodes.</summary>
     public CacheCounts CountsAt(PartCharges charges) =>
-        ReferenceEquals(charges, Home) ? new CacheCounts(Hits, Misses, EvictedEntries, UnreportedCopies, UnreleasedCopies) : default;
+        charges == _charges.Home
+            ? new CacheCounts(_hits, _misses, _evictedEntries, UnreportedCopies, UnreleasedCopies)
+            : default;
 
-    /// <summary>All that the cache and its copies charge, at every node, in bytes.</summary>
-    public long ChargedBytes
+    /// <summary>Refuses entries whose payload cannot be read or copied.</summary>
+    public void ThrowIfUnusable(ReadOnlySpan<LogEntry> entries)
     {
-        get
+        foreach (ref readonly LogEntry entry in entries)
         {
-            Settle();
-            long sum = 0;
-            for (var charges = Home; charges is not null; charges = charges.NextOfLedger) sum += charges.TotalBytes;
-            return sum;
+            if (_copiesPayload && entry.PayloadLength > Array.MaxLength)
+            {
+                throw new ArgumentException(
+                    $"Entry {entry.Index} has {entry.PayloadLength} bytes of payload, and at most {Array.MaxLength} can be copied into one buffer.",
+                    nameof(entries)
+                );
+            }
+
+            if (entry.HasManager)
+            {
+                _ = entry.Data.Span;
+                _ = entry.Context.Span;
+            }
         }
     }
 
-    // Totals and peaks are those between calls, not those on the way.
+    /// <summary>Adds consecutive entries at the end, and drops those that they replace.</summary>
+    public void Append(ReadOnlySpan<LogEntry> entries)
+    {
+        bool mustCopy = CopyManagedPayload(ref entries);
+        long first = entries[0].Index;
+        _ring.EnsureCapacity(checked((int)Math.Clamp(first - _ring.First, 0, _ring.Count) + entries.Length));
+        TruncateFrom(first);
+        if (_ring.Count == 0)
+            _ring.StartAt(first);
+
+        ExpectBuffers(entries);
+        for (int at = 0; at < entries.Length; at++)
+        {
+            if (!mustCopy && at % BufferTable.PrefetchBatch == 0)
+                _payload.Prefetch(entries.Slice(at, Math.Min(BufferTable.PrefetchBatch, entries.Length - at)));
+
+            LogEntry cached = mustCopy ? _pool.CopyPayload(entries[at]) : entries[at];
+            _payload.AddToCache(cached, _copiesPayload);
+            _ring.AddLast(cached);
+        }
+    }
+
+    /// <summary>Adds consecutive entries before the first.</summary>
+    public void Prepend(ReadOnlySpan<LogEntry> entries)
+    {
+        bool mustCopy = CopyManagedPayload(ref entries);
+        _ring.EnsureCapacity(checked(_ring.Count + entries.Length));
+        if (_ring.Count == 0)
+            _ring.StartAt(entries[^1].Index + 1);
+
+        ExpectBuffers(entries);
+        for (int at = entries.Length - 1; at >= 0; at--)
+        {
+            LogEntry cached = mustCopy ? _pool.CopyPayload(entries[at]) : entries[at];
+            _payload.AddToCache(cached, _copiesPayload);
+            _ring.AddFirst(cached);
+        }
+    }
+
+    /// <summary>An entry for a caller who may keep it for any length of time.</summary>
+    public LogEntry Borrow(long index)
+    {
+        if (_copiesPayload)
+            _payload.PreventReuse(_ring[index]);
+        return _ring[index];
+    }
+
+    /// <summary>Drops entries from the old end. Returns the bytes of payload that left the trace.</summary>
+    public long DropBefore(long index) => Drop(_ring.First, index);
+
+    /// <summary>Drops the index and all after it, so that the log ends before it.</summary>
+    public void TruncateFrom(long index)
+    {
+        if (index >= _ring.End)
+            return;
+
+        Drop(Math.Max(index, _ring.First), _ring.End);
+        if (_ring.Count == 0)
+            _ring.StartAt(index);
+    }
+
+    /// <summary>Drops all entries, so that the index is the next one.</summary>
+    public void Reset(long nextIndex)
+    {
+        DropBefore(_ring.End);
+        _ring.StartAt(nextIndex);
+        ShrinkAfterBacklog();
+    }
+
+    /// <summary>Shrinks large tables that are mostly empty.</summary>
+    public void ShrinkAfterBacklog()
+    {
+        _ring.Shrink(KeptCapacity);
+        _payload.Shrink(KeptCapacity);
+    }
+
+    /// <summary>Shrinks all tables that are mostly empty, and with <paramref name="pools"/> empties the pool.</summary>
+    public void Trim(bool pools)
+    {
+        _ring.Shrink(0);
+        _payload.Shrink(0);
+        if (pools)
+            _pool.Clear();
+    }
+
+    /// <summary>
+    /// An estimate, in constant time, of what evicting the entries below the index would free. It is zero only if
+    /// eviction can do nothing.
+    /// </summary>
+    public long EstimateFreeable(long index)
+    {
+        long tables = _ring.StorageBytes + _payload.StorageBytes;
+        long dropped = Math.Clamp(index - _ring.First, 0, _ring.Count);
+        long entries = dropped == 0 ? 0 : (_charges.Home[MemoryPart.Resident] + tables) / _ring.Count * dropped;
+        long spare = (_ring.CanShrink(0) ? _ring.StorageBytes : 0) + (_payload.CanShrink(0) ? _payload.StorageBytes : 0);
+        return entries + spare + _pool.IdleBytes + _pool.StorageBytes;
+    }
+
+    /// <summary>Copies held entries. The range has been checked.</summary>
+    public CachedEntries Take(long first, long end, in CopyOrigin origin)
+    {
+        int count = (int)(end - first);
+        (CopyAccount account, LogEntry[] records) = _pool.RentCopy(count);
+        _ring.CopyTo(first, records.AsSpan(0, count));
+        return Open(account, records, count, origin);
+    }
+
+    /// <summary>Copies entries from elsewhere. Where the cache holds the same entry, its payload is used.</summary>
+    public CachedEntries TakeOf(ReadOnlySpan<LogEntry> entries, in CopyOrigin origin)
+    {
+        (CopyAccount account, LogEntry[] records) = _pool.RentCopy(entries.Length);
+        for (int at = 0; at < entries.Length; at++)
+        {
+            ref readonly LogEntry entry = ref entries[at];
+            records[at] =
+                _ring.Contains(entry.Index) && _ring[entry.Index].IsSameEntry(entry) ? _ring[entry.Index]
+                : _copiesPayload ? _pool.CopyPayload(entry)
+                : entry;
+        }
+
+        return Open(account, records, entries.Length, origin);
+    }
+
+    /// <summary>Charges the copy to the node.</summary>
+    /// <exception cref="InvalidOperationException">The copy is reported or released, or the node has been removed.</exception>
+    public void Report(CachedEntries copy, MemoryTrace node)
+    {
+        using var inside = new GateScope(this);
+        ReadOnlySpan<LogEntry> entries = copy.Span;
+        CopyAccount account = copy.Account!;
+        if (account.Charges is not null)
+            throw ReportedAlready(account, node);
+
+        if (!_charges.IsAttached)
+            _charges.Attach(node);
+        _copies.MarkReported(account, copy, _charges.At(node));
+        _charges.Add(account.Charges!, MemoryPart.Copies, copy.ObjectBytes);
+        if (_copiesPayload)
+            _payload.ChangePins(entries, -1);
+        _payload.Hold(account, entries);
+    }
+
+    /// <summary>Ends the copy. Its bytes leave the trace, or pass to other copies that hold them.</summary>
+    /// <returns>False if it was already released.</returns>
+    public bool TryRelease(CachedEntries copy)
+    {
+        using var inside = new GateScope(this);
+        if (copy.Account is not { } account)
+            return false;
+
+        if (account.Charges is { } charges)
+        {
+            _payload.Release(account);
+            _charges.Add(charges, MemoryPart.Copies, -copy.ObjectBytes);
+        }
+        else if (_copiesPayload)
+        {
+            _payload.ChangePins(copy.Span, -1);
+        }
+
+        _copies.Remove(account);
+        _pool.ReturnCopy(account, copy.TakeRecords());
+        return true;
+    }
+
+    /// <summary>The bytes of payload in the copy that the cache no longer holds, and all else the copy holds.</summary>
+    /// <exception cref="ObjectDisposedException">The copy is released.</exception>
+    public (long Dangling, long NonDangling) SizesOf(CachedEntries copy)
+    {
+        using var inside = new GateScope(this);
+        (long dangling, long inCache) = _payload.Measure(copy.Span);
+        return (dangling, inCache + copy.ObjectBytes);
+    }
+
+    public bool IsReported(CachedEntries copy)
+    {
+        using var inside = new GateScope(this);
+        return copy.Account?.Charges is not null;
+    }
+
+    /// <summary>The outstanding copies, oldest first. With <paramref name="chargedTo"/>, only those charged there.</summary>
+    public OutstandingCopy[] Outstanding(IReadOnlySet<PartCharges>? chargedTo = null) => _copies.Describe(chargedTo);
+
+    /// <summary>Forgets a node that copies were reported to, if nothing is charged there now.</summary>
+    public void TryDetach(PartCharges charges)
+    {
+        using var inside = new GateScope(this);
+        _charges.TryDetach(charges);
+    }
+
+    /// <summary>Drops everything the cache holds. What reported copies hold stays charged until they are released.</summary>
+    public void Close()
+    {
+        IsClosed = true;
+        _pool.Close();
+        DropBefore(_ring.End);
+        Trim(pools: false);
+    }
+
+    private static InvalidOperationException ReportedAlready(CopyAccount account, MemoryTrace node) =>
+        new(
+            $"The copy [{account.FirstIndex}, {account.EndIndex}) is reported to '{account.Charges!.Node.Name}' already; it cannot be reported to '{node.Name}' as well."
+        );
+
+    // Storage and idle bytes are derived from the containers at the end of each call, so no operation can forget them.
     private void Settle()
     {
-        for (var charges = Home; charges is not null; charges = charges.NextOfLedger) charges.Settle();
-    }
-
-    // Charges change here, in Move and in MoveAtHome only.
-    private static void Charge(PartCharges charges, MemoryPart part, long bytes) => charges.Add(part, bytes);
-
-    private void ChargeStorage(long bytes)
-    {
-        if (_isStorageCharged) Charge(Home, MemoryPart.Storage, bytes);
-        else _uncharged += bytes;
-    }
-
-    private void OpenStorage()
-    {
-        if (_isStorageCharged) return;
-        _isStorageCharged = true;
-        Charge(Home, MemoryPart.Storage, _uncharged);
-        _uncharged = 0;
-        Home.Node.Attach(Home);
-    }
-
-    // Called once the cache is disposed: when no reported copy is left, nothing of the books counts any longer.
-    private void CloseStorageIfDone()
-    {
-        if (UnreleasedCopies != 0 || !_isStorageCharged) return;
-        _uncharged = Home[MemoryPart.Storage];
-        Charge(Home, MemoryPart.Storage, -_uncharged);
-        _isStorageCharged = false;
-        for (var charges = Home; charges is not null; charges = charges.NextOfLedger) charges.Node.Detach(charges);
-        for (var charges = Home.NextOfLedger; charges is not null; charges = charges.NextOfLedger) _uncharged -= ObjectSizes.PartCharges;
-        Home.NextOfLedger = null;
-        // The node keeps the peak. A copy that is reported yet opens the books again, and they begin with nothing.
-        Home.Settle();
-        Home.ForgetPeak();
-        (Hits, Misses, EvictedEntries) = (0, 0, 0);
-    }
-
-    // The charges of this cache at a node to which one of its copies is reported.
-    private PartCharges ChargesAt(MemoryTrace node)
-    {
-        for (var charges = Home; charges is not null; charges = charges.NextOfLedger)
-            if (ReferenceEquals(charges.Node, node)) return charges;
-
-        var added = new PartCharges(node, this) { NextOfLedger = Home.NextOfLedger };
-        node.Attach(added);
-        Home.NextOfLedger = added;
-        ChargeStorage(ObjectSizes.PartCharges);
-        return added;
-    }
-
-    // Where a unit of payload is charged: held by the cache, it is resident or shared; else the copy that was reported first pays.
-    private (PartCharges? Charges, MemoryPart Part) PlaceOf(PayloadUnit unit)
-    {
-        if (unit.IsInCache) return (Home, unit.OldestHold is null ? MemoryPart.Resident : MemoryPart.Shared);
-        return (unit.OldestHold?.Account.Charges, MemoryPart.Dangling);
-    }
-
-    private void MoveAtHome(MemoryPart from, MemoryPart to, long bytes) => Home.Move(from, to, bytes);
-
-    private static void Move(long bytes, (PartCharges? Charges, MemoryPart Part) from, (PartCharges? Charges, MemoryPart Part) to)
-    {
-        if (ReferenceEquals(from.Charges, to.Charges))
-        {
-            if (from.Part != to.Part) from.Charges?.Move(from.Part, to.Part, bytes);
+        if (!_charges.IsAttached)
             return;
+
+        bool isOver = IsClosed && UnreleasedCopies == 0;
+        long storage =
+            ObjectSizes.Ledger
+            + (IsClosed ? 0 : ObjectSizes.EntryCache)
+            + (ObjectSizes.CopyAccount * (UnreportedCopies + UnreleasedCopies))
+            + _ring.StorageBytes
+            + _payload.StorageBytes
+            + _pool.StorageBytes
+            + _charges.StorageBytes;
+        _charges.Home.Set(MemoryPart.Storage, isOver ? 0 : storage);
+        _charges.Home.Set(MemoryPart.Idle, _pool.IdleBytes);
+        _charges.Settle();
+        if (!isOver)
+            return;
+
+        _charges.DetachAll();
+        (_hits, _misses, _evictedEntries) = (0, 0, 0);
+    }
+
+    // Reading a memory manager can throw, so its payload is copied before anything changes. Returns whether the entries'
+    // payload must still be copied.
+    private bool CopyManagedPayload(ref ReadOnlySpan<LogEntry> entries)
+    {
+        if (!_copiesPayload)
+            return false;
+
+        bool hasManager = false;
+        foreach (ref readonly LogEntry entry in entries)
+            hasManager |= entry.HasManager;
+        if (!hasManager)
+            return true;
+
+        var copied = new LogEntry[entries.Length];
+        for (int at = 0; at < copied.Length; at++)
+            copied[at] = _pool.CopyPayload(entries[at]);
+        entries = copied;
+        return false;
+    }
+
+    private void ExpectBuffers(ReadOnlySpan<LogEntry> entries)
+    {
+        // Slices of one buffer need one slot, not one for each entry.
+        if (!ReferenceEquals(entries[0].DataBuffer, entries[^1].DataBuffer))
+            _payload.Expect(entries.Length);
+    }
+
+    private long Drop(long first, long end)
+    {
+        long freed = 0;
+        for (long index = first; index < end; )
+        {
+            Span<LogEntry> batch = _ring.Run(index, index + Math.Min(BufferTable.PrefetchBatch, end - index));
+            _payload.Prefetch(batch);
+            foreach (ref readonly LogEntry entry in batch)
+                freed += _payload.RemoveFromCache(entry);
+            index += batch.Length;
         }
 
-        if (from.Charges is not null) Charge(from.Charges, from.Part, -bytes);
-        if (to.Charges is not null) Charge(to.Charges, to.Part, bytes);
+        _ring.Remove(first, end);
+        return freed;
     }
 
-    private long BytesOf(PayloadUnit unit) =>
-        unit is PayloadRange { IsInCache: true } range ? _ring.BytesIn(range.First, range.End) : unit.Bytes;
-
-    private void SetInCache(PayloadUnit unit, bool isInCache)
+    private CachedEntries Open(CopyAccount account, LogEntry[] records, int count, in CopyOrigin origin)
     {
-        var bytes = BytesOf(unit);
-        var from = PlaceOf(unit);
-        unit.Bytes = bytes;
-        unit.IsInCache = isInCache;
-        Move(bytes, from, PlaceOf(unit));
-    }
-
-    private void AddHold(PayloadUnit unit, CopyAccount copy)
-    {
-        // A copy enters all its holds in one go, so if it holds the unit already it is the newest to do so.
-        if (ReferenceEquals(unit.NewestHold?.Account, copy)) return;
-        var from = PlaceOf(unit);
-        LinkHold(unit, copy);
-        Move(BytesOf(unit), from, PlaceOf(unit));
-    }
-
-    private void LinkHold(PayloadUnit unit, CopyAccount copy)
-    {
-        var hold = copy.Unit is null ? copy : RentHold();
-        if (!ReferenceEquals(hold, copy)) hold.Account = copy;
-        hold.NextOfCopy = copy.Holds;
-        copy.Holds = hold;
-        unit.Link(hold);
-    }
-
-    // What splits off a unit is held by the same copies in the same order, so no charge moves.
-    private void LinkSameHolds(PayloadUnit unit, PayloadUnit source)
-    {
-        for (var hold = source.OldestHold; hold is not null; hold = hold.NewerInUnit) LinkHold(unit, hold.Account);
-    }
-
-    private void DropHold(Hold hold)
-    {
-        var unit = hold.Unit;
-        var from = PlaceOf(unit);
-        unit.Unlink(hold);
-        Move(BytesOf(unit), from, PlaceOf(unit));
+        var copy = new CachedEntries(this, account, records, count);
+        (account.FirstIndex, account.EndIndex, account.Origin) = (records[0].Index, records[0].Index + count, origin);
+        _copies.Add(account);
+        if (_copiesPayload)
+            _payload.ChangePins(copy.Span, 1);
+        return copy;
     }
 }

@@ -15,12 +15,24 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
     private long _totalBytes;
     private long _peakBytes;
 
+    // The quotas that count the total. Used inside the cache's gate only.
+    private Quota[] _quotas = [];
+
     public MemoryTrace Node { get; } = node;
 
     public CopyLedger Ledger { get; } = ledger;
 
-    /// <summary>The next charges that the same cache has, at another node.</summary>
+    // Invariant: these two link the charges that one cache has at nodes other than its own.
+    public PartCharges? PreviousOfLedger { get; set; }
+
     public PartCharges? NextOfLedger { get; set; }
+
+    /// <summary>Whether it is in the cache's list of charges to settle, which <see cref="NextChanged"/> links.</summary>
+    public bool IsChanged { get; set; }
+
+    public PartCharges? NextChanged { get; set; }
+
+    public bool HasGrown => _sum > _totalBytes;
 
     // Invariant: these two link the charges of one node, and are only used inside that node's gate.
     public PartCharges? PreviousAtNode { get; set; }
@@ -36,6 +48,8 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
         _sum += bytes;
     }
 
+    public void Set(MemoryPart part, long bytes) => Add(part, bytes - _values[(int)part]);
+
     public void Move(MemoryPart from, MemoryPart to, long bytes)
     {
         ref var source = ref _values[(int)from];
@@ -50,12 +64,24 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
     /// <summary>The highest that <see cref="TotalBytes"/> was.</summary>
     public long PeakBytes => Volatile.Read(ref _peakBytes);
 
-    /// <summary>Makes the sum of the parts the total. Called inside the cache's gate, when the parts are in order.</summary>
-    public void Settle()
+    /// <summary>Makes the sum of the parts the total, and returns the change. Called inside the cache's gate, when the parts are in order.</summary>
+    public long Settle()
     {
-        if (_sum == _totalBytes) return;
+        var change = _sum - _totalBytes;
+        if (change == 0) return 0;
         Volatile.Write(ref _totalBytes, _sum);
         if (_sum > _peakBytes) Volatile.Write(ref _peakBytes, _sum);
+        Quota.AddToAll(_quotas, change);
+        if (change < 0) Quota.WakeAll(_quotas);
+        return change;
+    }
+
+    /// <summary>Has these quotas count the total from now on. Called inside the cache's gate.</summary>
+    public void CountIn(Quota[] quotas)
+    {
+        foreach (var quota in quotas)
+            if (!_quotas.Contains(quota)) quota.Add(_totalBytes);
+        _quotas = quotas;
     }
 
     /// <summary>From now on the peak is what is charged now. Called inside the cache's gate.</summary>

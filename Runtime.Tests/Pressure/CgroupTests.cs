@@ -1,0 +1,80 @@
+namespace MemTrace.Tests.Pressure;
+
+/// <summary>The layouts of hosts and containers, as files in a temporary folder.</summary>
+public sealed class CgroupTests : IDisposable
+{
+    // The space must be escaped in mountinfo.
+    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("memtrace cgroup");
+
+    [Fact]
+    public void Version2Service_HasTheLowestLimitAbove_AndNoInactivePageCache()
+    {
+        Write("proc/cgroup", "0::/db.slice/store.service");
+        Write("proc/mountinfo", Mount("/", "fs", "cgroup2 cgroup2 rw"));
+        Write("fs/cgroup.controllers", "memory");
+        Write("fs/db.slice/memory.max", "1000");
+        Write("fs/db.slice/store.service/memory.max", "2000");
+        Write("fs/db.slice/store.service/memory.current", "900");
+        Write("fs/db.slice/store.service/memory.stat", "anon 100\ninactive_file 700\nactive_file 100");
+
+        Assert.Equal(new MemoryUsage(200, 1000), ReadOwnGroup());
+        Assert.Equal(new MemoryUsage(200, 1000), new CgroupMemoryUsage(PathOf("fs/db.slice/store.service")).Read());
+    }
+
+    [Fact]
+    public void Version2GroupWithoutTheMemoryController_CountsInItsParent()
+    {
+        Write("proc/cgroup", "0::/worker");
+        Write("proc/mountinfo", Mount("/", "fs", "cgroup2 cgroup2 rw"));
+        Write("fs/memory.current", "5");
+        Write("fs/memory.max", "10");
+        Write("fs/worker/cgroup.controllers", "");
+
+        Assert.Equal(new MemoryUsage(5, 10), ReadOwnGroup());
+    }
+
+    [Fact]
+    public void Version1Container_UsesTheMountOfItsOwnGroup_AndTheHierarchicalLimit()
+    {
+        Write("proc/cgroup", "0::/docker/abc\n5:cpu,cpuacct:/other\n4:memory:/docker/abc");
+        Write(
+            "proc/mountinfo",
+            string.Join(
+                '\n',
+                Mount("/", "fs/unified", "cgroup2 cgroup2 rw"),
+                Mount("/docker/abc", "fs/cpu", "cgroup cgroup rw,cpu,cpuacct"),
+                Mount("/docker/ab", "fs/neighbor", "cgroup cgroup rw,memory"),
+                Mount("/docker/abc", "fs/mem", "cgroup cgroup rw,memory")
+            )
+        );
+        Write("fs/mem/memory.usage_in_bytes", "900");
+        Write("fs/mem/memory.limit_in_bytes", "9223372036854771712");
+        Write("fs/mem/memory.stat", "inactive_file 1\nhierarchical_memory_limit 1000\ntotal_inactive_file 300");
+
+        Assert.Equal(new MemoryUsage(600, 1000), ReadOwnGroup());
+    }
+
+    [Fact]
+    public void WithoutProcFiles_TheDirectoryItselfIsRead()
+    {
+        Write("fs/memory.current", "5");
+        Write("fs/memory.stat", "inactive_file 6");
+
+        Assert.Equal(new MemoryUsage(0), ReadOwnGroup());
+    }
+
+    public void Dispose() => _root.Delete(recursive: true);
+
+    private MemoryUsage ReadOwnGroup() => new CgroupMemoryUsage(PathOf("fs"), PathOf("proc")).Read();
+
+    private string PathOf(string file) => Path.Combine(_root.FullName, file);
+
+    private string Mount(string root, string point, string fileSystem) =>
+        $"30 25 0:26 {root} {PathOf(point).Replace(" ", @"\040", StringComparison.Ordinal)} rw shared:4 - {fileSystem}";
+
+    private void Write(string file, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(file))!);
+        File.WriteAllText(PathOf(file), text + "\n");
+    }
+}

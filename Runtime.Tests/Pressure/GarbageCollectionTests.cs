@@ -1,0 +1,49 @@
+using MemTrace.Tests.Proofs;
+using static MemTrace.Tests.Support.CacheScenario;
+
+namespace MemTrace.Tests.Pressure;
+
+/// <summary>Sources that show freed bytes only after a garbage collection. Other tests' collections would disturb these.</summary>
+[Collection(AloneCollection.Name)]
+public sealed class GarbageCollectionTests
+{
+    private readonly Source _source = new();
+
+    [Fact]
+    public void EvictedBytes_AreNotSubtractedAgain_AfterAYoungCollection()
+    {
+        using var cache = new EntryCache(new MemoryTrace("raft"));
+        cache.Append(Entries(1, 100));
+        cache.MarkPersisted(100);
+        var pressure = new MemoryPressure(_source, new MemoryPressureOptions { RequestsCollections = false });
+        pressure.Register(cache);
+        Assert.Equal(MemoryPressureLevel.Normal, pressure.Check());
+
+        // The evicted bytes are freed, and as many new ones take their place.
+        GC.Collect(0);
+
+        Assert.Equal(MemoryPressureLevel.High, pressure.Check());
+        Assert.True(pressure.MustReject(1));
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public void UsageThatStaysHigh_StartsAFullCollection_UnlessThatIsTurnedOff(bool requests, int collections)
+    {
+        var pressure = new MemoryPressure(_source, new MemoryPressureOptions { RequestsCollections = requests });
+        GC.Collect();
+        int before = GC.CollectionCount(GC.MaxGeneration);
+
+        pressure.Check();
+
+        Assert.Equal(collections, GC.CollectionCount(GC.MaxGeneration) - before);
+    }
+
+    private sealed class Source : IMemoryUsageSource
+    {
+        public bool ShowsFreedBytesAtOnce => false;
+
+        public MemoryUsage Read() => new(UsedBytes: 100_000, LimitBytes: 100_000);
+    }
+}

@@ -1,0 +1,103 @@
+using System.Diagnostics.Metrics;
+using static MemTrace.Tests.Support.CacheScenario;
+using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
+
+namespace MemTrace.Tests.Tracing;
+
+public sealed class MetricSeriesTests
+{
+    [Fact]
+    public void ManyGroups_GetABoundedNumberOfSeries_ThatSumToTheTotal()
+    {
+        var root = new MemoryTrace("wide-root");
+        for (int group = 0; group < 5_000; group++)
+            root.Child($"{group}").Add(1);
+        using var metrics = new MemoryTraceMetrics(root);
+
+        var usage = Collect(root, "memtrace.usage");
+
+        Assert.Equal(250, usage.Keys.Select(key => key.Trace).Distinct().Count());
+        Assert.Equal(5_000, usage.Values.Sum());
+    }
+
+    [Fact]
+    public void Counters_NeverFall_WhenANodeIsRemovedAndItsPlaceIsFree()
+    {
+        var root = new MemoryTrace("churn-root");
+        foreach (string name in (string[])["first", "second"])
+        {
+            using var cache = new EntryCache(root.Child(name));
+            cache.TryGetEntry(1, out _);
+        }
+
+        using var metrics = new MemoryTraceMetrics(root) { MaxNodes = 2 };
+        Assert.Equal(1, Collect(root, "memtrace.cache.misses")[("churn-root", "")]);
+
+        root.Remove("first");
+        root.Child("third");
+
+        var misses = Collect(root, "memtrace.cache.misses");
+        Assert.Equal((2, 2, 0), (misses.Count, misses[("churn-root", "")], misses[("churn-root/third", "")]));
+    }
+
+    [Fact]
+    public void SlashesInNames_DoNotMergeSeries()
+    {
+        var root = new MemoryTrace("slash-root");
+        root.Child("a/b").Add(1);
+        root.Child("a").Child("b").Add(2);
+        root.Child(@"a\").Child("b").Add(4);
+        using var metrics = new MemoryTraceMetrics(root, depth: 2);
+
+        var usage = Collect(root, "memtrace.usage");
+
+        Assert.Equal((1, 7), (usage[(@"slash-root/a\/b", "added")], usage.Values.Sum()));
+    }
+
+    [Fact]
+    public void SecondDisposeAndReservations_ArePublished()
+    {
+        var root = new MemoryTrace("twice-root");
+        using var cache = new EntryCache(root);
+        cache.Append(Entries(1, 1));
+        using (CachedEntries copy = cache.CopyRange(1, 2))
+            copy.Dispose();
+        Assert.True(root.TryReserve(7, out _));
+        using var metrics = new MemoryTraceMetrics(root);
+
+        Assert.Equal(1, Collect(root, "memtrace.copies.disposed_twice").Values.Sum());
+        Assert.Equal(7, Collect(root, "memtrace.usage")[("twice-root", "reserved")]);
+    }
+
+    [Fact]
+    public void Dispose_StopsEveryInstrument_OfAMeterThatAFactoryOwns()
+    {
+        var root = new MemoryTrace("factory-root");
+        var pressure = new MemoryPressure(new TraceMemoryUsage(root, 10));
+        using var factory = new Factory();
+        var metrics = new MemoryTraceMetrics(root, pressure: pressure, meterFactory: factory);
+        Assert.NotEmpty(Collect(root, "memtrace.rejections"));
+
+        metrics.Dispose();
+
+        Assert.Empty(Collect(root, "memtrace.usage"));
+        Assert.Empty(Collect(root, "memtrace.rejections"));
+    }
+
+    // As in dependency injection, the meter ignores Dispose and ends with its factory.
+    private sealed class Factory : IMeterFactory
+    {
+        private readonly OwnedMeter _meter = new();
+
+        public Meter Create(MeterOptions options) => _meter;
+
+        public void Dispose() => _meter.End();
+
+        private sealed class OwnedMeter() : Meter(MemoryTraceMetrics.MeterName)
+        {
+            public void End() => base.Dispose(disposing: true);
+
+            protected override void Dispose(bool disposing) { }
+        }
+    }
+}

@@ -1,0 +1,239 @@
+using System.Buffers;
+
+namespace MemTrace;
+
+/// <summary>
+/// Charges each payload buffer of one cache once: as resident or shared while the cache holds it, and as dangling to the
+/// copy that was reported first after that. Used only inside the cache's gate.
+/// </summary>
+internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
+{
+    private BufferTable _buffers = new();
+    private HoldTable _holds = new();
+
+    public long StorageBytes => _buffers.StorageBytes + _holds.StorageBytes;
+
+    /// <summary>The entry's context buffer, unless its data is in the same one.</summary>
+    public static object? SecondBuffer(in LogEntry entry) =>
+        ReferenceEquals(entry.DataBuffer, entry.ContextBuffer) ? null : entry.ContextBuffer;
+
+    /// <param name="entry">An entry that enters the cache.</param>
+    /// <param name="isPooled">Its buffer came from the pool, and may go back there.</param>
+    public void AddToCache(in LogEntry entry, bool isPooled)
+    {
+        if (entry.DataBuffer is { } data)
+            AddToCache(data, isPooled);
+        if (SecondBuffer(entry) is { } context)
+            AddToCache(context, isPooled);
+    }
+
+    /// <returns>The bytes that left the trace.</returns>
+    public long RemoveFromCache(in LogEntry entry) =>
+        (entry.DataBuffer is { } data ? RemoveFromCache(data) : 0)
+        + (SecondBuffer(entry) is { } context ? RemoveFromCache(context) : 0);
+
+    /// <summary>Records that a copy, which has just been reported, holds the payload of these entries.</summary>
+    public void Hold(CopyAccount copy, ReadOnlySpan<LogEntry> entries)
+    {
+        _holds.EnsureCapacity(_holds.Count + entries.Length);
+        foreach (ref readonly LogEntry entry in entries)
+        {
+            if (entry.DataBuffer is { } data)
+                Hold(copy, data);
+            if (SecondBuffer(entry) is { } context)
+                Hold(copy, context);
+        }
+    }
+
+    public void Release(CopyAccount copy)
+    {
+        while (copy.FirstHold != 0)
+        {
+            int number = _holds[copy.FirstHold].Slot;
+            ref BufferSlot slot = ref _buffers[number];
+            bool pays = slot.CacheReferences == 0 && slot.OldestHold == copy.FirstHold;
+            _holds.RemoveFirst(copy, ref slot.OldestHold);
+            if (pays)
+            {
+                charges.Add(copy.Charges!, MemoryPart.Dangling, -slot.Bytes);
+                if (slot.OldestHold == 0)
+                    Forget(number);
+                else
+                    charges.Add(PayerOf(slot), MemoryPart.Dangling, slot.Bytes);
+            }
+            else if (slot.OldestHold == 0)
+            {
+                charges.Home.Move(MemoryPart.Shared, MemoryPart.Resident, slot.Bytes);
+            }
+        }
+    }
+
+    /// <summary>Adds one pin to, or takes one from, the pooled buffer of each entry.</summary>
+    public void ChangePins(ReadOnlySpan<LogEntry> entries, int change)
+    {
+        foreach (ref readonly LogEntry entry in entries)
+        {
+            if (SlotOf(entry) is var slot and not 0 && _buffers[slot].Pins != BufferSlot.NeverReuse)
+                _buffers[slot].Pins += change;
+        }
+    }
+
+    /// <summary>Keeps the entry's pooled buffer from ever being overwritten.</summary>
+    public void PreventReuse(in LogEntry entry)
+    {
+        if (SlotOf(entry) is var slot and not 0)
+            _buffers[slot].Pins = BufferSlot.NeverReuse;
+    }
+
+    /// <summary>The payload of the entries, each buffer once, split by whether the cache holds it.</summary>
+    public (long Dangling, long InCache) Measure(ReadOnlySpan<LogEntry> entries)
+    {
+        var distinct = new HashSet<object?>(ReferenceEqualityComparer.Instance);
+        foreach (ref readonly LogEntry entry in entries)
+        {
+            distinct.Add(entry.DataBuffer);
+            distinct.Add(entry.ContextBuffer);
+        }
+
+        (long dangling, long inCache) = (0, 0);
+        foreach (object buffer in distinct.OfType<object>())
+        {
+            int slot = _buffers.Find(buffer);
+            if (slot != 0 && _buffers[slot].CacheReferences != 0)
+                inCache += _buffers[slot].Bytes;
+            else
+                dangling += slot == 0 ? SizeOf(buffer) : _buffers[slot].Bytes;
+        }
+
+        return (dangling, inCache);
+    }
+
+    /// <inheritdoc cref="BufferTable.Prefetch"/>
+    public void Prefetch(ReadOnlySpan<LogEntry> entries) => _buffers.Prefetch(entries);
+
+    /// <summary>Grows the table in one step, instead of several times during a large append.</summary>
+    public void Expect(int buffers) => _buffers.EnsureCapacity(_buffers.Count + buffers);
+
+    /// <summary>Whether the tables are larger than <paramref name="keptCapacity"/> and at most a quarter full.</summary>
+    public bool CanShrink(int keptCapacity) =>
+        Math.Max(_buffers.Capacity, _holds.Capacity) > keptCapacity
+        && (long)_buffers.Count + _holds.Count <= ((long)_buffers.Capacity + _holds.Capacity) / 4;
+
+    /// <summary>Moves what is in use to new tables, which renumbers slots and holds.</summary>
+    public void Shrink(int keptCapacity)
+    {
+        if (!CanShrink(keptCapacity))
+            return;
+
+        BufferTable buffers = new();
+        HoldTable holds = new();
+        buffers.EnsureCapacity(_buffers.Count);
+        holds.EnsureCapacity(_holds.Count);
+        foreach (HoldTable.Hold hold in _holds.All)
+            hold.Copy?.FirstHold = 0;
+
+        for (int number = 1; buffers.Count < _buffers.Count; number++)
+        {
+            ref BufferSlot old = ref _buffers[number];
+            if (old.Buffer is null)
+                continue;
+
+            int moved = buffers.FindOrAdd(old.Buffer, out _);
+            ref BufferSlot slot = ref buffers[moved];
+            (slot.Bytes, slot.CacheReferences, slot.Pins) = (old.Bytes, old.CacheReferences, old.Pins);
+            for (int hold = old.OldestHold; hold != 0; )
+            {
+                holds.Add(_holds[hold].Copy!, moved, ref slot.OldestHold);
+                hold = _holds[hold].Newer == old.OldestHold ? 0 : _holds[hold].Newer;
+            }
+        }
+
+        (_buffers, _holds) = (buffers, holds);
+    }
+
+    private static uint SizeOf(object buffer)
+    {
+        if (buffer is byte[] array)
+            return (uint)HeapSize.OfBytes(array.Length);
+
+        try
+        {
+            return (uint)((MemoryManager<byte>)buffer).GetSpan().Length;
+        }
+        catch (Exception)
+        {
+            // The manager's memory is gone, so there is nothing to charge. An exception here would leave a report half done.
+            return 0;
+        }
+    }
+
+    // A pooled entry has its data and its context in one buffer.
+    private int SlotOf(in LogEntry pooled) => pooled.DataBuffer is { } buffer ? _buffers.Find(buffer) : 0;
+
+    private PartCharges PayerOf(in BufferSlot slot) => _holds[slot.OldestHold].Copy!.Charges!;
+
+    private int FindOrAdd(object buffer, bool isPooled)
+    {
+        int number = _buffers.FindOrAdd(buffer, out bool isNew);
+        if (isNew)
+        {
+            ref BufferSlot slot = ref _buffers[number];
+            slot.Bytes = SizeOf(buffer);
+            slot.Pins = isPooled ? 0 : BufferSlot.NeverReuse;
+        }
+
+        return number;
+    }
+
+    private void AddToCache(object buffer, bool isPooled)
+    {
+        int number = FindOrAdd(buffer, isPooled);
+        ref BufferSlot slot = ref _buffers[number];
+        if (slot.CacheReferences++ != 0)
+            return;
+
+        charges.Home.Add(slot.OldestHold == 0 ? MemoryPart.Resident : MemoryPart.Shared, slot.Bytes);
+        if (slot.OldestHold != 0)
+            charges.Add(PayerOf(slot), MemoryPart.Dangling, -slot.Bytes);
+    }
+
+    private long RemoveFromCache(object buffer)
+    {
+        int number = _buffers.Find(buffer);
+        ref BufferSlot slot = ref _buffers[number];
+        if (--slot.CacheReferences != 0)
+            return 0;
+
+        charges.Home.Add(slot.OldestHold == 0 ? MemoryPart.Resident : MemoryPart.Shared, -slot.Bytes);
+        if (slot.OldestHold == 0)
+            return Forget(number);
+
+        charges.Add(PayerOf(slot), MemoryPart.Dangling, slot.Bytes);
+        return 0;
+    }
+
+    private void Hold(CopyAccount copy, object buffer)
+    {
+        // A buffer that is new here has been out of the table. Other unreported copies may use it, so it is never reused.
+        int number = FindOrAdd(buffer, isPooled: false);
+        ref BufferSlot slot = ref _buffers[number];
+        bool isFirst = slot.OldestHold == 0;
+        _holds.Add(copy, number, ref slot.OldestHold);
+        if (!isFirst)
+            return;
+
+        if (slot.CacheReferences == 0)
+            charges.Add(copy.Charges!, MemoryPart.Dangling, slot.Bytes);
+        else
+            charges.Home.Move(MemoryPart.Resident, MemoryPart.Shared, slot.Bytes);
+    }
+
+    // Returns the bytes that leave the trace: none if the pool keeps the buffer.
+    private long Forget(int number)
+    {
+        ref BufferSlot slot = ref _buffers[number];
+        long freed = slot.Pins == 0 && pool.TryKeep((byte[])slot.Buffer!) ? 0 : slot.Bytes;
+        _buffers.Remove(number);
+        return freed;
+    }
+}

@@ -1,0 +1,73 @@
+using System.Globalization;
+
+namespace MemTrace;
+
+/// <summary>The memory files of one control group. Thread-safe.</summary>
+/// <param name="groups">The group's directory, then those of the groups above it.</param>
+/// <param name="isVersion1">Whether the files have the names of version 1.</param>
+internal sealed class CgroupFiles(string[] groups, bool isVersion1)
+{
+    private const string Usage1 = "memory.usage_in_bytes";
+    private const string Usage2 = "memory.current";
+
+    // Version 1 writes "no limit" as the largest number of whole pages, and pages have up to 64 KiB.
+    private const long NoLimit = long.MaxValue & ~0xFFFFL;
+
+    /// <summary>The files of the group, or of the nearest group above it that counts memory. Null if there are none.</summary>
+    public static CgroupFiles? In(string directory)
+    {
+        List<string> groups = [Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory))];
+        while (IsGroup(groups[^1]) && Path.GetDirectoryName(groups[^1]) is { } parent && IsGroup(parent))
+            groups.Add(parent);
+
+        string[] counting = [.. groups.SkipWhile(group => !Has(group, Usage2) && !Has(group, Usage1))];
+        return counting is [] ? null : new CgroupFiles(counting, isVersion1: !Has(counting[0], Usage2));
+    }
+
+    public MemoryUsage Read()
+    {
+        long used = ReadNumber(Path.Combine(groups[0], isVersion1 ? Usage1 : Usage2));
+        string limitFile = isVersion1 ? "memory.limit_in_bytes" : "memory.max";
+        long limit = groups.Min(group =>
+            Has(group, limitFile) ? ReadNumber(Path.Combine(group, limitFile)) : long.MaxValue
+        );
+
+        string statistics = Path.Combine(groups[0], "memory.stat");
+        foreach (string line in File.Exists(statistics) ? File.ReadLines(statistics) : [])
+        {
+            if (line.Split(' ', 2) is not [string name, string value])
+                continue;
+
+            if (name == (isVersion1 ? "total_inactive_file" : "inactive_file"))
+                used -= Parse(value, statistics);
+            // This includes the limits of groups that a container cannot see.
+            else if (name == "hierarchical_memory_limit")
+                limit = Math.Min(limit, Parse(value, statistics));
+        }
+
+        // The files are not read at one moment, so the difference can be negative.
+        return new MemoryUsage(Math.Max(0, used), limit);
+    }
+
+    private static bool Has(string group, string file) => File.Exists(Path.Combine(group, file));
+
+    private static bool IsGroup(string directory) =>
+        Has(directory, "cgroup.controllers")
+        || Has(directory, Usage2)
+        || Has(directory, "memory.max")
+        || Has(directory, Usage1);
+
+    private static long ReadNumber(string path) => Parse(File.ReadAllText(path), path);
+
+    private static long Parse(string text, string path)
+    {
+        text = text.Trim();
+        if (text == "max")
+            return long.MaxValue;
+
+        // Some kernels write "no limit" as a number that a long cannot hold.
+        if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong number))
+            throw new FormatException($"'{path}' holds '{text}', which is not a number of bytes.");
+        return number >= NoLimit ? long.MaxValue : (long)number;
+    }
+}

@@ -1,0 +1,105 @@
+namespace MemTrace;
+
+/// <content>Removing a subtree.</content>
+public sealed partial class MemoryTrace
+{
+    // Set while the queue's lock and both gates of the node are held, so that each of them is enough to read it.
+    private volatile bool _isRemoved;
+
+    internal bool IsRemoved => _isRemoved;
+
+    /// <summary>
+    /// Removes a child and everything below it, for example after a group is destroyed. This node keeps the child's peak
+    /// and its metric counters. Nothing can be charged to the removed nodes any more. <see cref="Child"/> makes a new node
+    /// of that name.
+    /// </summary>
+    /// <param name="name">The child's name.</param>
+    /// <returns>False if there is no such child.</returns>
+    /// <exception cref="ArgumentException">The name is null or empty.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The child has bytes, which it does until its caches are disposed, or a request waits to reserve there. Nothing is
+    /// removed.
+    /// </exception>
+    public bool Remove(string name)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        _gate.Enter();
+        MemoryTrace? child = _children?.GetValueOrDefault(name);
+        _gate.Exit();
+        if (child is null)
+            return false;
+        if (child.TotalBytes != 0)
+            throw child.InUse();
+
+        child.DetachEmptyCharges();
+        lock (Reservations.Lock)
+        {
+            if (child._isRemoved)
+                return false;
+            if (TryUnlink(child))
+                return true;
+        }
+
+        throw child.InUse();
+    }
+
+    internal InvalidOperationException Removed() =>
+        new(
+            $"The node '{Name}' has been removed from its tree, so nothing can be charged to it. Get a new node from its parent."
+        );
+
+    internal void ThrowIfRemoved()
+    {
+        if (_isRemoved)
+            throw Removed();
+    }
+
+    private InvalidOperationException InUse() =>
+        new(
+            $"The node '{Name}' cannot be removed: it has {TotalBytes} bytes, or a request waits to reserve there. "
+                + "Dispose its caches, copies and reservations first."
+        );
+
+    // A cache stays attached to a node after the copies that were reported there are released.
+    private void DetachEmptyCharges()
+    {
+        (PartCharges[] charges, MemoryTrace[] children) = Contents();
+        foreach (PartCharges one in charges)
+            one.Ledger.TryDetach(one);
+        foreach (MemoryTrace child in children)
+            child.DetachEmptyCharges();
+    }
+
+    private bool TryUnlink(MemoryTrace child)
+    {
+        List<MemoryTrace> subtree = [child];
+        _gate.Enter();
+        for (int at = 0; at < subtree.Count; at++)
+        {
+            subtree[at]._gate.Enter();
+            subtree[at].Own.Gate.Enter();
+            subtree.AddRange(subtree[at]._children?.Values ?? Enumerable.Empty<MemoryTrace>());
+        }
+
+        bool isEmpty = subtree.TrueForAll(node =>
+            node.Own.Bytes == 0 && node._charges is null && node._remembered?.WaitingRequests is null or 0
+        );
+        foreach (MemoryTrace node in subtree)
+        {
+            node._isRemoved = isEmpty;
+            if (isEmpty && node._remembered is { } past)
+            {
+                Remember().Peak.Raise(past.Peak.Bytes);
+                Remember().Counts += past.Counts;
+            }
+
+            node.Own.Gate.Exit();
+            node._gate.Exit();
+        }
+
+        if (isEmpty && _children!.Remove(child.Name) && _children.Count < _children.Capacity / 4)
+            _children.TrimExcess(2 * _children.Count);
+        _gate.Exit();
+        return isEmpty;
+    }
+}
