@@ -19,6 +19,19 @@ public sealed class MemoryManagerTests
     }
 
     [Fact]
+    public void ManagersPayload_IsCopied_SoItsMemoryMayGo()
+    {
+        var raft = new CacheScenario(new EntryCacheOptions { PayloadPolicy = PayloadPolicy.Copy });
+        using var manager = new Frame([0, 1, 2, 3], header: 2);
+
+        raft.Append(new LogEntry(1, 1, 0, manager.Memory));
+        manager.ReadsLeft = 0;
+
+        Assert.Equal([2, 3], Recount.Peek(raft.Cache, 1).Data.ToArray());
+        raft.AssertPayload(resident: Cost(16));
+    }
+
+    [Fact]
     public void ManagerThatThrowsDuringAReport_IsChargedNothing()
     {
         var raft = new CacheScenario();

@@ -63,6 +63,15 @@ public sealed class CgroupTests : IDisposable
         Assert.Equal(new MemoryUsage(0), ReadOwnGroup());
     }
 
+    [Fact]
+    public void ProcessWithoutAMemoryGroup_IsRefused()
+    {
+        Write("proc/cgroup", "3:cpu:/");
+        Write("proc/mountinfo", Mount("/", "fs/cpu", "cgroup cgroup rw,cpu"));
+
+        Assert.Throws<FileNotFoundException>(() => ReadOwnGroup());
+    }
+
     public void Dispose() => _root.Delete(recursive: true);
 
     private MemoryUsage ReadOwnGroup() => new CgroupMemoryUsage(PathOf("fs"), PathOf("proc")).Read();

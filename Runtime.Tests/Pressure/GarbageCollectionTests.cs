@@ -17,6 +17,7 @@ public sealed class GarbageCollectionTests
         cache.MarkPersisted(100);
         var pressure = new MemoryPressure(_source, new MemoryPressureOptions { RequestsCollections = false });
         pressure.Register(cache);
+        GC.Collect();
         Assert.Equal(MemoryPressureLevel.Normal, pressure.Check());
 
         // The evicted bytes are freed, and as many new ones take their place.
@@ -24,6 +25,30 @@ public sealed class GarbageCollectionTests
 
         Assert.Equal(MemoryPressureLevel.High, pressure.Check());
         Assert.True(pressure.MustReject(1));
+    }
+
+    [Fact]
+    public void AfterAYoungCollection_EvictionWaitsForAFullOne()
+    {
+        using EntryCache first = new(new MemoryTrace("first"));
+        using EntryCache second = new(new MemoryTrace("second"));
+        var pressure = new MemoryPressure(_source, new MemoryPressureOptions { RequestsCollections = false });
+        foreach (EntryCache cache in (EntryCache[])[first, second, second])
+        {
+            cache.Append(Entries(1, 100));
+            cache.MarkPersisted(100);
+            pressure.Register(cache);
+        }
+
+        GC.Collect();
+        pressure.Check();
+        GC.Collect(0);
+        pressure.Check();
+        Assert.Equal(1, pressure.Evictions);
+
+        GC.Collect();
+        pressure.Check();
+        Assert.Equal((0, 0), (first.Count, second.Count));
     }
 
     [Theory]

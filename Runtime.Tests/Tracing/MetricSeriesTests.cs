@@ -70,6 +70,23 @@ public sealed class MetricSeriesTests
     }
 
     [Fact]
+    public void SecondDispose_AfterTheGroupIsRemoved_CountsInItsParent()
+    {
+        var root = new MemoryTrace("late-root");
+        var cache = new EntryCache(root.Child("group"));
+        cache.Append(Entries(1, 1));
+        CachedEntries copy = cache.CopyRange(1, 2);
+        copy.Dispose();
+        cache.Dispose();
+        root.Remove("group");
+        using var metrics = new MemoryTraceMetrics(root);
+
+        copy.Dispose();
+
+        Assert.Equal(1, Collect(root, "memtrace.copies.disposed_twice")[("late-root", "")]);
+    }
+
+    [Fact]
     public void Dispose_StopsEveryInstrument_OfAMeterThatAFactoryOwns()
     {
         var root = new MemoryTrace("factory-root");

@@ -159,6 +159,8 @@ public sealed class ReservationTests
 
         Assert.False(_root.TryReserve(1, out _));
         Assert.False(unlimited.TryReserve(1, out _));
+        Assert.True(unlimited.ReserveAsync(1, Token).AsTask().IsFaulted);
+        Assert.Null(unlimited.LimitBytes);
     }
 
     [Fact]

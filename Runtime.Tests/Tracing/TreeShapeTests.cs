@@ -59,6 +59,26 @@ public sealed class TreeShapeTests
     }
 
     [Fact]
+    public void PeersRemovedInAnyOrder_LeaveNothingInTheCache()
+    {
+        using var cache = new EntryCache(_root);
+        cache.Append(Entries(1, 1));
+        Assert.False(_root.Remove("0"));
+        ReportAndRemove(cache);
+        long before = _root.TotalBytes;
+        for (int peer = 0; peer < 100; peer++)
+        {
+            using CachedEntries copy = cache.CopyRange(1, 2);
+            _root.Child($"{peer}").Report(copy);
+        }
+
+        for (int peer = 0; peer < 100; peer++)
+            Assert.True(_root.Remove($"{peer * 37 % 100}"));
+
+        Assert.Equal(before, _root.TotalBytes);
+    }
+
+    [Fact]
     public void CopyOfADestroyedGroup_CanStillBeReportedElsewhere()
     {
         var cache = new EntryCache(_root.Child("group"));
