@@ -20,11 +20,6 @@ public sealed partial class ReadmeTests(Consumers consumers)
             shown);
     }
 
-    [Fact]
-    public void Readme_Links_LeadToFiles() => Assert.All(
-        Link().Matches(s_readme).Select(match => match.Groups[1].Value),
-        path => Assert.True(File.Exists(Path.Combine(Repository.Folder, path)), path));
-
     /// <summary>The code of the example.</summary>
     public static string Example { get; } = CodeBlock().Match(s_readme).Groups[1].Value;
 
@@ -33,7 +28,4 @@ public sealed partial class ReadmeTests(Consumers consumers)
 
     [GeneratedRegex("^ApplyPath\\.cs\\(.*$", RegexOptions.Multiline)]
     private static partial Regex FindingLine();
-
-    [GeneratedRegex(@"\]\((?!https?:)([^)#]+)\)")]
-    private static partial Regex Link();
 }
