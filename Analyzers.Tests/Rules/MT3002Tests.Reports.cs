@@ -110,6 +110,15 @@ public sealed partial class MT3002Tests
         ("MemTrace.Annotations.txt", "TracksMemory ; M:System.IO.StringReader.ReadToEnd"));
 
     [Fact]
+    public Task Override_OfDisposeWithItsOwnAttribute_Reports() => RuleTest<MT3002ContractChanged>.VerifyAsync(
+        """
+        class Rented : IDisposable { [ReleasesMemory] public virtual void Dispose() { } }
+        class Pinned : Rented { public override void {|MT3002:Dispose|}() { } }
+        class Locked : Pinned { public override void {|MT3002:Dispose|}() { } }
+        """,
+        ("MemTrace.Annotations.txt", "ReleasesMemory ; M:System.IDisposable.Dispose"));
+
+    [Fact]
     public Task TwoBases_BothChanged_ReportsOnce() => RuleTest<MT3002ContractChanged>.VerifyAsync(
         """
         interface ISource { [TracksMemory] Batch Read(); }

@@ -45,12 +45,12 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             yield break;
         foreach (var listed in type.AllInterfaces.Except(@base.AllInterfaces, SymbolEqualityComparer.Default).OfType<INamedTypeSymbol>())
         {
-            foreach (var declared in listed.GetMembers().Where(member => member is IMethodSymbol { AssociatedSymbol: null } or IPropertySymbol))
+            foreach (var declared in listed.GetMembers().Where(member => member is IMethodSymbol { AssociatedSymbol: null } or IPropertySymbol && contracts.MayBeMarked(member)))
             {
                 var member = type.FindImplementationForInterfaceMember(declared)?.OriginalDefinition;
                 if (member is null || SymbolEqualityComparer.Default.Equals(member.ContainingType, type.OriginalDefinition) || member.ContainingType.TypeKind == TypeKind.Interface)
                     continue;
-                if (contracts.MayBeMarked(declared) && Compare(contracts, contracts.For(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
+                if (Compare(contracts, contracts.For(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
                     yield return diagnostic;
             }
         }
@@ -78,7 +78,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         // What the shipped annotations say of the base class library is known of every implementation too.
         if (!canBeMarked && !contracts.IsAnnotated(inherited))
             return null;
-        var changes = ContractChanges.Between(own, contracts.For(inherited), member, mayOmit: IsExplicit(member, inherited) || (!canBeMarked && IsOfReceiver(contracts.For(inherited))), mayAdd: !canBeMarked);
+        var changes = ContractChanges.Between(own, contracts.For(inherited), member, mayOmit: IsExplicit(member, inherited) || IsOfForeignReceiver(contracts, inherited), mayAdd: !canBeMarked);
         if (changes.IsEmpty)
             return null;
 
@@ -92,6 +92,11 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             "'" + inherited.ContainingType.Name + "." + inherited.Name + "'",
             words);
     }
+
+    /// <summary>Whether the whole contract comes from annotations on the receivers of foreign members, directly or through members without attributes.</summary>
+    private static bool IsOfForeignReceiver(MemoryContracts contracts, ISymbol member) => contracts.TakesPart(member.ContainingAssembly)
+        ? ReferenceEquals(contracts.OwnContract(member), MemberContract.None) && BaseMembers.Of(member).All(inherited => IsOfForeignReceiver(contracts, inherited))
+        : IsOfReceiver(contracts.For(member));
 
     /// <summary>An annotation that says of every <c>IDisposable.Dispose</c> that it releases is meant for copies, and not for all else that is disposed.</summary>
     private static bool IsOfReceiver(MemberContract contract) =>
