@@ -19,13 +19,15 @@ internal sealed record SourceMarks(ImmutableArray<MarkedSite> Sites, ImmutableAr
     private static readonly ImmutableArray<string> OwnNames =
         [.. MemoryAttributeNames.Short, .. MemoryAttributeNames.Short.Select(static name => name + MemoryAttributeNames.Suffix)];
 
+    private static readonly TreeCache<List<Mention>> s_mentions = new();
+
     public static SourceMarks Find(Compilation compilation, CancellationToken cancellationToken)
     {
         var names = new HashSet<string>(OwnNames, StringComparer.Ordinal);
-        var hits = Scan(compilation, names, cancellationToken);
+        var hits = Scan(compilation, names, pass: 0, cancellationToken);
         // An alias is found where it is declared; what is applied by it, in the next round.
-        while (Aliases(hits).Where(names.Add).ToArray().Length != 0)
-            hits = Scan(compilation, names, cancellationToken);
+        for (var pass = 1; Aliases(hits).Where(names.Add).ToArray().Length != 0; pass++)
+            hits = Scan(compilation, names, pass, cancellationToken);
 
         var sites = ImmutableArray.CreateBuilder<MarkedSite>();
         foreach (var (tree, tokens) in hits)
@@ -44,15 +46,19 @@ internal sealed record SourceMarks(ImmutableArray<MarkedSite> Sites, ImmutableAr
         return new SourceMarks(sites.ToImmutable(), [.. names.OrderBy(static name => name, StringComparer.Ordinal)]);
     }
 
-    private static List<(SyntaxTree Tree, List<SyntaxToken> Tokens)> Scan(Compilation compilation, HashSet<string> names, CancellationToken cancellationToken)
+    private static List<(SyntaxTree Tree, List<SyntaxToken> Tokens)> Scan(Compilation compilation, HashSet<string> names, int pass, CancellationToken cancellationToken)
     {
         var table = new NameTable(names.ToDictionary(static name => name, static _ => MentionRole.Copy));
         var result = new List<(SyntaxTree, List<SyntaxToken>)>();
-        var mentions = new List<Mention>();
+        var key = string.Join(",", names);
         foreach (var tree in compilation.SyntaxTrees)
         {
-            mentions.Clear();
-            MentionScanner.Scan(tree.GetText(cancellationToken), table, mentions);
+            var mentions = s_mentions.Get([tree], pass, key, () =>
+            {
+                var found = new List<Mention>();
+                MentionScanner.Scan(tree.GetText(cancellationToken), table, found);
+                return found;
+            });
             if (mentions.Count == 0)
                 continue;
             var root = tree.GetRoot(cancellationToken);

@@ -11,25 +11,28 @@ namespace MemTrace.Analyzers.Contracts.Gate;
 /// </summary>
 /// <remarks>
 /// It ends because every round adds a role to a name, and names and roles are finite. Only files in which a name was added are read again.
+/// An instance reads one group of files that share types. Later compilations reuse its result, so an edit reads only the group of the edited
+/// file, unless it changes the names that matter to all files.
 /// </remarks>
 internal sealed class MentionClosure
 {
-    private readonly Compilation _compilation;
+    private static readonly TreeCache<Result> s_results = new();
+
     private readonly Relevance _relevance;
     private readonly TypeParts _parts;
-    private readonly NameRoles _everywhere;
+    private readonly MentionRole _everywhere;
+    private readonly NameRoles _exported = new();
     private readonly Dictionary<SyntaxTree, NameRoles> _ofFile = [];
     private readonly Dictionary<SyntaxTree, FileMentions> _mentions = [];
     private readonly HashSet<SyntaxTree> _pending = [];
-    private NameTable _table;
+    private readonly NameTable _table;
 
-    private MentionClosure(Compilation compilation, NameRoles names, Relevance relevance, TypeParts parts)
+    private MentionClosure(NameTable table, MentionRole everywhere, Relevance relevance, TypeParts parts)
     {
-        _compilation = compilation;
         _relevance = relevance;
         _parts = parts;
-        _everywhere = names;
-        _table = names.ToTable();
+        _everywhere = everywhere;
+        _table = table;
     }
 
     /// <summary>How often a file's text was read; what the closure costs.</summary>
@@ -37,19 +40,51 @@ internal sealed class MentionClosure
 
     /// <summary>Runs to the fixpoint. <paramref name="names"/> is changed on the way and must not be used by anybody else.</summary>
     public static (IReadOnlyDictionary<SyntaxTree, FileMentions> Files, int FilesRead) Compute(
-        Compilation compilation, NameRoles names, Relevance relevance, TypeParts parts)
+        Compilation compilation, NameRoles names, NumericNames numbers, Relevance relevance, TypeParts parts)
     {
-        var closure = new MentionClosure(compilation, names, relevance, parts);
-        closure._pending.UnionWith(compilation.SyntaxTrees);
-        while (closure._pending.Count != 0)
+        var groups = FileOutline.Groups(compilation);
+        var results = new Result[groups.Count];
+        var key = numbers.ToKey();
+        var filesRead = 0;
+        for (var (pass, changed) = (0, true); changed; pass++)
         {
-            var round = closure._pending.ToArray();
-            closure._pending.Clear();
-            foreach (var tree in round)
-                closure.Read(tree);
+            // A pass continues from the previous one, so it depends on the names of that one too.
+            key += names.ToKey();
+            var (table, everywhere) = (names.ToTable(), names.Everywhere);
+            changed = false;
+            for (var group = 0; group < groups.Count; group++)
+            {
+                results[group] = s_results.Get(groups[group], pass, key, () =>
+                {
+                    var closure = new MentionClosure(table, everywhere, relevance, parts);
+                    var result = closure.ReadGroup(groups[group], results[group]);
+                    filesRead += closure.FilesRead;
+                    return result;
+                });
+                changed |= names.UnionWith(results[group].Exported);
+            }
         }
 
-        return (closure._mentions, closure.FilesRead);
+        var files = new Dictionary<SyntaxTree, FileMentions>();
+        foreach (var file in results.SelectMany(static result => result.Mentions))
+            files[file.Key] = file.Value;
+        return (files, filesRead);
+    }
+
+    private Result ReadGroup(SyntaxTree[] group, Result? previous)
+    {
+        foreach (var file in previous?.OfFile ?? [])
+            Add([file.Key], roles => roles.UnionWith(file.Value));
+        _pending.UnionWith(group);
+        while (_pending.Count != 0)
+        {
+            var round = _pending.ToArray();
+            _pending.Clear();
+            foreach (var tree in round)
+                Read(tree);
+        }
+
+        return new Result(_mentions, _ofFile, _exported);
     }
 
     private void Read(SyntaxTree tree)
@@ -58,7 +93,7 @@ internal sealed class MentionClosure
         var found = new List<Mention>();
         var text = tree.GetText();
         MentionScanner.Scan(text, _table, found);
-        var everywhere = _everywhere.Everywhere;
+        var everywhere = _everywhere;
         if (_ofFile.TryGetValue(tree, out var own))
         {
             MentionScanner.Scan(text, own.ToTable(), found);
@@ -170,10 +205,7 @@ internal sealed class MentionClosure
     {
         if (files is null)
         {
-            if (!add(_everywhere))
-                return;
-            _table = _everywhere.ToTable();
-            _pending.UnionWith(_compilation.SyntaxTrees);
+            add(_exported);
             return;
         }
 
@@ -185,4 +217,7 @@ internal sealed class MentionClosure
                 _pending.Add(file);
         }
     }
+
+    /// <summary>What a group mentions, and the names that it adds for its own files and for all files. Compilations share it, so it must not change.</summary>
+    private sealed record Result(Dictionary<SyntaxTree, FileMentions> Mentions, Dictionary<SyntaxTree, NameRoles> OfFile, NameRoles Exported);
 }

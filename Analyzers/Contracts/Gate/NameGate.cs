@@ -18,8 +18,9 @@ internal sealed class NameGate
         _state = new Lazy<State>(() =>
         {
             var parts = new TypeParts(compilation);
-            var relevance = new Relevance(new NumericNames(compilation), parts);
-            var (files, filesRead) = MentionClosure.Compute(compilation, names(), relevance, parts);
+            var numbers = new NumericNames(compilation);
+            var relevance = new Relevance(numbers, parts);
+            var (files, filesRead) = MentionClosure.Compute(compilation, names(), numbers, relevance, parts);
             return new State(files, filesRead, relevance);
         });
     }

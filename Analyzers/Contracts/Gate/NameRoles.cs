@@ -46,9 +46,7 @@ internal sealed class NameRoles
             }
             else if (use.Length == 1)
             {
-                _characters.TryGetValue(use[0], out var known);
-                _characters[use[0]] = known | role;
-                changed |= (known | role) != known;
+                changed |= Add(use[0], role);
             }
             else
             {
@@ -59,5 +57,27 @@ internal sealed class NameRoles
         return changed;
     }
 
+    /// <summary>Adds all names and roles of the other set; true when that changed anything.</summary>
+    public bool UnionWith(NameRoles other)
+    {
+        var changed = (Everywhere | other.Everywhere) != Everywhere;
+        Everywhere |= other.Everywhere;
+        foreach (var pair in other._names)
+            changed |= Add(pair.Key, pair.Value);
+        foreach (var pair in other._characters)
+            changed |= Add(pair.Key, pair.Value);
+        return changed;
+    }
+
     public NameTable ToTable() => new(_names, _characters);
+
+    /// <summary>A string that differs if a name or a role differs.</summary>
+    public string ToKey() => $"({Everywhere};{string.Concat(_names)};{string.Concat(_characters)})";
+
+    private bool Add(char character, MentionRole role)
+    {
+        _characters.TryGetValue(character, out var known);
+        _characters[character] = known | role;
+        return (known | role) != known;
+    }
 }

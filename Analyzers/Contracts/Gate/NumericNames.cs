@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Contracts.Gate;
 
@@ -17,12 +16,12 @@ internal sealed class NumericNames
     /// <summary>Looks at the using directives of all files, and at nothing else.</summary>
     public NumericNames(Compilation compilation)
     {
-        var aliases = compilation.SyntaxTrees
-            .SelectMany(static tree => ((CompilationUnitSyntax)tree.GetRoot()).Usings)
-            .Where(static directive => directive.Alias is not null)
-            .Select(static directive => directive.Alias!.Name.Identifier.ValueText);
+        var aliases = compilation.SyntaxTrees.SelectMany(static tree => FileOutline.Of(tree).Aliases);
         _names = OwnNames.Union(aliases);
     }
+
+    /// <summary>A string that is equal for equal sets of names.</summary>
+    public string ToKey() => string.Join(",", _names.OrderBy(static name => name, StringComparer.Ordinal));
 
     /// <summary>Whether the name may stand for a number; an alias may stand for anything.</summary>
     public bool Contains(string name) => _names.Contains(name);
