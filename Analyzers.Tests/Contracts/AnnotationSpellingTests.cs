@@ -110,7 +110,12 @@ public sealed class AnnotationSpellingTests
         foreach (var compilation in new[] { VendorProject.Source, VendorProject.Consumer })
         {
             var annotations = Resolve(compilation, $"TracksMemory ; {member}");
-            Assert.Empty(annotations.Problems.SelectMany(file => file).Select(one => one.Problem.Message));
+            Assert.Empty(
+                annotations
+                    .Problems.Get(TestContext.Current.CancellationToken)
+                    .SelectMany(file => file)
+                    .Select(one => one.Problem.Message)
+            );
             Assert.Equal(expected, annotations.Targets.Select(target => target.Member.ToDisplayString(format)));
         }
     }

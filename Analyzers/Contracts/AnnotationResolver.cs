@@ -33,10 +33,12 @@ internal sealed class AnnotationResolver
     /// <param name="annotation">The line.</param>
     /// <param name="isForAllOverloads">The line names its members only because it has no parameter list.</param>
     /// <param name="problem">Null if the line is right.</param>
+    /// <param name="explainMissing">If false, a line that names no member has no target and no problem.</param>
     public ImmutableArray<AnnotationTarget> Resolve(
         MemoryAnnotation annotation,
         out bool isForAllOverloads,
-        out AnnotationProblem? problem
+        out AnnotationProblem? problem,
+        bool explainMissing = true
     )
     {
         isForAllOverloads = false;
@@ -47,10 +49,13 @@ internal sealed class AnnotationResolver
         }
 
         var found = _finder.Find(pattern);
-        problem =
-            found.Count == 0
-                ? _missing.Explain(pattern)
-                : CheckAmbiguity(pattern, found) ?? CheckTypeArguments(pattern, found[0].Owner, found[0].Member);
+        if (found.Count == 0)
+        {
+            problem = explainMissing ? _missing.Explain(pattern) : null;
+            return [];
+        }
+
+        problem = CheckAmbiguity(pattern, found) ?? CheckTypeArguments(pattern, found[0].Owner, found[0].Member);
         if (problem is not null)
             return [];
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts.Lookup;
+using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Contracts.AnnotationProblemKind;
 
@@ -13,7 +14,7 @@ namespace MemTrace.Analyzers.Contracts;
 /// <param name="Problems">The problems of each file, by its path.</param>
 internal sealed record ProjectAnnotations(
     ImmutableArray<AnnotationTarget> Targets,
-    ILookup<string, (AnnotationLine Line, AnnotationProblem Problem)> Problems
+    CancellableLazy<ILookup<string, (AnnotationLine Line, AnnotationProblem Problem)>> Problems
 )
 {
     public static ProjectAnnotations Resolve(
@@ -36,14 +37,19 @@ internal sealed record ProjectAnnotations(
                 }
 
                 resolver ??= new AnnotationResolver(compilation, cancellationToken);
-                var targets = resolver.Resolve(line.Annotation, out var isForAllOverloads, out var problem);
+                var targets = resolver.Resolve(
+                    line.Annotation,
+                    out var isForAllOverloads,
+                    out var problem,
+                    explainMissing: false
+                );
                 lines.Add(new(file.Path, line, targets, isForAllOverloads, problem));
             }
         }
 
         // The first line for a symbol wins, but a line for one overload wins over a line for all of them.
         var winners = new Dictionary<(string, int, MemoryAttributeKind), ResolvedLine>();
-        var problems = new List<(ResolvedLine Line, AnnotationProblem Problem)>();
+        var problems = new List<ResolvedLine>();
         var applied = ImmutableArray.CreateBuilder<AnnotationTarget>();
         foreach (var line in lines.OrderBy(line => line.IsForAllOverloads))
         {
@@ -57,12 +63,28 @@ internal sealed record ProjectAnnotations(
                 conflicts.Add(Conflict(line, target, winner));
             }
 
-            if ((line.Problem ?? (conflicts.Contains(null) ? null : conflicts[0])) is { } problem)
-                problems.Add((line, problem));
+            if (line.Problem is not null || !conflicts.Contains(null))
+                problems.Add(line with { Problem = line.Problem ?? conflicts.FirstOrDefault() });
         }
 
-        return new(applied.ToImmutable(), problems.ToLookup(one => one.Line.Path, one => (one.Line.Line, one.Problem)));
+        return new(applied.ToImmutable(), new(token => Explain(problems, new AnnotationResolver(compilation, token))));
     }
+
+    /// <summary>Explaining a missing member searches all references. The diagnostics of a source file do not wait for that.</summary>
+    private static ILookup<string, (AnnotationLine, AnnotationProblem)> Explain(
+        List<ResolvedLine> lines,
+        AnnotationResolver resolver
+    ) =>
+        lines.ToLookup(
+            line => line.Path,
+            line =>
+            {
+                var problem = line.Problem;
+                if (problem is null)
+                    resolver.Resolve(line.Line.Annotation!, out _, out problem);
+                return (line.Line, problem!);
+            }
+        );
 
     /// <summary>Another file or an attribute in source may override a line on purpose. A file that contradicts itself is wrong.</summary>
     private static AnnotationProblem? Conflict(ResolvedLine line, AnnotationTarget target, ResolvedLine winner)

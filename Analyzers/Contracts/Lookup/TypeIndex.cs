@@ -7,14 +7,21 @@ namespace MemTrace.Analyzers.Contracts.Lookup;
 internal sealed class TypeIndex(Compilation compilation, CancellationToken cancellationToken)
 {
     private readonly Dictionary<string, INamedTypeSymbol[]> _nearNames = [];
+    private readonly Dictionary<string, INamedTypeSymbol[]> _exactNames = [];
+    private readonly Dictionary<IAssemblySymbol, ILookup<string, INamedTypeSymbol>> _byAssembly = new(
+        SymbolEqualityComparer.Default
+    );
 
-    // These list every type of every reference. A file whose full names all exist never needs them.
+    // These list every type of every reference. A file whose names all exist never needs them.
     private ILookup<string, INamedTypeSymbol>? _byName;
     private ILookup<string, INamedTypeSymbol>? _byScopeName;
     private INamedTypeSymbol[]? _staticTypes;
 
     private ILookup<string, INamedTypeSymbol> ByName =>
-        _byName ??= ListTypes().ToLookup(type => type.Name, StringComparer.Ordinal);
+        _byName ??= ListTypes(Assemblies).ToLookup(type => type.Name, StringComparer.Ordinal);
+
+    private IEnumerable<IAssemblySymbol> Assemblies =>
+        compilation.SourceModule.ReferencedAssemblySymbols.Prepend(compilation.Assembly);
 
     private IEnumerable<INamedTypeSymbol> All => ByName.SelectMany(group => group);
 
@@ -47,7 +54,7 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
     /// <summary>The types whose full name ends with the path. These include the types behind an extern alias.</summary>
     public IEnumerable<INamedTypeSymbol> WithShortName(IReadOnlyList<NamePattern> path) =>
         Closest(
-            ByName[path[path.Count - 1].Name]
+            Named(path[path.Count - 1].Name)
                 .Where(type =>
                     Scopes(type) is var scopes
                     && (scopes.Count == path.Count || (scopes.Count > path.Count && IsVisible(type)))
@@ -135,9 +142,27 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
         SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly)
         || compilation.IsSymbolAccessibleWithin(type, compilation.Assembly);
 
-    private IEnumerable<INamedTypeSymbol> ListTypes()
+    /// <summary>Lists only the assemblies that have the name. The compiler keeps their type names across edits.</summary>
+    private INamedTypeSymbol[] Named(string name)
     {
-        var assemblies = compilation.SourceModule.ReferencedAssemblySymbols.Prepend(compilation.Assembly);
+        if (!_exactNames.TryGetValue(name, out var types))
+        {
+            var declaring = Assemblies.Where(assembly => assembly.TypeNames.Contains(name));
+            _exactNames[name] = types = [
+                .. declaring.SelectMany(assembly => TypesOf(assembly)[name]).OrderBy(type => Scopes(type).Count),
+            ];
+        }
+
+        return types;
+    }
+
+    private ILookup<string, INamedTypeSymbol> TypesOf(IAssemblySymbol assembly) =>
+        _byAssembly.TryGetValue(assembly, out var types)
+            ? types
+            : _byAssembly[assembly] = ListTypes([assembly]).ToLookup(type => type.Name);
+
+    private IEnumerable<INamedTypeSymbol> ListTypes(IEnumerable<IAssemblySymbol> assemblies)
+    {
         var scopes = new Queue<INamespaceOrTypeSymbol>(assemblies.Select(assembly => assembly.GlobalNamespace));
         while (scopes.Count > 0)
         {

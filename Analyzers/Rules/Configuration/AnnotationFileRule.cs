@@ -27,7 +27,7 @@ public abstract class AnnotationFileRule : MemTraceAnalyzer
             var options = file.Options.AnalyzerConfigOptionsProvider.GlobalOptions;
             var isPackage = AnnotationFileOrigin.IsPackage(path, options);
             var isShared = AnnotationFileOrigin.IsShared(path, options);
-            foreach (var (line, problem) in analysis.Annotations(file.CancellationToken).Problems[path])
+            foreach (var (line, problem) in analysis.Annotations(file.CancellationToken).Problems.Get(file.CancellationToken)[path])
             {
                 var isMistake = problem.Kind switch
                 {
