@@ -67,11 +67,11 @@ internal static class CompilerRun
         return compilation.WithOptions(compilation.Options.WithSpecificDiagnosticOptions(contender.Severities));
     }
 
-    private static CompilationWithAnalyzers Driver(Compilation compilation, Contender contender) => compilation.WithAnalyzers(
+    public static CompilationWithAnalyzers Driver(Compilation compilation, Contender contender) => compilation.WithAnalyzers(
         contender.Analyzers,
         new CompilationWithAnalyzersOptions(new AnalyzerOptions([]), onAnalyzerException: null, concurrentAnalysis: false, logAnalyzerExecutionTime: true));
 
-    private static int CountOf(ImmutableArray<Diagnostic> diagnostics)
+    public static int CountOf(ImmutableArray<Diagnostic> diagnostics)
     {
         if (diagnostics.FirstOrDefault(diagnostic => diagnostic.Id == "AD0001") is { } crash)
             throw new InvalidOperationException(crash.ToString());

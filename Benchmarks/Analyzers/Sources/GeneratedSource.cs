@@ -31,6 +31,15 @@ internal static class GeneratedSource
         return files;
     }
 
+    /// <summary>One file of at least this many lines, in which every method copies from the cache.</summary>
+    public static string Dense(int lines)
+    {
+        var text = MethodTemplates.Header + "\n" + Expand(MethodTemplates.TypeStart, 0, 0);
+        for (var member = 0; text.AsSpan().Count('\n') < lines; member++)
+            text += Expand(MarkedTemplate(member), 0, member) + "\n";
+        return text + "}\n";
+    }
+
     private static string File(int index, int firstMarked, int marked)
     {
         var text = new StringBuilder();
