@@ -7,12 +7,6 @@
         <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes)?\.dll$</ModulePath>
       </Include>
     </ModulePaths>
-    <!-- Much of the flow analysis handles unusual code that no stored program has, and instrumenting it slows the run. -->
-    <Sources>
-      <Exclude>
-        <Source>.*[/\\]Analyzers[/\\]Flow[/\\].*</Source>
-      </Exclude>
-    </Sources>
     <CollectFromChildProcesses>False</CollectFromChildProcesses>
     <EnableStaticManagedInstrumentation>True</EnableStaticManagedInstrumentation>
     <EnableDynamicManagedInstrumentation>False</EnableDynamicManagedInstrumentation>

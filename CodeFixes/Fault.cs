@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Reporters;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using MemTrace.Analyzers.Tests.Differential.Judging;
 using MemTrace.Analyzers.Tests.Differential.Programs;
 
@@ -9,7 +8,7 @@ public sealed class DifferentialTests
 {
     private const int ProgramsPerBatch = 10;
 
-    private static readonly Dictionary<string, Func<int, ProofProgram>> Generators = new(
+    internal static readonly Dictionary<string, Func<int, ProofProgram>> Generators = new(
     [
         new("Basic", ProgramGenerator.Generate),
         new("Wide", ProgramGenerator.GenerateWide),
@@ -18,23 +17,19 @@ public sealed class DifferentialTests
         .. Grammar.Names.Select(name => KeyValuePair.Create<string, Func<int, ProofProgram>>(name, Grammar.Named(name).Generate)),
     ]);
 
-    /// <summary>Each generator with the first seed of each batch. <c>MEMTRACE_DIFFERENTIAL_BATCHES</c> asks for more than one batch.</summary>
-    public static MatrixTheoryData<string, int> Batches => new(
-        Generators.Keys,
-        Enumerable.Range(0, int.Parse(Environment.GetEnvironmentVariable("MEMTRACE_DIFFERENTIAL_BATCHES") ?? "1", CultureInfo.InvariantCulture))
-            .Select(batch => 1 + (batch * ProgramsPerBatch)));
+    public static TheoryData<string> GeneratorNames => [.. Generators.Keys];
 
     [Theory]
-    [MemberData(nameof(Batches))]
-    public async Task Programs_AnalyzedAndRun_Agree(string generator, int firstSeed)
+    [MemberData(nameof(GeneratorNames))]
+    public async Task Programs_AnalyzedAndRun_Agree(string generator)
     {
-        var programs = Enumerable.Range(firstSeed, ProgramsPerBatch).Select(Generators[generator]);
+        var programs = Enumerable.Range(1, ProgramsPerBatch).Select(Generators[generator]);
         var judgements = await ProgramJudge.JudgeAsync([.. programs], TestContext.Current.CancellationToken);
 
         // The test would be empty if programs did not compile.
         Assert.True(judgements.Count(judgement => judgement.Truth is not null) > ProgramsPerBatch / 2);
         // The grammars break too few programs for every batch to have a faulty one.
-        if (generator == "Basic" && firstSeed == 1)
+        if (generator == "Basic")
             Assert.Contains(judgements, judgement => judgement.Truth is { } truth && truth.Sites.Values.Any(site => site.Faults.Count > 0));
         var wrong = judgements.FirstOrDefault(judgement => !judgement.Disagreements.IsEmpty);
         if (wrong is not null)

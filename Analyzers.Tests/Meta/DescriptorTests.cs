@@ -48,9 +48,9 @@ public sealed partial class DescriptorTests
     [MemberData(nameof(Ids))]
     public void Id_OfEachRule_IsInTheBandOfItsCategory(string id)
     {
-        Assert.Matches("^MT[1-4][0-9]{3}$", id);
+        Assert.Matches("^MT[1-5][0-9]{3}$", id);
         Assert.Equal(
-            id[2] switch { '1' => "MemTrace.Reporting", '2' => "MemTrace.Releasing", '3' => "MemTrace.Contracts", _ => "MemTrace.Configuration" },
+            id[2] switch { '1' => "MemTrace.Reporting", '2' => "MemTrace.Releasing", '3' => "MemTrace.Contracts", '4' => "MemTrace.Configuration", _ => "MemTrace.Undecided" },
             Rule(id).Category);
     }
 

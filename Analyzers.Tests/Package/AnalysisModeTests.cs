@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>Each C# file has a fault that is a warning by default, followed by one that is a suggestion (a note in SARIF).</summary>
+/// <summary>Each C# file but Undecided.cs has a fault that is a warning by default, followed by one that is a suggestion (a note in SARIF).</summary>
 [Collection(PackageCollection.Name)]
 public sealed class AnalysisModeTests(Consumers consumers)
 {
@@ -8,8 +8,17 @@ public sealed class AnalysisModeTests(Consumers consumers)
     [InlineData("None", "")]
     [InlineData("Default", "warning note")]
     [InlineData("Enforce", "error note")]
+    [InlineData("Strict", "error note")]
     [InlineData("All", "warning warning")]
     public void Mode_SetsTheSeverities(string mode, string levels) => Assert.Equal(levels, Levels(mode, "Unconfigured.cs"));
+
+    [Theory]
+    [InlineData("None", "")]
+    [InlineData("Default", "note")]
+    [InlineData("Enforce", "note")]
+    [InlineData("Strict", "error")]
+    [InlineData("All", "note")]
+    public void UndecidedCopy_IsRaisedOnlyByStrict(string mode, string level) => Assert.Equal(level, Levels(mode, "Undecided.cs"));
 
     [Theory]
     [InlineData("ByCategory.cs", "error error")]
@@ -27,6 +36,7 @@ public sealed class AnalysisModeTests(Consumers consumers)
     [Theory]
     [InlineData("None")]
     [InlineData("Enforce")]
+    [InlineData("Strict")]
     [InlineData("All")]
     public void BulkSetting_InAnotherMode_LosesToTheMode(string mode)
     {
@@ -38,6 +48,7 @@ public sealed class AnalysisModeTests(Consumers consumers)
     [InlineData("None")]
     [InlineData("Default")]
     [InlineData("Enforce")]
+    [InlineData("Strict")]
     [InlineData("All")]
     public void RuleSetting_WinsOverTheMode(string mode) => Assert.Equal("note error", Levels(mode, "ByRule.cs"));
 

@@ -3,7 +3,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 public sealed class BuildPropertyTests
 {
     [Theory]
-    [InlineData("MemTraceAnalysisMode", "Enforced", "MEMTRACE01", "None, Default, Enforce or All")]
+    [InlineData("MemTraceAnalysisMode", "Enforced", "MEMTRACE01", "None, Default, Enforce, Strict or All")]
     [InlineData("MemTraceGenerateAttributes", "no", "MEMTRACE04", "true or false")]
     public async Task InvalidValue_IsAnErrorThatListsTheValues(
         string property,

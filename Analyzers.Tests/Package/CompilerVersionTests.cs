@@ -5,6 +5,7 @@ public sealed class CompilerVersionTests
     [Theory]
     [InlineData("roslyn4.8", "Default", "warning", "4.8")]
     [InlineData("roslyn4.13", "Enforce", "error", "4.13")]
+    [InlineData("roslyn4.13", "Strict", "error", "4.13")]
     [InlineData("", "All", "warning", "3 or earlier")]
     public async Task OldCompiler_IsNamedInTheMessage(string version, string mode, string severity, string shown)
     {

@@ -53,6 +53,20 @@ internal static class ConsumerSources
         }
         """;
 
+    /// <summary>Correct code that the analysis cannot check.</summary>
+    public const string Undecided = """
+        using MemTrace;
+
+        public sealed class Undecided(EntryCache cache, MemoryTrace trace)
+        {
+            public async Task Run()
+            {
+                using CachedEntries batch = await await Task.WhenAny(Task.FromResult(cache.CopyRange(1, 2)));
+                trace.Report(batch);
+            }
+        }
+        """;
+
     /// <summary>Each way to set a severity, in the file that is named for it.</summary>
     public const string Severities = """
         root = true

@@ -143,7 +143,7 @@ public sealed class Consumers : IAsyncLifetime
     private void LayOutModes()
     {
         string[] classes = ["Unconfigured", "ByCategory", "ForAllAnalyzers", "ByRule"];
-        foreach (string mode in (string[])["None", "Default", "Enforce", "All"])
+        foreach (string mode in (string[])["None", "Default", "Enforce", "Strict", "All"])
         {
             // Directory.Build.targets is imported after the package, so it is the last place where a user can set the mode.
             LayOut(
@@ -151,6 +151,7 @@ public sealed class Consumers : IAsyncLifetime
                 RuntimeReference,
                 [
                     .. classes.Select(name => (name + ".cs", ConsumerSources.WarningAndSuggestion(name))),
+                    ("Undecided.cs", ConsumerSources.Undecided),
                     ("MemTrace.Annotations.ByCategory.txt", "no attribute at all\n"),
                     ("MemTrace.Annotations.ForAllAnalyzers.txt", "no attribute at all\n"),
                     (".editorconfig", ConsumerSources.Severities),

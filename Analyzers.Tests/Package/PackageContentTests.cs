@@ -20,6 +20,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/presets/All.globalconfig",
             "buildTransitive/presets/Enforce.globalconfig",
             "buildTransitive/presets/None.globalconfig",
+            "buildTransitive/presets/Strict.globalconfig",
             .. Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*.md", SearchOption.AllDirectories)
                 .Select(page => Path.GetRelativePath(Repository.Folder, page).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),

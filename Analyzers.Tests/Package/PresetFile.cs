@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 /// <summary>The content of the preset file of an analysis mode, made from the rules themselves.</summary>
 internal static class PresetFile
 {
-    public static readonly ImmutableArray<string> Modes = ["None", "Enforce", "All"];
+    public static readonly ImmutableArray<string> Modes = ["None", "Enforce", "Strict", "All"];
 
     public static string PathOf(string mode) =>
         Path.Combine(Repository.Folder, "CodeFixes", "buildTransitive", "presets", mode + ".globalconfig");
@@ -34,14 +34,17 @@ internal static class PresetFile
     {
         "None" => "no rule runs.",
         "Enforce" => "every warning is an error, for builds that must not let one pass.",
-        "All" => "every rule is at least a warning.",
+        "Strict" => "every warning is an error, and so is a copy that could not be checked.",
+        "All" => "every rule except MT5001 is at least a warning.",
         _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "Not a mode."),
     };
 
     private static string Severity(string mode, DiagnosticDescriptor rule) => (mode, rule.DefaultSeverity) switch
     {
         ("None", _) => "none",
-        ("Enforce", DiagnosticSeverity.Warning) => "error",
+        // Correct code can be undecided, so only Strict raises this rule.
+        _ when rule.Id == "MT5001" => mode == "Strict" ? "error" : "suggestion",
+        ("Enforce" or "Strict", DiagnosticSeverity.Warning) => "error",
         ("All", DiagnosticSeverity.Info) => "warning",
         (_, DiagnosticSeverity.Error) => "error",
         (_, DiagnosticSeverity.Warning) => "warning",

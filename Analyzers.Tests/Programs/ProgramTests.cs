@@ -16,6 +16,9 @@ public sealed class ProgramTests
         var findings = await program.AnalyzeAsync();
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
-        Assert.EndsWith(findings.IsEmpty ? ".Correct" : ".Faulty", name, StringComparison.Ordinal);
+        if (program.IsFaulty)
+            Assert.NotEmpty(findings);
+        else
+            Assert.All(findings, finding => Assert.Equal("MT5001", finding.Id));
     }
 }

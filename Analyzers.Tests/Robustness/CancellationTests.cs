@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;

@@ -113,6 +113,10 @@ internal sealed class FixWorkspace
     /// <summary>The same project, to be changed by itself.</summary>
     public FixWorkspace Fork() => new(_solution);
 
+    /// <summary>Turns a rule off for the project.</summary>
+    public void TurnOff(string rule) => _solution = _solution.AddAnalyzerConfigDocument(
+        DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = none\n"), filePath: "/.editorconfig");
+
     public async Task ApplyAsync(CodeAction action)
     {
         var operations = await action.GetOperationsAsync(CancellationToken.None);

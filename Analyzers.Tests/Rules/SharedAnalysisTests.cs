@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Contracts;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -38,7 +39,11 @@ internal static class AllAnalyzers
         string[] errors =
         [
             .. diagnostics
-                .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error || diagnostic.Id == "AD0001")
+                .Where(diagnostic =>
+                    diagnostic.Severity == DiagnosticSeverity.Error
+                    || diagnostic.Id == "AD0001"
+                    || diagnostic.ToString().Contains(Failures.Prefix, StringComparison.Ordinal)
+                )
                 .Select(error => error.ToString()),
         ];
         Assert.True(errors.Length == 0, string.Join('\n', errors));

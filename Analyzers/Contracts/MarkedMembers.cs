@@ -68,10 +68,6 @@ internal static class MarkedMembers
             AddPrimaryParameters(names, member, contract);
             if (contract.Tracks is not null && ImplicitUses.StandInFor(member) is { } standIn)
                 names.AddMember(standIn, MentionRole.Copy);
-
-            // Who sets the counter of an owned array changes what it holds. A public property's name, `Count`, is too common to look for.
-            if (contract.Owns is not null && FillCounters.Of(member) is (IFieldSymbol or { DeclaredAccessibility: Accessibility.Private }) and var counter)
-                names.Add(counter.Name, MentionRole.Copy);
         }
 
         return names;

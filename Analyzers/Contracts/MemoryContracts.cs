@@ -55,6 +55,7 @@ internal sealed class MemoryContracts
         _single = MarkedMembers.Single(marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
         HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
+        HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
         _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names));
     }
 
@@ -64,8 +65,8 @@ internal sealed class MemoryContracts
     /// <summary>Some type in source owns copies, and others may derive from it.</summary>
     public bool HasOwningBases { get; }
 
-    /// <summary>Counters and flags that say how much of an owned field is filled.</summary>
-    public FillFields FillFields { get; } = new();
+    /// <summary>Some member reports, or takes over a report. Not so where only buffer pools are annotated.</summary>
+    public bool HasReports { get; }
 
     /// <summary>How often a file's text was read to answer <see cref="MayMatter"/>.</summary>
     public int GateFilesRead => _gate.FilesRead;
@@ -131,15 +132,6 @@ internal sealed class MemoryContracts
 
     /// <summary>Whether a copy may come from the body, or be kept there, whatever is passed to it; decided by names as well.</summary>
     public bool MayAcquire(SyntaxNode body) => _gate.MayAcquire(body);
-
-    /// <inheritdoc cref="NameGate.MayReportUnseen"/>
-    public bool MayReportUnseen(SyntaxTree tree) => _gate.MayReportUnseen(tree);
-
-    /// <summary>The places in the member at which a name that matters stands, comments and strings among them.</summary>
-    public IEnumerable<int> MentionsIn(MemberDeclarationSyntax member) => _gate.MentionsIn(member);
-
-    /// <summary>Whether a marked extension member has the name, so that it may be meant where the receiver's type has another of that name.</summary>
-    public bool ExtendsBy(string name) => _extensions.Contains(name);
 
     /// <summary>The members of a type that code at the position can name, and of its extension members those that may be marked: to reduce all of them takes long.</summary>
     public IEnumerable<ISymbol> MembersInReach(SemanticModel model, int position, ITypeSymbol type) => model.LookupSymbols(position, type)

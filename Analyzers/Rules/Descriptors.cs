@@ -108,6 +108,12 @@ internal static class Descriptors
         "MemTrace uses the default in place of an invalid value, so it may check less than you intended.",
         customTags: WellKnownDiagnosticTags.CompilationEnd);
 
+    public static readonly DiagnosticDescriptor MT5001CouldNotBeChecked = Create(
+        "MT5001", RuleCategory.Undecided, "Copy could not be checked",
+        "{0} could not be checked{1}. Simplify the code, or review it and suppress this message.",
+        "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing report or release would not be found.",
+        DiagnosticSeverity.Info);
+
     private static DiagnosticDescriptor Create(
         string id, string category, string title, string message, string description, DiagnosticSeverity severity = DiagnosticSeverity.Warning,
         params string[] customTags)

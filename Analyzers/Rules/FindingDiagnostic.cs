@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Flow;
 
 namespace MemTrace.Analyzers.Rules;
 

@@ -1,22 +1,11 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Verdicts;
 
 namespace MemTrace.Analyzers.Rules;
 
 /// <summary>The words that complete a rule's message: the copy, its portion, where it came from, and why.</summary>
 internal static class FindingMessage
 {
-    /// <summary>Phrases in the engine's reasons, and what users read instead.</summary>
-    private static readonly (string Engine, string Plain)[] PlainWords =
-    [
-        ("it is not a number of its bytes", "it does not come from a [MemoryBytes] member"),
-        ("it is the other portion", "it is the size of the other portion"),
-        ("it is another copy's bytes", "it is the size of another copy"),
-        ("only a number gives them back", "must be released as a number"),
-        ("is given back", "is released"),
-        ("is discharged", "is reported, released or transferred"),
-    ];
-
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
@@ -24,6 +13,7 @@ internal static class FindingMessage
         FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding)],
         FindingKind.NotReleasedOnEveryPath or FindingKind.NotReleasedOnException or FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
+        FindingKind.Undecided => [Copy(finding), Reason(finding)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), From(finding), Reason(finding)],
         FindingKind.ContractNotKept or FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding)],
         _ => [CopyWithVerb(finding), Reason(finding)],
@@ -58,7 +48,7 @@ internal static class FindingMessage
 
     private static string Reason(Finding finding)
     {
-        var reason = PlainWords.Aggregate(finding.Reason.Replace('`', '\''), static (text, words) => text.Replace(words.Engine, words.Plain));
+        var reason = finding.Reason;
         return reason.Length == 0 || reason[0] is ',' or ':' or ';' ? reason : " " + reason;
     }
 

@@ -1,5 +1,5 @@
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Verdicts;
 using MemTrace.Analyzers.Options;
 
 namespace MemTrace.Analyzers.Rules;
@@ -24,9 +24,11 @@ public abstract class FlowRule : MemTraceAnalyzer
         context.Start.RegisterSemanticModelAction(file =>
         {
             var options = AnalysisOptions.For(file.Options.AnalyzerConfigOptionsProvider, file.SemanticModel.SyntaxTree);
+            // Several copies can be lost at one place, which gets one diagnostic.
+            var shown = new HashSet<Location>();
             foreach (var finding in analysis.Findings(file.SemanticModel, options, file.CancellationToken))
             {
-                if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree)
+                if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree && shown.Add(finding.Location))
                     file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding));
             }
         });

@@ -14,4 +14,7 @@ internal static class RuleCategory
 
     /// <summary>MT4000 to MT4999.</summary>
     public const string Configuration = "MemTrace.Configuration";
+
+    /// <summary>MT5000 to MT5999.</summary>
+    public const string Undecided = "MemTrace.Undecided";
 }

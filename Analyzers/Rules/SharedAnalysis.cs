@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Driver;
 
 namespace MemTrace.Analyzers.Rules;
 

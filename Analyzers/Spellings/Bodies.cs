@@ -15,9 +15,6 @@ internal static class Bodies
             LocalDeclarationStatementSyntax { Declaration.Variables: [{ Initializer: null } or { Initializer.Value: LiteralExpressionSyntax }] } or EmptyStatementSyntax => [],
             _ => [statement],
         };
-
-        /// <summary>The first thing around it that is no block.</summary>
-        public SyntaxNode? Holder => statement.Parent is BlockSyntax block ? block.Holder : statement.Parent;
     }
 
     extension(SyntaxNode function)

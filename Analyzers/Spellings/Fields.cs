@@ -25,16 +25,4 @@ internal static class Fields
         /// <summary>The field that the compiler has made for it, also where its accessors have bodies that name <c>field</c>; null where there is none.</summary>
         public IFieldSymbol? BackingField => property.ContainingType.GetMembers($"<{property.Name}>k__BackingField").OfType<IFieldSymbol>().FirstOrDefault();
     }
-
-    extension(INamedTypeSymbol type)
-    {
-        /// <summary>Its fields and such properties, as its source names them.</summary>
-        public IEnumerable<ISymbol> Stores => type.GetMembers().Where(static member => member is { IsImplicitlyDeclared: false, Field: not null });
-    }
-
-    extension(IOperation operation)
-    {
-        /// <summary>The operation itself where it refers to a field or to such a property; else null.</summary>
-        public IMemberReferenceOperation? Stored => operation is IMemberReferenceOperation { Member.Field: not null } stored ? stored : null;
-    }
 }

@@ -34,8 +34,4 @@ internal static class Declarations
     /// <summary>The declarations of the type, and of all its parts.</summary>
     public static IEnumerable<TypeDeclarationSyntax> Of(INamedTypeSymbol? type) =>
         type?.DeclaringSyntaxReferences.Select(static reference => reference.GetSyntax()).OfType<TypeDeclarationSyntax>() ?? [];
-
-    /// <summary>The files whose code can reach the private members of the member's type.</summary>
-    public static IEnumerable<SyntaxTree> FilesAround(ISymbol member) =>
-        member.ContainingType is { } type ? FilesAround(type) : member.DeclaringSyntaxReferences.Select(static reference => reference.SyntaxTree);
 }

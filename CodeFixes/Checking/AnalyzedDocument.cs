@@ -4,8 +4,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -75,12 +76,13 @@ internal sealed class AnalyzedDocument
         node is MemberDeclarationSyntax and not BaseTypeDeclarationSyntax and not BaseNamespaceDeclarationSyntax and not GlobalStatementSyntax
             or LocalFunctionStatementSyntax) ?? Root;
 
-    /// <summary>What the rules find, as the project configures them; without what the source suppresses.</summary>
+    /// <summary>What the rules find, as the project configures them; without what the source suppresses. MT5001 is always included.</summary>
     public async Task<ImmutableArray<Diagnostic>> FindingsAsync(CancellationToken cancellationToken)
     {
         if (_findings.IsDefault)
         {
-            var findings = await FindingsAsync(Model, Document.Project.AnalyzerOptions, cancellationToken).ConfigureAwait(false);
+            var reported = await FindingsAsync(Model, Document.Project.AnalyzerOptions, cancellationToken).ConfigureAwait(false);
+            var findings = reported.Where(static finding => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id).Concat(Undecided(cancellationToken));
             _findings = [.. findings.OrderBy(static finding => finding.Location.SourceSpan.Start)];
         }
 
@@ -93,6 +95,18 @@ internal sealed class AnalyzedDocument
         if (_problems.IsDefault)
             _problems = [.. Model.GetDiagnostics(cancellationToken: cancellationToken).Where(static problem => problem.Severity >= DiagnosticSeverity.Warning && !problem.IsSuppressed)];
         return _problems;
+    }
+
+    /// <summary>The undecided copies of this file. Each is placed where it is made, because it may be lost in another member or file.</summary>
+    private IEnumerable<Diagnostic> Undecided(CancellationToken cancellationToken)
+    {
+        var options = Document.Project.AnalyzerOptions;
+        return SharedAnalysis.Of(Model.Compilation, options.AdditionalFiles)
+            .Findings(Model, AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken)
+            .Where(static finding => finding.Kind == FindingKind.Undecided)
+            .Select(finding => finding is { IsContent: false, Path: [var made] } && made.Location.SourceTree == Model.SyntaxTree ? finding with { Location = made.Location } : finding)
+            .Where(finding => finding.Location.SourceTree == Model.SyntaxTree)
+            .Select(static finding => FindingDiagnostic.Create(Descriptors.MT5001CouldNotBeChecked, finding));
     }
 
     private static async Task<AnalyzedDocument?> OfAsync(Document document, MemoryContracts? fallback, CancellationToken cancellationToken)

@@ -48,7 +48,16 @@ internal sealed class FixSite
     public bool IsProgress(Diagnostic? left) => left is null || (Candidate!.IsStep && HasOtherPath(left));
 
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
-    public bool Forbids(Diagnostic old) =>
+    public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old);
+
+    /// <summary>An MT5001 without an acquisition is about every copy of its member.</summary>
+    private bool LeavesCopyUnchecked(Diagnostic old) =>
+        old.Id == Descriptors.MT5001CouldNotBeChecked.Id
+        && old.AdditionalLocations.Count == 0
+        && Candidate!.Proposal.Reach == FixReach.File
+        && _source.MemberAt(old.Location.SourceSpan.Start) == Member;
+
+    private bool IsForbiddenLeak(Diagnostic old) =>
         Candidate!.Edit.MustNotLeak
         && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
         && old.AdditionalLocations is [var acquisition, ..]

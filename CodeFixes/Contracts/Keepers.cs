@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Copies;

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Copies;

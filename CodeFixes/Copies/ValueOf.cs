@@ -39,6 +39,8 @@ internal static class ValueOf
                 return model.GetSymbolInfo(call, cancellationToken).Symbol is IMethodSymbol method && contracts.For(method).SharesReceiver ? call : null;
             case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Result" } member when member.Expression == value && IsTask(model.GetTypeInfo(value, cancellationToken).Type):
                 return member;
+            case ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax all }:
+                return model.GetSymbolInfo(all, cancellationToken).Symbol is { Name: "WhenAll" } combinator && IsTask(combinator.ContainingType) ? all : null;
             default:
                 return null;
         }

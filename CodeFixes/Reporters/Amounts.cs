@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Flow;
 using MemTrace.Analyzers.Symbols;
 
 namespace MemTrace.CodeFixes.Reporters;

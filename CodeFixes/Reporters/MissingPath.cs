@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 

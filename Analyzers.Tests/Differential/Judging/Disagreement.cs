@@ -5,4 +5,7 @@ namespace MemTrace.Analyzers.Tests.Differential.Judging;
 /// <param name="Site">Position of the acquiring call.</param>
 /// <param name="Static">What the analyzers say.</param>
 /// <param name="Executed">What the runs show.</param>
-internal sealed record Disagreement(DisagreementKind Kind, int Site, string Static, string Executed);
+internal sealed record Disagreement(DisagreementKind Kind, int Site, string Static, string Executed)
+{
+    public bool IsFalseWarning => Kind is DisagreementKind.Stray or DisagreementKind.FalseMissing or DisagreementKind.FalseTwice or DisagreementKind.FalseRelease;
+}

@@ -52,9 +52,13 @@ internal static class ProgramJudge
                 if (truths[i].Truth is not { } truth)
                     return new Judgement(program, truths[i].Errors, [], null, []);
                 var sites = SitesIn(roots[i]).Select(site => site.SpanStart).Order().ToImmutableArray();
+                var warnings = findings[i].RemoveAll(finding => finding.Id == "MT5001");
                 var disagreements = program.IsJudgedAsOne
-                    ? Comparison.CompareAsOne(findings[i], truth, isAllRun: !(program.IsSpoilt && Life.IsLivedBy(roots[i])))
-                    : Comparison.Compare(findings[i], truth, sites);
+                    ? Comparison.CompareAsOne(warnings, truth, isAllRun: !(program.IsSpoilt && Life.IsLivedBy(roots[i])))
+                    : Comparison.Compare(warnings, truth, sites);
+
+                // A faulty copy needs one warning, and its other faults may show later. One MT5001 may stand for several copies.
+                disagreements = disagreements.RemoveAll(one => !one.IsFalseWarning && findings[i].Any(finding => finding.Site == one.Site || finding.Id == "MT5001"));
                 return new Judgement(program, [], findings[i], truth, disagreements) { Sites = sites };
             }),
         ];
@@ -103,6 +107,7 @@ internal static class ProgramJudge
             .GetAnalyzerDiagnosticsAsync(cancellationToken).ConfigureAwait(false);
         if (crash is not null)
             throw crash;
+        Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.ToString().Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
         var byTree = diagnostics.ToLookup(diagnostic => diagnostic.Location.SourceTree);
         return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id != "MT1006").Select(diagnostic => Finding(diagnostic, roots[i], Prefix(i).Length)).ToImmutableArray())];
     }
@@ -112,7 +117,7 @@ internal static class ProgramJudge
         // The finding itself may stand at the acquisition; the rules about a later event name it as the first step of the path.
         var places = diagnostic.AdditionalLocations.Prepend(diagnostic.Location).Select(location => location.SourceSpan);
         var site = -1;
-        if (diagnostic.Id is not ("MT1004" or "MT1005" or "MT2003" or "MT2004" or "MT2005"))
+        if (diagnostic.Id is not ("MT1004" or "MT1005" or "MT2003" or "MT2004" or "MT2005" or "MT5001"))
             site = SiteAt(root, diagnostic.Location.SourceSpan, prefix);
         else if (diagnostic.AdditionalLocations.Count > 0)
             site = SiteAt(root, diagnostic.AdditionalLocations[0].SourceSpan, prefix);

@@ -55,19 +55,19 @@ public class Cache
     [TracksMemory]
     public ValueTask<Batch> TakeValueAsync() => new(Take());
 
-    /// <summary>None to two copies.</summary>
+    /// <summary>None to three copies.</summary>
     [TracksMemory]
     public List<Batch> TakeMany()
     {
         Instrumented.MayThrow();
-        return [.. Enumerable.Range(0, Ledger.Current.Choices.Next(3)).Select(_ => Enter(new Batch()))];
+        return [.. Enumerable.Range(0, Ledger.Current.Choices.Next(4)).Select(_ => Enter(new Batch()))];
     }
 
-    /// <summary>None to two copies.</summary>
+    /// <summary>None to three copies.</summary>
     [TracksMemory]
     public Batch[] TakeArray() => [.. TakeMany()];
 
-    /// <summary>None to two copies, made as they are asked for.</summary>
+    /// <summary>None to three copies, made as they are asked for.</summary>
     [TracksMemory]
     public IEnumerable<Batch> TakeLazily()
     {
@@ -75,7 +75,7 @@ public class Cache
         return Enumerate();
     }
 
-    /// <summary>None to two copies, made as they are asked for.</summary>
+    /// <summary>None to three copies, made as they are asked for.</summary>
     [TracksMemory]
     public IAsyncEnumerable<Batch> TakeStream()
     {
@@ -126,7 +126,7 @@ public class Cache
 
     private IEnumerable<Batch> Enumerate()
     {
-        for (var i = Ledger.Current.Choices.Next(3); i > 0; i--)
+        for (var i = Ledger.Current.Choices.Next(4); i > 0; i--)
             yield return Enter(new Batch());
     }
 

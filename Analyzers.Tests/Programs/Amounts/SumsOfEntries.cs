@@ -74,13 +74,13 @@ namespace For_BinarySearchedPrefix.Faulty
     {
         void Send(Cache cache, Trace trace)
         {
-            var batch = cache.Take(); // MT1003
+            var batch = cache.Take();
             int low = 0,
                 high = batch.Count;
             while (low < high)
             {
                 int middle = (low + high) / 2;
-                if (batch[middle].Index < cache.FirstIndex)
+                if (batch[middle].Index < cache.FirstIndex) // MT5001
                     low = middle + 1;
                 else
                     high = middle;
@@ -213,8 +213,8 @@ namespace Range_SumOverSlice.Faulty
     {
         public void M(Cache cache, Trace trace)
         {
-            var batch = cache.Take(10, 20); // MT1003
-            var window = batch[1..];
+            var batch = cache.Take(10, 20);
+            var window = batch[1..]; // MT5001
             Sink.Use(window.Count);
             long bytes = 0;
             foreach (var record in window)
@@ -405,7 +405,7 @@ namespace GroupedByTermSumOfLargeGroups.Faulty
     {
         public int Count()
         {
-            var batch = cache.Take(); // MT1003
+            var batch = cache.Take(); // MT1002
             long bytes = 0;
             var terms = 0;
             foreach (var group in batch.GroupBy(r => r.Term))

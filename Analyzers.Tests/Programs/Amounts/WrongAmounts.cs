@@ -118,7 +118,7 @@ namespace StaticFuncField.Correct
     {
         private static readonly Func<Record, long> SizeOf = r => r.Size;
 
-        public void M(Cache cache, Trace trace) => trace.Add(cache.Take().Sum(SizeOf));
+        public void M(Cache cache, Trace trace) => trace.Add(cache.Take().Sum(SizeOf)); // MT5001
     }
 }
 
@@ -128,7 +128,7 @@ namespace StaticFuncFieldWrong.Faulty
     {
         private static readonly Func<Record, long> SizeOf = r => r.Index;
 
-        public void M(Cache cache, Trace trace) => trace.Add(cache.Take().Sum(SizeOf)); // MT1005
+        public void M(Cache cache, Trace trace) => trace.Add(cache.Take().Sum(SizeOf)); // MT5001
     }
 }
 

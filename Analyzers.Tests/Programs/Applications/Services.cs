@@ -335,8 +335,8 @@ namespace Rates_StatsObjectOfWorker_StatsAdded.Faulty
             var quote = quotes.Latest(from + to);
             if (quote is null)
                 return null;
-            _stats.Seen(quote.Bytes);
-            memory.Add(_stats.Bytes); // MT1005
+            _stats.Seen(quote.Bytes); // MT5001
+            memory.Add(_stats.Bytes);
             return quote.Rate == 0 ? null : amount * quote.Rate;
         }
     }
@@ -673,12 +673,12 @@ namespace Hosted_StopAndDispose_NotCleared.Faulty
         {
             var reports = _pending.ToArray();
             foreach (var report in reports)
-                memory.Add(report);
+                memory.Add(report); // MT1004
             foreach (var report in reports.Where(r => !r.Draft))
                 await smtp.SendAsync(report.Title, ct);
         }
 
-        public Task StopAsync(CancellationToken ct) => DrainAsync(ct); // MT1004
+        public Task StopAsync(CancellationToken ct) => DrainAsync(ct);
 
         public async ValueTask DisposeAsync() => await DrainAsync(CancellationToken.None);
     }

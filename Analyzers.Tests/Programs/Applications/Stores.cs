@@ -916,7 +916,7 @@ namespace PendingAppendBuffer_CountAdded.Faulty
             {
                 _pending.Add(_source.Collect());
                 if (_memory.Low || _pending.Count > 16)
-                    Settle();
+                    Settle(); // MT5001
             }
         }
 

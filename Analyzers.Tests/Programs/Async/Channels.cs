@@ -90,7 +90,7 @@ namespace LocalChannel_ConsumerReports.Correct
             var channel = Channel.CreateUnbounded<Batch>();
             var consumer = Task.Run(async () =>
             {
-                await foreach (var b in channel.Reader.ReadAllAsync())
+                await foreach (var b in channel.Reader.ReadAllAsync()) // MT5001
                     trace.Report(b);
             });
             for (var i = 0; i < 10; i++)
@@ -110,11 +110,11 @@ namespace LocalChannel_ConsumerCounts.Faulty
             var channel = Channel.CreateUnbounded<Batch>();
             var consumer = Task.Run(async () =>
             {
-                await foreach (var b in channel.Reader.ReadAllAsync())
+                await foreach (var b in channel.Reader.ReadAllAsync()) // MT5001
                     Console.WriteLine(b.Count);
             });
             for (var i = 0; i < 10; i++)
-                channel.Writer.TryWrite(cache.Take(i, i + 1)); // MT1001
+                channel.Writer.TryWrite(cache.Take(i, i + 1));
             channel.Writer.Complete();
             await consumer;
         }
@@ -196,9 +196,9 @@ namespace ProducerAndConsumerOverAChannel.Correct
             var channel = Channel.CreateUnbounded<Batch>();
             var consumer = Task.Run(async () =>
             {
-                await foreach (var batch in channel.Reader.ReadAllAsync())
+                await foreach (var batch in channel.Reader.ReadAllAsync()) // MT5001
                 {
-                    trace.Report(batch);
+                    trace.Report(batch); // MT5001
                 }
             });
             for (var page = 0; page < pages; page++)
@@ -218,13 +218,13 @@ namespace ProducerAndConsumerOverAChannel.Faulty
             var channel = Channel.CreateUnbounded<Batch>();
             var consumer = Task.Run(async () =>
             {
-                await foreach (var batch in channel.Reader.ReadAllAsync())
+                await foreach (var batch in channel.Reader.ReadAllAsync()) // MT5001
                 {
                     Sink.Use(batch.Count);
                 }
             });
             for (var page = 0; page < pages; page++)
-                await channel.Writer.WriteAsync(cache.Take(page, page + 1)); // MT1001
+                await channel.Writer.WriteAsync(cache.Take(page, page + 1));
             channel.Writer.Complete();
             await consumer;
         }
@@ -279,7 +279,7 @@ namespace Consumer_ReadsForEver.Correct
                 while (true)
                     Sink.Use(await pipe.Reader.ReadAsync());
             });
-            trace.Report(cache.Take());
+            trace.Report(cache.Take()); // MT5001
         }
     }
 }
@@ -296,7 +296,7 @@ namespace Consumer_ReadsForEver_LostAfterIt.Faulty
                 while (true)
                     Sink.Use(await pipe.Reader.ReadAsync());
             });
-            cache.Take(); // MT1001
+            cache.Take(); // MT5001
         }
     }
 }
@@ -374,7 +374,7 @@ namespace Producer_AsLocalFunction_Unbounded_Bounded.Faulty
                 try
                 {
                     foreach (var id in ids)
-                        pipe.Writer.TryWrite(await cache.TakeAsync()); // MT1002
+                        pipe.Writer.TryWrite(await cache.TakeAsync()); // MT1001
                 }
                 finally
                 {
@@ -410,7 +410,7 @@ namespace ConsumerFirst_Methods.Correct
 
         private static async Task Consume(ChannelReader<Batch> reader, Trace trace, Sink sink)
         {
-            await foreach (var copy in reader.ReadAllAsync())
+            await foreach (var copy in reader.ReadAllAsync()) // MT5001
                 trace.Report(copy);
         }
     }
@@ -423,7 +423,7 @@ namespace ConsumerFirst_Methods_OnlyLooks.Faulty
         public async Task M(Cache cache, Trace trace, Sink sink, int[] ids)
         {
             var pipe = Channel.CreateUnbounded<Batch>();
-            await Task.WhenAll(Consume(pipe.Reader, trace, sink), Produce(pipe.Writer, cache, ids)); // MT1001
+            await Task.WhenAll(Consume(pipe.Reader, trace, sink), Produce(pipe.Writer, cache, ids));
         }
 
         private static async Task Produce(ChannelWriter<Batch> writer, Cache cache, int[] ids)
@@ -435,7 +435,7 @@ namespace ConsumerFirst_Methods_OnlyLooks.Faulty
 
         private static async Task Consume(ChannelReader<Batch> reader, Trace trace, Sink sink)
         {
-            await foreach (var copy in reader.ReadAllAsync())
+            await foreach (var copy in reader.ReadAllAsync()) // MT5001
                 sink.Look(copy);
         }
     }

@@ -123,7 +123,7 @@ namespace WhenAny_OnlyContender.Correct
     {
         public async Task M(Cache near, Trace trace)
         {
-            var winner = await Task.WhenAny(near.TakeAsync());
+            var winner = await Task.WhenAny(near.TakeAsync()); // MT5001
             trace.Report(winner.Result);
         }
     }
@@ -135,7 +135,7 @@ namespace WhenAny_LoserDropped.Faulty
     {
         public async Task M(Cache near, Cache far, Trace trace)
         {
-            var winner = await Task.WhenAny(near.TakeAsync(), far.TakeAsync()); // MT1002, MT1002
+            var winner = await Task.WhenAny(near.TakeAsync(), far.TakeAsync()); // MT5001
             trace.Report(winner.Result);
         }
     }
@@ -377,7 +377,7 @@ namespace ZippedTasksAndKeys.Faulty
         public async Task<Dictionary<int, int>> RunAsync(Cache[] shards, Trace trace)
         {
             var counts = new Dictionary<int, int>();
-            var results = await Task.WhenAll(shards.Select(shard => shard.TakeAsync())); // MT1002
+            var results = await Task.WhenAll(shards.Select(shard => shard.TakeAsync())); // MT5001
             for (var i = 0; i < results.Length; i++)
             {
                 if (!counts.TryAdd(i % 4, results[i].Count))
@@ -427,7 +427,7 @@ namespace CompletionSource_TrySetResultTested.Correct
         public Task<Batch> FetchAsync(Cache cache, Trace trace, CancellationToken stop)
         {
             var source = new TaskCompletionSource<Batch>();
-            stop.Register(() => source.TrySetCanceled());
+            stop.Register(() => source.TrySetCanceled()); // MT5001
             var batch = cache.Take();
             if (!source.TrySetResult(batch))
                 trace.Report(batch);
@@ -444,8 +444,8 @@ namespace CompletionSource_TrySetResultIgnored.Faulty
         public Task<Batch> FetchAsync(Cache cache, CancellationToken stop)
         {
             var source = new TaskCompletionSource<Batch>();
-            stop.Register(() => source.TrySetCanceled());
-            source.TrySetResult(cache.Take()); // MT1002
+            stop.Register(() => source.TrySetCanceled()); // MT5001
+            source.TrySetResult(cache.Take());
             return source.Task;
         }
     }

@@ -298,7 +298,7 @@ namespace UnsubscribedHandlerOfOwnEvent.Correct
         {
             Action<Batch> report = batch => trace.Report(batch);
             Received += report;
-            Received?.Invoke(cache.Take());
+            Received?.Invoke(cache.Take()); // MT5001
             Received -= report;
         }
     }
@@ -315,7 +315,7 @@ namespace UnsubscribedHandlerOfOwnEvent.Faulty
             Action<Batch> report = batch => trace.Report(batch);
             Received += report;
             Received -= report;
-            Received?.Invoke(cache.Take()); // MT1001
+            Received?.Invoke(cache.Take()); // MT5001
         }
     }
 }

@@ -548,3 +548,106 @@ namespace Unannotated_PrivateMethodReturnsCopyThatIsDropped.Faulty
         }
     }
 }
+
+namespace LeakBehindNestedHelpers.Faulty
+{
+    // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
+    // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
+    using System.Buffers;
+
+    public sealed class Scanner(Stream source)
+    {
+        int at,
+            end,
+            depth;
+        bool ended,
+            quoted,
+            escaped;
+
+        public int CountGroups()
+        {
+            var window = ArrayPool<byte>.Shared.Rent(256); // MT2001
+            int groups = 0;
+            while (Group(window))
+                groups++;
+            return groups;
+        }
+
+        bool Group(byte[] window)
+        {
+            bool any = false;
+            try
+            {
+                while (Row(window))
+                {
+                    any = true;
+                    if (quoted && !Row(window))
+                        break;
+                    if (depth > 0 && !Cell(window))
+                        return false;
+                }
+            }
+            catch (IOException)
+            {
+                return Row(window);
+            }
+            finally
+            {
+                depth = 0;
+            }
+            return any;
+        }
+
+        bool Row(byte[] window)
+        {
+            bool first = Cell(window),
+                more = first;
+            while (more && !escaped)
+                more = quoted ? Cell(window) && Word(window) : Cell(window);
+            return first && (more || Word(window));
+        }
+
+        bool Cell(byte[] window)
+        {
+            if (!Word(window))
+                return false;
+            for (bool open = quoted; open; open = Word(window) && quoted)
+            {
+                if (escaped && Next(window) < 0)
+                    return false;
+                depth++;
+            }
+            return !ended || Word(window);
+        }
+
+        bool Word(byte[] window)
+        {
+            int letter = Next(window);
+            while (letter > ' ')
+            {
+                if (letter == '"')
+                    quoted = !quoted;
+                escaped = letter == '^' && Next(window) == '^';
+                letter = Next(window);
+            }
+            return letter >= 0;
+        }
+
+        int Next(byte[] window)
+        {
+            if (at == end)
+            {
+                if (ended)
+                    return -1;
+                at = 0;
+                end = source.Read(window, 0, window.Length);
+                if (end == 0)
+                {
+                    ended = true;
+                    return -1;
+                }
+            }
+            return window[at++];
+        }
+    }
+}

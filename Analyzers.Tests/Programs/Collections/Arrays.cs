@@ -478,3 +478,16 @@ namespace ArraySlotsShareOne.Faulty
         }
     }
 }
+
+namespace UntypedArray_MayKeepTheCopy.Correct
+{
+    class C
+    {
+        public void M(Cache cache, Trace trace)
+        {
+            Array slots = new Batch[2];
+            slots.SetValue(cache.Take(), 0); // MT5001
+            trace.Report((Batch)slots.GetValue(0)!);
+        }
+    }
+}

@@ -457,11 +457,11 @@ namespace HandlersInDictionary.Faulty
 
         public void Handle(string kind, Cache cache, Trace trace)
         {
-            var batch = cache.Take(); // MT1002
+            var batch = cache.Take();
             if (!_handlers.ContainsKey(kind))
                 Sink.Use(kind);
             else
-                _handlers[kind](batch);
+                _handlers[kind](batch); // MT5001
         }
     }
 }

@@ -391,7 +391,7 @@ namespace Lazy_EnumeratedTwice_SecondIsForgotten.Faulty
     {
         public void M(Cache cache, Trace trace)
         {
-            var pages = cache.TakeLazily(); // MT1001
+            var pages = cache.TakeLazily(); // MT1002
             foreach (var page in pages)
                 trace.Report(page);
             Sink.Use(pages.Count());

@@ -58,13 +58,13 @@ namespace LazySelect_ReportNeverEnumerated.Faulty
     {
         public void M(Cache cache, Trace trace, int[] numbers)
         {
-            var batches = cache.TakeMany(); // MT1001
+            var batches = cache.TakeMany();
             var sizes = batches.Select(batch =>
             {
                 trace.Report(batch);
                 return batch.Count;
             });
-            Console.WriteLine(sizes.GetType().Name);
+            Console.WriteLine(sizes.GetType().Name); // MT5001
         }
     }
 }
@@ -282,8 +282,8 @@ namespace Top_ThreeUsedOnlyRestReleased.Faulty
     {
         public void M(int n, Action<Lease> use)
         {
-            var all = Enumerable.Range(0, n).Select(_ => cache.RentReported()).OrderByDescending(l => l.Count).ToList(); // MT2001
-            foreach (var l in all.Skip(3))
+            var all = Enumerable.Range(0, n).Select(_ => cache.RentReported()).OrderByDescending(l => l.Count).ToList();
+            foreach (var l in all.Skip(3)) // MT5001
                 l.Dispose();
             foreach (var l in all.Take(3))
                 use(l);

@@ -329,8 +329,8 @@ namespace PriorityQueue_FirstOnly.Faulty
             var heap = new PriorityQueue<Batch, long>();
             foreach (var cache in caches)
             {
-                var batch = cache.Take(); // MT1002
-                heap.Enqueue(batch, batch.FirstIndex);
+                var batch = cache.Take();
+                heap.Enqueue(batch, batch.FirstIndex); // MT5001
             }
             if (!heap.TryDequeue(out var next, out var index))
                 return 0;
@@ -411,8 +411,8 @@ namespace Priority_QueuePartlyDrained.Faulty
             var queue = new PriorityQueue<Batch, long>();
             for (var i = 0; i < n; i++)
             {
-                var batch = cache.Take(i, i + 1); // MT1002
-                queue.Enqueue(batch, -batch.FirstIndex);
+                var batch = cache.Take(i, i + 1);
+                queue.Enqueue(batch, -batch.FirstIndex); // MT5001
             }
             while (queue.TryDequeue(out var next, out var priority))
             {
@@ -430,7 +430,7 @@ namespace Min_ImmQueue_DequeueOut.Correct
     {
         public void M(Cache cache, Trace trace)
         {
-            var queue = System.Collections.Immutable.ImmutableQueue<Batch>.Empty.Enqueue(cache.Take());
+            var queue = System.Collections.Immutable.ImmutableQueue<Batch>.Empty.Enqueue(cache.Take()); // MT5001
             queue = queue.Dequeue(out var batch);
             trace.Report(batch);
         }
@@ -443,7 +443,7 @@ namespace Min_ImmQueue_DequeueOut_Dropped.Faulty
     {
         public void M(Cache cache, Trace trace)
         {
-            var queue = System.Collections.Immutable.ImmutableQueue<Batch>.Empty.Enqueue(cache.Take()); // MT1001
+            var queue = System.Collections.Immutable.ImmutableQueue<Batch>.Empty.Enqueue(cache.Take()); // MT5001
             queue = queue.Dequeue(out var batch);
             Sink.Use(batch.Count);
         }
@@ -484,7 +484,7 @@ namespace PriorityQueueUnorderedItems.Correct
             var q = new PriorityQueue<Batch, int>();
             for (var i = 0; i < n; i++)
                 q.Enqueue(cache.Take(), i);
-            foreach (var (batch, _) in q.UnorderedItems)
+            foreach (var (batch, _) in q.UnorderedItems) // MT5001
                 trace.Report(batch);
         }
     }
@@ -498,8 +498,8 @@ namespace PriorityQueueUnorderedItemsCounted.Faulty
         {
             var q = new PriorityQueue<Batch, int>();
             for (var i = 0; i < n; i++)
-                q.Enqueue(cache.Take(), i); // MT1001
-            foreach (var (batch, priority) in q.UnorderedItems)
+                q.Enqueue(cache.Take(), i);
+            foreach (var (batch, priority) in q.UnorderedItems) // MT5001
                 Console.WriteLine(batch.Count + priority);
         }
     }

@@ -143,7 +143,7 @@ namespace AnnotatedPool_ArrayOfLeases.Correct
         public void M(Cache cache, ArrayPool<Lease> pool)
         {
             var slots = pool.Rent(9);
-            slots[0] = cache.RentReported();
+            slots[0] = cache.RentReported(); // MT5001
             slots[0].Dispose();
             pool.Return(slots);
         }
@@ -161,7 +161,7 @@ namespace AnnotatedPool_ArrayOfLeases.Faulty
         public void M(Cache cache, ArrayPool<Lease> pool)
         {
             var slots = pool.Rent(9);
-            slots[0] = cache.RentReported(); // MT2001
+            slots[0] = cache.RentReported(); // MT5001
             pool.Return(slots);
         }
     }

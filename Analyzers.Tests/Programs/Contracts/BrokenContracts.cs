@@ -48,7 +48,7 @@ namespace WhenContractForwardInverted.Faulty
 {
     public class Q(Sink s)
     {
-        public bool Refused([OwnsMemory(When = true)] Batch b) => !s.TryOwn(b); // MT1002, MT3004
+        public bool Refused([OwnsMemory(When = true)] Batch b) => !s.TryOwn(b); // MT1001, MT3004
     }
 }
 
@@ -366,11 +366,11 @@ namespace CapturedParameter_DisposeReportsIt.Correct
 
 namespace CapturedParameter_DisposeIgnoresIt.Faulty
 {
-    sealed class Upload(Stream target, [OwnsMemory] Batch part) : IDisposable // MT1001
+    sealed class Upload(Stream target, [OwnsMemory] Batch part) : IDisposable
     {
         public long First => part.FirstIndex;
 
-        public void Dispose() => target.Flush();
+        public void Dispose() => target.Flush(); // MT3004
     }
 }
 

@@ -698,7 +698,7 @@ namespace ReturnInsideTryStillPassesFinally.Faulty
     {
         public int Read(Cache cache, Trace trace, int key)
         {
-            var lease = cache.Rent(); // MT2001
+            var lease = cache.Rent();
             trace.Report(lease);
             try
             {
@@ -712,7 +712,7 @@ namespace ReturnInsideTryStillPassesFinally.Faulty
             }
             finally
             {
-                if (key > 0)
+                if (key > 0) // MT5001
                     lease.Dispose();
             }
         }

@@ -505,3 +505,39 @@ namespace RuntimeApply_OwnedCopyReportedNotDisposed.Faulty
         }
     }
 }
+
+namespace LinkedOwnersAreDisposedInALoop.Correct
+{
+    public sealed class BatchStack(MemoryTrace trace) : IDisposable
+    {
+        private sealed class Node(
+            [OwnsMemory(MemoryPortion.None)] CachedEntries batch,
+            [OwnsMemory(MemoryPortion.None)] Node? next
+        )
+        {
+            [OwnsMemory(MemoryPortion.None)]
+            public CachedEntries Batch { get; } = batch; // MT5001
+
+            [OwnsMemory(MemoryPortion.None)]
+            public Node? Next { get; } = next; // MT5001
+        }
+
+        [OwnsMemory(MemoryPortion.None)]
+        private Node? _head;
+
+        public void Push([OwnsMemory] CachedEntries batch)
+        {
+            trace.Report(batch);
+            _head = new Node(batch, _head);
+        }
+
+        public long NewestIndex => _head?.Batch.FirstIndex ?? 0;
+
+        public void Dispose()
+        {
+            for (var node = _head; node is not null; node = node.Next)
+                node.Batch.Dispose();
+            _head = null;
+        }
+    }
+}

@@ -245,7 +245,7 @@ namespace DisposeBreaksAtEmpty.Faulty
                 _slots[i] = cache.Take();
         }
 
-        public void Dispose() // MT3004
+        public void Dispose() // MT5001
         {
             foreach (var b in _slots)
             {
@@ -357,10 +357,10 @@ namespace Count_PostDecrementOverField.Correct
         {
             if (_n == 32)
                 throw new InvalidOperationException("full");
-            _open[_n++] = cache.RentReported();
+            _open[_n++] = cache.RentReported(); // MT5001
         }
 
-        public void Dispose()
+        public void Dispose() // MT5001
         {
             while (_n > 0)
                 _open[--_n].Dispose();
@@ -427,7 +427,7 @@ namespace Ring_OldSlotOverwritten.Faulty
         public void Push()
         {
             var i = _next++ % _slots.Length;
-            _slots[i] = cache.Take(); // MT1001
+            _slots[i] = cache.Take(); // MT5001
         }
 
         public void Dispose()
@@ -627,7 +627,7 @@ namespace OwnedArrayField_SlotReplacedBlindly.Faulty
         public void Push(long from)
         {
             int slot = _next++ % 16;
-            _ring[slot] = cache.Take(from, from + 1); // MT1001
+            _ring[slot] = cache.Take(from, from + 1); // MT5001
         }
 
         public void Dispose()
@@ -655,7 +655,7 @@ namespace GrowOwnedArray.Correct
             if (_count == _items.Length)
             {
                 var bigger = new Batch[_count * 2];
-                Array.Copy(_items, bigger, _count);
+                Array.Copy(_items, bigger, _count); // MT5001
                 _items = bigger;
             }
             _items[_count++] = cache.Take();
@@ -682,9 +682,9 @@ namespace GrowOwnedArrayNoCopy.Faulty
         {
             if (_count == _items.Length)
             {
-                _items = new Batch[_count * 2]; // MT1001
+                _items = new Batch[_count * 2];
             }
-            _items[_count++] = cache.Take();
+            _items[_count++] = cache.Take(); // MT5001
         }
 
         public void Dispose()
@@ -692,6 +692,34 @@ namespace GrowOwnedArrayNoCopy.Faulty
             for (var i = 0; i < _count; i++)
                 trace.Report(_items[i]);
             _count = 0;
+        }
+    }
+}
+
+namespace OwnerIsEmptyByItsLength.Correct
+{
+    // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
+    // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
+    // annotation: OwnsMemory(None) ; F:OwnerIsEmptyByItsLength.Correct.Loan.store
+    using System.Buffers;
+
+    public sealed class Loan : IDisposable
+    {
+        byte[]? store;
+        public int Size { get; }
+
+        Loan(byte[] store, int size)
+        {
+            this.store = store;
+            Size = size;
+        }
+
+        public static Loan Of(int size) => size == 0 ? new([], 0) : new(ArrayPool<byte>.Shared.Rent(size), size);
+
+        public void Dispose() // MT5001
+        {
+            if (Size != 0 && Interlocked.Exchange(ref store, null) is { } held)
+                ArrayPool<byte>.Shared.Return(held);
         }
     }
 }

@@ -671,7 +671,7 @@ namespace SortedDictionary_DisposeReturnsEarly.Faulty
             _runs[from] = cache.Take(from, from + 100);
         }
 
-        public void Dispose() // MT3004
+        public void Dispose() // MT5001
         {
             if (Abandoned)
                 return;

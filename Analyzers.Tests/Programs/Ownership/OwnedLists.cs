@@ -399,7 +399,7 @@ namespace ImmutableListOwned_RemoveForgets.Faulty
         {
             if (_versions.IsEmpty)
                 return;
-            _versions = _versions.RemoveAt(0); // MT1001
+            _versions = _versions.RemoveAt(0); // MT1002
         }
 
         public void Dispose()

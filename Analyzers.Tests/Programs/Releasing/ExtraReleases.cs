@@ -682,3 +682,40 @@ namespace ChunkAliasReturned_ReturnedTwice.Faulty
         public void Record([ReportsMemory] Chunk chunk) { }
     }
 }
+
+namespace OwnedFieldReturnedTwiceOutsideDispose.Faulty
+{
+    // annotation: TracksMemory(None) ; M:OwnedFieldReturnedTwiceOutsideDispose.Faulty.Block.Take
+    // annotation: ReleasesMemory ; M:OwnedFieldReturnedTwiceOutsideDispose.Faulty.Block.GiveBack
+    // annotation: OwnsMemory(None) ; F:OwnedFieldReturnedTwiceOutsideDispose.Faulty.Request.Spare
+    public sealed class Block
+    {
+        public static Block Take() => new();
+
+        public void GiveBack() { }
+    }
+
+    public sealed class Request : IDisposable
+    {
+        internal Block? Spare;
+        int users = 1;
+
+        public void Dispose()
+        {
+            Spare?.GiveBack();
+            Spare = null;
+        }
+
+        internal int Leave()
+        {
+            int left = Interlocked.Decrement(ref users);
+            if (left == 0)
+            {
+                Spare?.GiveBack();
+                Spare?.GiveBack(); // MT2003
+                Spare = null;
+            }
+            return left;
+        }
+    }
+}

@@ -436,7 +436,7 @@ namespace WorkItem_RunsAfterUsing.Faulty
         public void M()
         {
             using var lease = cache.RentReported();
-            ThreadPool.QueueUserWorkItem(_ => // MT2005
+            ThreadPool.QueueUserWorkItem(_ => // MT5001
             {
                 Console.WriteLine(lease.Count);
             });
@@ -602,6 +602,20 @@ namespace Swap_TupleThenReadOld.Faulty
             next.Dispose();
             Sink.Use(next.Count); // MT2005
             cur.Dispose();
+        }
+    }
+}
+
+namespace ArrayOfReleasedCopies_ReturnedToItsPool.Correct
+{
+    class C
+    {
+        public void M(Cache cache, System.Buffers.ArrayPool<Lease> pool)
+        {
+            var slots = pool.Rent(9);
+            slots[0] = cache.RentReported();
+            slots[0].Dispose();
+            pool.Return(slots);
         }
     }
 }

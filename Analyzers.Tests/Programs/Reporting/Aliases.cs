@@ -562,3 +562,33 @@ namespace HeldAndFlush_LastForgotten.Faulty
         }
     }
 }
+
+namespace CopyIsNamedByARefLocal.Correct
+{
+    using System.Runtime.InteropServices;
+
+    public sealed class Glossary
+    {
+        readonly Dictionary<string, byte[]?> words = [];
+        long total;
+
+        [TracksMemory]
+        static byte[] Spell() => new byte[8];
+
+        public void Count([ReportsMemory] ReadOnlySpan<byte> meaning) => total += meaning.Length;
+
+        public void Learn(ReadOnlySpan<char> term)
+        {
+            ref var slot = ref CollectionsMarshal.GetValueRefOrAddDefault(
+                words.GetAlternateLookup<ReadOnlySpan<char>>(),
+                term,
+                out var known
+            );
+            if (!known)
+            {
+                slot = Spell(); // MT5001
+                Count(slot);
+            }
+        }
+    }
+}

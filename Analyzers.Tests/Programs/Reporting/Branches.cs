@@ -85,14 +85,14 @@ namespace Helper_RecursionDropsTheLast.Faulty
     {
         private static void Drain(Cache cache, Trace trace, int depth)
         {
-            var batch = cache.Take(); // MT1002
+            var batch = cache.Take();
             if (depth == 0)
                 return;
             trace.Report(batch);
             Drain(cache, trace, depth - 1);
         }
 
-        public void M(Cache cache, Trace trace) => Drain(cache, trace, 5);
+        public void M(Cache cache, Trace trace) => Drain(cache, trace, 5); // MT5001
     }
 }
 
@@ -409,9 +409,9 @@ namespace Equality_OneSideChanged.Faulty
     {
         public void M(Cache cache, Trace trace, bool left, bool right)
         {
-            var batch = left == right ? cache.Take() : null; // MT1002
+            var batch = left == right ? cache.Take() : null;
             right = Sink.Flag();
-            if (left == right)
+            if (left == right) // MT5001
                 trace.Report(batch!);
         }
     }

@@ -432,7 +432,7 @@ namespace AliasOfTupleType_LowTwice.Faulty
     {
         public void M(Cache cache, Trace trace, long at)
         {
-            Halves halves = Split(cache, at); // MT1001
+            Halves halves = Split(cache, at); // MT1002
             trace.Report(halves.Low);
             trace.Report(halves.Low); // MT1004
         }

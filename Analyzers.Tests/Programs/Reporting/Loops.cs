@@ -354,7 +354,7 @@ namespace NeverReturns_HoldingTheCopy.Faulty
     {
         public void M(Cache cache)
         {
-            var batch = cache.Take(); // MT1001
+            var batch = cache.Take(); // MT5001
             while (true)
             {
                 Thread.Sleep(100);

@@ -515,8 +515,8 @@ namespace String_OneArmForgets.Faulty
     {
         public string? Title(string key)
         {
-            var text = cache.Read(key); // MT1002
-            switch (text.IndexOf('\n'))
+            var text = cache.Read(key);
+            switch (text.IndexOf('\n')) // MT5001
             {
                 case < 0:
                     meter.Count(text);

@@ -498,7 +498,7 @@ namespace DeconstructAnnotatedOuts_SecondDiscarded.Faulty
     {
         public void M(Net net, Trace trace)
         {
-            var (low, _) = net; // MT1001
+            var (low, _) = net; // MT1002
             trace.Report(low);
         }
     }

@@ -8,8 +8,6 @@ namespace MemTrace.Analyzers.Contracts.Gate;
 /// <param name="Everywhere">Roles that hold for every body of the file.</param>
 internal sealed record FileMentions(ImmutableArray<Mention> Mentions, MentionRole Everywhere)
 {
-    public static readonly FileMentions None = new(ImmutableArray<Mention>.Empty, MentionRole.None);
-
     /// <summary>The roles of all names that are mentioned within the span.</summary>
     public MentionRole Within(TextSpan span)
     {
@@ -17,13 +15,6 @@ internal sealed record FileMentions(ImmutableArray<Mention> Mentions, MentionRol
         for (var at = FirstFrom(span.Start); at < Mentions.Length && Mentions[at].Position < span.End; at++)
             roles |= Mentions[at].Role;
         return roles;
-    }
-
-    /// <summary>Where names are mentioned within the span.</summary>
-    public IEnumerable<int> PositionsWithin(TextSpan span)
-    {
-        for (var at = FirstFrom(span.Start); at < Mentions.Length && Mentions[at].Position < span.End; at++)
-            yield return Mentions[at].Position;
     }
 
     private int FirstFrom(int position)

@@ -46,13 +46,5 @@ internal sealed class NameGate
             && (file.Within(PrivateMembers.Enclosing(body)?.Span ?? body.Span) & MentionRole.Copy) != 0;
     }
 
-    /// <summary>Whether something that reports is used without any trace in the text of the file: an operator.</summary>
-    public bool MayReportUnseen(SyntaxTree tree) =>
-        _state.Value.Files.TryGetValue(tree, out var file) && (file.Everywhere & (MentionRole.TakesCopy | MentionRole.TakesNumber)) != 0;
-
-    /// <summary>The places in the member at which a name that matters stands, comments and strings among them.</summary>
-    public IEnumerable<int> MentionsIn(MemberDeclarationSyntax member) =>
-        _state.Value.Files.TryGetValue(member.SyntaxTree, out var file) ? file.PositionsWithin(member.Span) : [];
-
     private sealed record State(IReadOnlyDictionary<SyntaxTree, FileMentions> Files, int FilesRead, Relevance Relevance);
 }

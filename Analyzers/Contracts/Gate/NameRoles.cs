@@ -9,8 +9,6 @@ internal sealed class NameRoles
     /// <summary>Roles of something that any body may use without any trace in its text.</summary>
     public MentionRole Everywhere { get; private set; }
 
-    public bool IsEmpty => _names.Count == 0 && _characters.Count == 0;
-
     /// <summary>Adds a name; true when that changed anything.</summary>
     public bool Add(string name, MentionRole role)
     {

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Flow;
+using MemTrace.Analyzers.Verdicts;
 
 namespace MemTrace.Analyzers.Rules.Reporting;
 

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Support;
+
+/// <summary>Runs the analysis without an analyzer host.</summary>
+internal static class Engine
+{
+    /// <summary>The findings in a program. Fails the test if it does not compile, or if the analysis throws.</summary>
+    public static ImmutableArray<Finding> Analyze(string source, FlowOptions? options = null)
+    {
+        CancellationToken token = TestContext.Current.CancellationToken;
+        var (compilation, tree) = TestCompilation.Create(source);
+        SemanticModel model = compilation.GetSemanticModel(tree);
+        Assert.DoesNotContain(model.GetDiagnostics(null, token), problem =>
+            problem.Severity == DiagnosticSeverity.Error
+        );
+        var findings = FlowAnalysis.Analyze(
+            FileGroup.Of(model, token),
+            MemoryContracts.TryCreate(compilation, [], token)!,
+            options ?? FlowOptions.Default,
+            token
+        );
+        Assert.DoesNotContain(findings, finding => finding.Reason.Contains(Failures.Prefix, StringComparison.Ordinal));
+        return findings;
+    }
+}

@@ -1,0 +1,57 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Domain;
+
+/// <summary>One running function. States share all frames but the top one, so only that one may be changed.</summary>
+internal sealed class Frame(Function function, Frame? caller)
+{
+    public Function Function { get; } = function;
+
+    public Frame? Caller { get; } = caller;
+
+    public int Depth { get; } = (caller?.Depth ?? -1) + 1;
+
+    public int Position { get; set; }
+
+    public Dictionary<int, Value> Registers { get; } = [];
+
+    /// <summary>The enumerator that this frame belongs to, if the function is an iterator.</summary>
+    public Symbol? Enumerator { get; set; }
+
+    /// <summary>How many of the running functions are followed only for their results.</summary>
+    public int OptionalDepth { get; set; }
+
+    /// <summary>An async function has awaited something, so its caller may have moved on.</summary>
+    public bool HasSuspended { get; set; }
+
+    public Instruction Instruction => Function.Code[Position];
+
+    /// <summary>This frame and its callers.</summary>
+    public IEnumerable<Frame> Stack
+    {
+        get
+        {
+            for (var frame = this; frame is not null; frame = frame.Caller)
+                yield return frame;
+        }
+    }
+
+    /// <summary>A copy that has only the live registers.</summary>
+    public Frame Clone(Frame? newCaller)
+    {
+        var clone = new Frame(Function, newCaller)
+        {
+            Position = Position,
+            Enumerator = Enumerator,
+            OptionalDepth = OptionalDepth,
+            HasSuspended = HasSuspended,
+        };
+        foreach (var register in Function.Liveness.At(Position))
+        {
+            if (Registers.TryGetValue(register, out var value))
+                clone.Registers.Add(register, value);
+        }
+
+        return clone;
+    }
+}

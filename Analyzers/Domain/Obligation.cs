@@ -1,0 +1,99 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Domain;
+
+/// <summary>The duties that come with one copy, and where things happened to it.</summary>
+internal sealed record Obligation(Origin Origin, CopyLayout Layout)
+{
+    public CopyFlags Flags { get; init; }
+
+    /// <summary>The portion that an owned field takes over, if one still held the copy when it was last seen.</summary>
+    public Portion? KeptPortion { get; init; }
+
+    /// <summary>What need not happen, because tests showed that there are no such bytes. It outlives those facts.</summary>
+    public Progress Waived { get; init; }
+
+    /// <summary>Replaced whenever the size changes.</summary>
+    public Value Version { get; init; } = Value.Zero;
+
+    /// <summary>A reported number that was probably meant for this copy, and what is wrong with it.</summary>
+    public Doubt? WrongAmount { get; init; }
+
+    /// <summary>Where it was overwritten in a field or removed from a collection.</summary>
+    public Site? RemovedAt { get; init; }
+
+    /// <summary>Where it was last reported, released, transferred or stored.</summary>
+    public Site? LastEvent { get; init; }
+
+    /// <summary>A call that started work which uses the copy, and that nobody has waited for.</summary>
+    public Site? LaterUse { get; init; }
+
+    /// <summary>The path up to the acquisition.</summary>
+    public Trail? Start { get; init; }
+
+    public bool IsContent => Origin.Source.Kind == AcquisitionKind.Field;
+
+    public bool Has(CopyFlags flags) => (Flags & flags) != 0;
+
+    public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
+}
+
+/// <summary>Where a copy comes from.</summary>
+/// <param name="Source">The acquisition.</param>
+/// <param name="Site">The acquisition as its current owner sees it. This is a call if private code returned the copy.</param>
+/// <param name="Depth">The depth of the frame that has that site.</param>
+internal sealed record Origin(Acquisition Source, Site Site, int Depth);
+
+[Flags]
+internal enum CopyFlags
+{
+    None = 0,
+
+    /// <summary>Null, empty, undecided or somebody else's. Nothing is checked any more.</summary>
+    Exempt = 1,
+    Transferred = 2,
+
+    /// <summary>Reported as a number to a trace that needs the number back.</summary>
+    NeedsNumber = 4,
+    Used = 8,
+
+    /// <summary>Nothing refers to it any more.</summary>
+    Unreachable = 16,
+
+    /// <summary>The callers of the analyzed private code can reach it.</summary>
+    Visible = 32,
+
+    /// <summary>It was stored after its last report or release.</summary>
+    Stored = 64,
+
+    /// <summary>A sum over other copies of the same origin was reported without it.</summary>
+    LeftOut = 128,
+
+    /// <summary>Private code left it in a field instead of returning it.</summary>
+    LeftInField = 256,
+
+    /// <summary>Its size went to code that is not followed.</summary>
+    SizeLent = 512,
+
+    /// <summary>It was reported as a number.</summary>
+    AsNumber = 1024,
+
+    /// <summary>It is exempt because it is undecided.</summary>
+    Abandoned = 2048,
+}
+
+/// <summary>What has happened to some bytes.</summary>
+[Flags]
+internal enum Progress
+{
+    None = 0,
+
+    /// <summary>One bit for each <see cref="Portion"/>.</summary>
+    Reported = 3,
+
+    /// <summary>Released as a number. One bit for each portion.</summary>
+    Subtracted = 12,
+    Released = 16,
+    Counted = Reported | Subtracted,
+    All = Counted | Released,
+}

@@ -1,0 +1,100 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Domain;
+
+/// <summary>Finds the copies that a value holds or leads to.</summary>
+internal static class Reachability
+{
+    /// <summary>
+    /// The objects in a value, through collections, tuples and holders. An object appears once for each place that holds it.
+    /// The search stops at copies, entries, owned fields and the analyzed object.
+    /// </summary>
+    public static List<Symbol> Contents(this State state, Value value)
+    {
+        var found = new List<Symbol>();
+        Visit(value);
+        return found;
+
+        void Visit(Value part)
+        {
+            if (
+                part is not Symbol { Source: not SymbolSource.Size } symbol
+                || symbol.Role == InputRole.This
+                || (symbol.Copy is null && found.Contains(symbol))
+            )
+                return;
+            found.Add(symbol);
+            if (symbol.Copy is not null)
+                return;
+            foreach (var (field, inner) in state[symbol].Fields)
+            {
+                if (field.Owned is null && field != Field.Count)
+                    Visit(inner);
+            }
+
+            foreach (var item in state[symbol].Items ?? [])
+                Visit(item);
+        }
+    }
+
+    public static List<Symbol> CopiesIn(this State state, Value value) =>
+        state.Copies.IsEmpty ? [] : state.Contents(value).FindAll(symbol => state.ObligationOf(symbol) is not null);
+
+    /// <summary>Every symbol that code could get from the values, also through sizes, delegates and iterators.</summary>
+    public static List<Symbol> Reach(this State state, IEnumerable<Value> values, bool entersOwner = true)
+    {
+        var found = new List<Symbol>();
+        var seen = new HashSet<Symbol>();
+        foreach (var value in values)
+            Add(value);
+        for (var next = 0; next < found.Count; next++)
+        {
+            var content = state[found[next]];
+            foreach (var (_, inner) in content.Fields)
+                Add(inner);
+            foreach (var item in content.Items ?? [])
+                Add(item);
+            foreach (var saved in (content.Behavior as Iterator)?.Frame?.Registers.Values.AsEnumerable() ?? [])
+                Add(saved);
+        }
+
+        return found;
+
+        void Add(Value value)
+        {
+            foreach (var (symbol, _) in value.Terms)
+            {
+                foreach (var input in symbol.Inputs)
+                {
+                    if (input.Source == SymbolSource.Size && seen.Add(input))
+                        found.Add(input);
+                }
+
+                if ((entersOwner || symbol.Role != InputRole.This) && seen.Add(symbol))
+                    found.Add(symbol);
+            }
+        }
+    }
+
+    /// <summary>The copies that code could report or release if it had the values.</summary>
+    public static List<Symbol> CopiesBehind(this State state, IEnumerable<Value> values, bool entersOwner = true) =>
+        state.Copies.IsEmpty
+            ? []
+            :
+            [
+                .. state
+                    .Reach(values, entersOwner)
+                    .Where(CarriesBytes)
+                    .Select(symbol => symbol.Copy!)
+                    .Distinct()
+                    .Where(copy => state.ObligationOf(copy) is not null),
+            ];
+
+    /// <summary>Whether the symbol is a copy, an entry of one, or a size of these.</summary>
+    public static bool CarriesBytes(this Symbol symbol) =>
+        symbol.Copy is not null
+        && (
+            symbol.Source is SymbolSource.Copy or SymbolSource.Size
+            || symbol.Type?.Has(TypeTraits.HoldsCopies) != false && symbol.Field != Field.Count
+        );
+}

@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Domain;
+
+/// <summary>Everything that is known on one path.</summary>
+internal sealed class State(Frame frame)
+{
+    public Frame Frame { get; set; } = frame;
+
+    public Dictionary<Symbol, HeapObject> Heap { get; private set; } = [];
+
+    public PathFacts Facts { get; private set; } = new();
+
+    public Symbol Statics { get; } = new(SymbolSource.Input) { Range = Interval.NotNull };
+
+    /// <summary>The copies that have no verdict yet, oldest first.</summary>
+    public ImmutableArray<Symbol> Copies { get; set; } = [];
+
+    /// <summary>New lists of copies. Their lengths are chosen before the next instruction runs.</summary>
+    public ImmutableStack<Symbol> NewLists { get; set; } = [];
+
+    /// <summary>The exception between a throw and its handler.</summary>
+    public Value? Exception { get; set; }
+
+    /// <summary>The path wrote a field of the analyzed object that is not owned, such as a flag.</summary>
+    public bool HasChangedOwner { get; set; }
+
+    public HeapObject this[Value value]
+    {
+        get => value is Symbol symbol && Heap.TryGetValue(symbol, out var known) ? known : HeapObject.Empty;
+    }
+
+    public void Set(Symbol symbol, Field field, Value? value) => Heap[symbol] = this[symbol].With(field, value);
+
+    public Symbol Create(HeapObject content, IrType? type = null)
+    {
+        var symbol = new Symbol(SymbolSource.Created, type);
+        Heap[symbol] = content with { Unread = Unread.Default };
+        return symbol;
+    }
+
+    /// <summary>The obligation of a copy that is still checked.</summary>
+    public Obligation? ObligationOf(Symbol? copy) =>
+        copy is not null && this[copy].Obligation is { } obligation && !obligation.Has(CopyFlags.Exempt)
+            ? obligation
+            : null;
+
+    public void Update(Symbol copy, Func<Obligation, Obligation> change)
+    {
+        if (this[copy] is { Obligation: { } obligation } content)
+            Heap[copy] = content with { Obligation = change(obligation) };
+    }
+
+    public void Flag(Symbol copy, CopyFlags flags) => Update(copy, obligation => obligation.With(flags));
+
+    /// <summary>The value behind slices and wrappers.</summary>
+    public Value Unwrap(Value value) =>
+        this[value] is { Behavior: null } view && view[HeapObject.Target] is { } target ? target : value;
+
+    public State Clone()
+    {
+        var clone = (State)MemberwiseClone();
+        (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), new(Heap), Facts.Clone());
+        return clone;
+    }
+}

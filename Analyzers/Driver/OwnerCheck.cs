@@ -1,0 +1,190 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>Checks that the disposal of a type meets the obligations of its owned fields.</summary>
+internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type, ExecutionOptions options)
+{
+    /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
+    public List<IMethodSymbol> Methods =>
+        field ??= [
+            .. type.SelfAndBases()
+                .Where(part => part.TypeKind != TypeKind.Interface && part.IsInSource())
+                .SelectMany(part => part.GetMembers())
+                .OfType<IMethodSymbol>()
+                .Where(method =>
+                    !method.IsStatic
+                    && method.MethodKind is not (MethodKind.Constructor or MethodKind.Destructor)
+                    && SymbolFacts.Same(method.ImplementationIn(type), method)
+                ),
+        ];
+
+    /// <summary>The outermost synchronous and asynchronous disposal.</summary>
+    public List<IMethodSymbol> Disposals =>
+        field ??= [
+            .. Methods
+                .Where(method =>
+                    method.IsDisposal()
+                    || method is { Name: "Close" or "ReleaseHandle", IsOverride: true }
+                        && method.OverriddenMethod!.IsLibrary()
+                )
+                .OrderBy(method => method.Parameters.Length + (method.Name is "DisposeAsyncCore" or "Close" ? 1 : 0))
+                .GroupBy(method => method.Name.Contains("Async"))
+                .Select(kind => kind.First()),
+        ];
+
+    public IEnumerable<Verdict> Check()
+    {
+        foreach (var symbol in context.Fields.OwnedBy(type))
+        {
+            var isInherited = !SymbolFacts.Same(symbol.ContainingType, type);
+            if (
+                !symbol.ContainingType.IsInSource()
+                || context.Fields.Of(symbol) is not { Owned: not null } field
+                || (
+                    isInherited
+                    && !type.GetMembers().Any(member => member.IsOverride || member.Name is "Dispose" or "DisposeAsync")
+                )
+            )
+                continue;
+            // Nothing comes out of a channel's writer. Its reader is responsible.
+            if (symbol.Type.Name == "ChannelWriter" && context.Fields.OwnedBy(type).Count > 1)
+                continue;
+            if (
+                Check(field) is { } verdict
+                && !(
+                    isInherited
+                    && new OwnerCheck(context, type.BaseType!.OriginalDefinition, options).Check(field) is not null
+                )
+            )
+                yield return verdict;
+        }
+    }
+
+    /// <summary>Emits the calls that end an object's life, and the check of its fields.</summary>
+    public void End(EntryBuilder code, int self, IEnumerable<IMethodSymbol> methods, IEnumerable<Field> fields)
+    {
+        foreach (var method in methods)
+        {
+            var contract = context.Contracts.For(method).ReportsReceiver;
+            code.Try(
+                () =>
+                {
+                    var result = code.Call(method, self);
+                    if (contract?.When is { } expected)
+                        code.If(expected ? code.Not(result) : result, () => code.Do(OpCode.Stop, []));
+                },
+                exception =>
+                    code.If(
+                        contract is null ? code.Emit(OpCode.IsExplicit, [exception]) : code.Const(0),
+                        () => { },
+                        () => code.Do(OpCode.Stop, [])
+                    )
+            );
+        }
+
+        foreach (var field in fields)
+            code.Do(OpCode.Check, [code.Load(self, field)], Boundary.Disposed);
+    }
+
+    private Verdict? Check(Field field)
+    {
+        var annotated = Methods.FindAll(method =>
+            context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }
+            && !method.IsDisposal()
+        );
+        if (annotated.Concat(Disposals).Any(method => context.Callees.Lower(method) is null))
+            return null;
+        var source = field.Owned!;
+        var duty =
+            source.Portion == Portion.None ? "released"
+            : NeedsRelease(source.Layout) ? "reported and released"
+            : "reported";
+        var nowhere = new Verdict(FindingKind.ContractNotKept, source.Site, new(source, source.Site, 0))
+        {
+            Reason = $"it is not {duty} by a 'Dispose' or '[ReportsMemory]' member of its type",
+        };
+        if (type.IsPrivateCode())
+            nowhere = nowhere with
+            {
+                Kind = FindingKind.Undecided,
+                Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
+            };
+        var failures = Disposals
+            .Select(disposal => Run(field, [disposal], duty))
+            .OfType<Verdict>()
+            .OrderBy(verdict => verdict.Doubt is not null)
+            .ToList();
+        if (Disposals.Count > 0 && failures.Count == 0)
+            return null;
+
+        // An annotated member may do everything, or several may share the work.
+        var reporting = annotated.FindAll(method => context.Contracts.For(method).ReportsReceiver is not null);
+        var plans = (Disposals.Count == 0 ? annotated : reporting).ConvertAll<List<IMethodSymbol>>(method => [method]);
+        if (reporting.Count > 0)
+            plans.Add([.. reporting, .. annotated.Except(reporting).Concat(Disposals).Take(1)]);
+        var others = plans.ConvertAll(plan => Run(field, plan, duty));
+        if (others.Contains(null))
+            return null;
+        return others.Find(verdict => verdict!.Doubt is not null)
+            ?? failures.FirstOrDefault()
+            ?? others.FirstOrDefault()
+            ?? (type.IsAbstract ? null : nowhere);
+    }
+
+    private static bool NeedsRelease(Layout layout) =>
+        layout switch
+        {
+            ListLayout list => NeedsRelease(list.Element),
+            ObjectLayout holder => holder.Parts.Any(part => NeedsRelease(part.Layout)),
+            _ => layout is CopyLayout { NeedsRelease: true },
+        };
+
+    private Verdict? Run(Field field, List<IMethodSymbol> methods, string duty)
+    {
+        var code = new EntryBuilder(context) { Site = field.Owned!.Site };
+        End(code, code.Owner(type, isNew: false), methods, [field]);
+        var (verdicts, seen) = Outcome.Of(
+            code.Build(),
+            EntryBuilder.SiteOf(methods[0]),
+            options with
+            {
+                AllExceptions = false,
+            }
+        );
+        if (
+            seen.Skipped.Any(callee =>
+                callee is MethodCallee { Method: { IsAbstract: true } method }
+                && Methods.Exists(own => SymbolFacts.Same(own, method))
+            )
+        )
+            return null;
+        var verdict = verdicts.Find(found => found.Example?.Kind == ViolationKind.NotDisposed)
+            ?? verdicts.Find(found =>
+                found.Kind == FindingKind.Undecided && (found.Origin is null || found.Origin.Source == field.Owned)
+            );
+        var shown = methods
+            .Concat(
+                Methods.Where(method =>
+                    method.IsOverride
+                    && context.Callees.Lower(method) is { } lowered
+                    && seen.Coverage.ContainsKey(lowered.Body)
+                )
+            )
+            .FirstOrDefault(method => SymbolFacts.Same(method.ContainingType, type));
+        return verdict?.Kind != FindingKind.ContractNotKept
+            ? verdict
+            : verdict with
+            {
+                Site = shown is null ? field.Owned.Site : EntryBuilder.SiteOf(shown),
+                Origin = new(field.Owned, field.Owned.Site, 0),
+                Reason = $"it is not {duty} on every path of '{MemberNames.LastPart((shown ?? methods[0]).Name)}'",
+            };
+    }
+}

@@ -1,0 +1,160 @@
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>
+/// Settles the faults that depend on the state of an owner. It runs whole lives of the object: a constructor, up to three
+/// members, and the disposal. Flags, counters and rings then need no code of their own.
+/// </summary>
+internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol type, ExecutionOptions options)
+{
+    private const int MaxCalls = 3;
+    private const int MaxMembers = 16;
+
+    private readonly Dictionary<int, Outcome?> _lives = [];
+
+    /// <summary>The verdict as a fault if a history shows it, null if none can, and otherwise unchanged.</summary>
+    public Verdict? Settle(Verdict suspect)
+    {
+        for (var calls = 1; calls <= MaxCalls; calls++)
+        {
+            if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > options.Steps)
+                return suspect;
+            if ((_lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls)) is not { } life)
+                return suspect;
+            var related = life.Verdicts.FindAll(verdict => verdict.Origin?.Source.Kind == AcquisitionKind.Field);
+            if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
+                return suspect with { Doubt = null };
+            if (
+                life.Seen.RanOutOfBudget
+                || (
+                    calls == MaxCalls
+                    && (
+                        related.Count > 0
+                        || life.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
+                        || !life.Seen.FillsOwner
+                        || life.Seen.HasIndexAboveBound
+                        || NeverRan(life.Seen, suspect.Site)
+                        || type.GetMembers().Any(IsSetFromOutside)
+                    )
+                )
+            )
+                return suspect;
+        }
+
+        return null;
+    }
+
+    /// <summary>A member that counts, such as <c>AddReference</c>, may need a matching call that a short history lacks.</summary>
+    private bool Counts(IMethodSymbol method) =>
+        context.Callees.Lower(method) is { } member
+        && EffectSummaries.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
+
+    /// <summary>A longer history may reach code that these did not, such as the growth of a full array.</summary>
+    private static bool NeverRan(Observations seen, Site? site)
+    {
+        var ran = seen
+            .Coverage.SelectMany(pair => pair.Value.Where((_, index) => pair.Key.Code[index].Site == site))
+            .ToList();
+        return ran.Count > 0 && !ran.Contains(true);
+    }
+
+    private static bool IsSetFromOutside(ISymbol member) =>
+        member is IFieldSymbol { IsReadOnly: false, IsConst: false, DeclaredAccessibility: >= Accessibility.Internal }
+        || (
+            member is IPropertySymbol { SetMethod.DeclaredAccessibility: >= Accessibility.Internal } property
+            && property.IsAutomatic()
+        );
+
+    private static bool Confirms(Verdict found, Verdict suspect) =>
+        found.Example!.Kind == suspect.Example!.Kind
+        && (
+            found.Example.Kind == ViolationKind.NotDisposed
+                ? found.Origin!.Source == suspect.Origin!.Source
+                : found.Site == suspect.Site || found.Example.Copy.LastEvent == suspect.Site
+        );
+
+    private Outcome? Run(int calls)
+    {
+        var owner = new OwnerCheck(context, type, options);
+        var members = owner.Methods.FindAll(method =>
+            (method.DeclaredAccessibility >= Accessibility.Internal || !method.ExplicitInterfaceImplementations.IsEmpty)
+            && !method.IsImplicitlyDeclared
+            && !EntryBuilder.EndsOwner(context, method)
+        );
+        if (members.Count > MaxMembers || type.IsPrivateCode())
+            return null;
+        var code = new EntryBuilder(context)
+        {
+            Site = SourceSite.Of(type),
+            IsSetting = parameter =>
+                parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor }
+                && (
+                    parameter.Type.SpecialType == SpecialType.System_Boolean
+                    || (IsSystem(parameter.Type) && owner.Disposals.Exists(Counts))
+                ),
+        };
+        var fields = context.Fields.OwnedBy(type).ConvertAll(field => context.Fields.Of(field));
+        var self = code.Owner(type, isNew: true);
+        CallOneOf(
+            type.InstanceConstructors.Where(constructor =>
+                !constructor.IsImplicitlyDeclared || constructor.Parameters.IsEmpty
+            ),
+            isOptional: false
+        );
+        for (var i = 0; i < calls; i++)
+            CallOneOf(members, isOptional: true);
+
+        foreach (
+            var disposal in (
+                owner.Disposals.Count > 0
+                    ? owner.Disposals
+                    : owner.Methods.Where(method => EntryBuilder.EndsOwner(context, method))
+            ).Where(method => context.Callees.Lower(method) is not null)
+        )
+        {
+            code.If(code.Emit(OpCode.Input, []), () =>
+            {
+                owner.End(code, self, [disposal], fields);
+                code.Do(OpCode.Return, [self]);
+            });
+        }
+
+        return Outcome.Explore(
+            code.Build(),
+            SourceSite.Of(type)!,
+            options with
+            {
+                AllExceptions = false,
+                IsHistory = true,
+                CopiesPerOrigin = MaxCalls,
+                StatesPerJoin = 24,
+            }
+        );
+
+        void CallOneOf(IEnumerable<IMethodSymbol> methods, bool isOptional)
+        {
+            var done = new Label();
+
+            foreach (var method in methods.Where(method => context.Callees.Lower(method) is not null))
+            {
+                code.If(code.Emit(OpCode.Input, []), () =>
+                {
+                    if (isOptional && !fields.Exists(context.Callees.Of(method).MayAccess) && Counts(method))
+                        code.Do(OpCode.Doubt, [], "the member may need a matching call");
+                    code.Call(method, self);
+                    code.Do(OpCode.Check, [self], isOptional ? Boundary.Idle : Boundary.Constructed);
+                    code.Jump(done);
+                });
+            }
+
+            if (!isOptional)
+                code.Do(OpCode.Stop, []);
+            code.Mark(done);
+        }
+    }
+}

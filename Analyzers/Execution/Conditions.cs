@@ -1,0 +1,272 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Decides tests from the facts, or forks the path and says whether the fork is exact.</summary>
+internal static class Conditions
+{
+    private const int MaxEqualityDepth = 3;
+
+    public static bool IsZero(this PathRun path, Value value) =>
+        path.Test(value, Interval.Point(0), Interval.Except(0));
+
+    public static bool IsNull(this PathRun path, Value value) => path.IsZero(value.Minus(Value.Null));
+
+    /// <summary>Runs an <see cref="OpCode.Equal"/> or <see cref="OpCode.Less"/> instruction.</summary>
+    public static bool Compare(this PathRun path, Value left, Value right)
+    {
+        var result =
+            path.Instruction.Op == OpCode.Equal
+                ? path.AreEqual(left, right)
+                : path.Test(left.Minus(right), Interval.AtMost(-1), Interval.AtLeast(0));
+        return result
+            != (
+                path.Instruction.Data is double limit
+                && path.Facts.Simplify(left.Plus(right).Plus(-limit)) is { IsConstant: true, Offset: > 1 and var count }
+                && path.IsLimitLowered(count, limit)
+            );
+    }
+
+    /// <summary>Notes that a count meets a literal. Returns whether this exploration treats the limit as reached.</summary>
+    public static bool IsLimitLowered(this PathRun path, double count, double limit)
+    {
+        var lowered = path.Explorer.Options.Limits;
+        var isReached = count >= limit || (path.Seen.Limits.TryGetValue(path.Site, out var before) && before is null);
+        path.Seen.Limits[path.Site] = isReached ? null : limit;
+        if (count >= limit || !lowered.ContainsValue(limit))
+            return false;
+        if (lowered.Values.Any(other => other != limit))
+            path.Doubt(Sampling.LimitTooHigh);
+        return true;
+    }
+
+    public static bool AreEqual(this PathRun path, Value left, Value right, int depth = 0)
+    {
+        if (left.IsConstant)
+            (left, right) = (right, left);
+        if (left is Symbol { Type: { } type } && right.IsConstant)
+        {
+            if (
+                right.Offset == Constants.Null
+                && path.Instruction.Data is true
+                && IsDeclaredNotNull(path, (Symbol)left)
+            )
+                return false;
+            if (right.Offset == Constants.EmptyText)
+                return !path.IsNull(left) && path.IsZero(Lists.Length(path, left));
+            if (right.Offset == 1 && type.Has(TypeTraits.Boolean))
+                return !path.IsNull(left) && !path.IsZero(left);
+        }
+
+        if (left is not Symbol one || right is not Symbol other || one == other)
+            return path.IsZero(left.Minus(right));
+        var state = path.State;
+        if (
+            (one.Type ?? other.Type)?.Has(TypeTraits.ValueEquality) == true
+            && (one.Source == SymbolSource.Created || other.Source == SymbolSource.Created)
+            && depth < MaxEqualityDepth
+        )
+        {
+            path.Abandon([one, other], path.DoubtHere("it is compared by value"));
+            var made = one.Source == SymbolSource.Created ? one : other;
+            return state[made]
+                .Fields.All(entry =>
+                    path.AreEqual(Fields.Load(path, one, entry.Field), Fields.Load(path, other, entry.Field), depth + 1)
+                );
+        }
+
+        var areDistinct =
+            (IsNew(one) || IsNew(other) || (HasIdentity(one) && HasIdentity(other)))
+            && one.Doubt is null
+            && other.Doubt is null;
+        if (areDistinct)
+            return path.IsNull(one) && path.IsNull(other);
+        if (!path.IsZero(one.Minus(other)))
+            return false;
+        if (HasIdentity(one) || HasIdentity(other))
+            path.Abandon(
+                state.CopiesBehind([one, other], entersOwner: false),
+                path.DoubtHere("it may be the same object as another value")
+            );
+        return true;
+
+        bool HasIdentity(Symbol symbol) =>
+            symbol.Source is SymbolSource.Copy or SymbolSource.Created
+            || symbol.Type?.Has(TypeTraits.Scalar) != true
+                && (
+                    symbol.CarriesBytes() && symbol.Field is null && symbol.Formula is null
+                    || state.CopiesIn(symbol).Count > 0
+                );
+
+        bool IsNew(Symbol symbol) =>
+            symbol.Source == SymbolSource.Created
+            || state[symbol].Obligation is { IsContent: false } && path.LoanOf(symbol) is null;
+    }
+
+    public static bool IsType(this PathRun path, Value value, IrType type)
+    {
+        if (!(value is Symbol reference && IsDeclaredNotNull(path, reference)) && path.IsNull(value))
+            return false;
+        if (value is not Symbol symbol)
+            return type.Has(TypeTraits.Scalar | TypeTraits.Generic)
+                && !path.IsZero(Symbol.Unknown(path.DoubtHere("the type of a number is not tracked")));
+        if (symbol.Type?.IsSubtypeOf(type) == true)
+            return true;
+        if (
+            type.Has(TypeTraits.Generic)
+            || symbol.Type?.Has(TypeTraits.Generic | TypeTraits.Abstract) != false
+                && symbol.Source == SymbolSource.Created
+        )
+            return !path.IsZero(Symbol.Unknown(path.DoubtHere("the type that is tested is not known")));
+        if (symbol.Type is { } declared && (symbol.Source == SymbolSource.Created || !declared.Overlaps(type)))
+            return false;
+
+        var hasFailedTest = false;
+        foreach (var fact in path.Facts.All)
+        {
+            if (
+                fact.Key is not Symbol { Formula: { Function: IrType tested } formula }
+                || formula.Operands[0] != symbol
+                || !fact.Value.Range.IsPoint
+            )
+                continue;
+            var passed = fact.Value.Range.Min == 1;
+            if (passed && tested.IsSubtypeOf(type))
+                return true;
+            if (passed ? !tested.Overlaps(type) : type.IsSubtypeOf(tested))
+                return false;
+            hasFailedTest |= !passed;
+        }
+
+        var doubt = symbol.Doubt
+            ?? path.State[symbol].Doubt
+            ?? (
+                hasFailedTest && symbol.Type?.Has(TypeTraits.Abstract) == true
+                    ? path.DoubtHere("the type tests may cover all cases")
+                    : null
+            );
+        var question = Arithmetic.Compute(path, type, [value], null, new(0, 1));
+        path.Fork(
+            other => other.Facts.Assume(question, Interval.Point(0)),
+            doubt,
+            symbol.OwnerField is null ? null : PathRun.WholeOwner
+        );
+        path.Facts.Assume(question, Interval.Point(1));
+        return true;
+    }
+
+    private static bool IsDeclaredNotNull(PathRun path, Symbol symbol) =>
+        symbol
+            is {
+                Doubt: null or { IsConstant: true },
+                Source: not SymbolSource.Copy,
+                OwnerField: null or { Owned: null }
+            }
+        && symbol.Type?.Has(TypeTraits.NotNull) == true
+        && !path.Facts.Is(symbol, Constants.Null)
+        && path.State.CopiesIn(symbol).Count == 0;
+
+    private static bool Test(this PathRun path, Value value, Interval yes, Interval no)
+    {
+        if (value.IsConstant)
+            return yes.Contains(value.Offset);
+        var facts = path.Facts;
+        AssumeTotalsAreNotNegative(facts, value);
+        var range = facts.RangeOf(value);
+        if (facts.Simplify(value) is var simplified && simplified != value)
+            range = range.Intersect(facts.RangeOf(value = simplified));
+        if (range.Intersect(yes).IsEmpty)
+            return false;
+        if (range.Intersect(no).IsEmpty)
+            return true;
+
+        // Two elements stand for a longer list only while its length is compared with literals.
+        if (
+            path.Instruction.Data is not double
+            && Array.Find(value.Terms, term => facts.About(term.Symbol).IsSampled).Symbol is { } length
+        )
+        {
+            facts.Assume(length, Interval.Point(facts.About(length).Range.Min));
+            return path.Test(value, yes, no);
+        }
+
+        path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
+        facts.Assume(value, yes);
+        return true;
+    }
+
+    /// <summary>An input that sizes are added to is a number of bytes too.</summary>
+    private static void AssumeTotalsAreNotNegative(PathFacts facts, Value value)
+    {
+        var sign = Math.Sign(Array.Find(value.Terms, term => term.Symbol.Source == SymbolSource.Size).Factor);
+        foreach (var (symbol, factor) in value.Terms)
+        {
+            if (Math.Sign(factor) == sign && facts.About(symbol).Range.Max > 0)
+                facts.Assume(symbol, Interval.AtLeast(0));
+        }
+    }
+
+    private static Doubt? DoubtOf(PathRun path, Value value)
+    {
+        var bound = Math.Abs(value.Offset);
+        if (
+            bound == Constants.Largest
+            || (bound is int.MaxValue or -(double)int.MinValue && value.Terms[0].Symbol.Source != SymbolSource.Size)
+        )
+            return path.DoubtHere("the bound is the limit of its type");
+        foreach (var (symbol, _) in value.Terms)
+        {
+            // A free input can lie on either side of a constant, whatever that constant is.
+            if (
+                symbol.Doubt is { } doubt
+                && !(
+                    doubt.IsConstant
+                    && value.Terms.Any(other =>
+                        other.Symbol is { Doubt: null, Source: not SymbolSource.Size }
+                        && !path.Facts.Mentions(other.Symbol)
+                    )
+                )
+            )
+                return doubt.Site is null ? path.DoubtHere(doubt.Reason) : doubt;
+            if (
+                value.Terms.Length == 1
+                    && path.Facts.All.Keys.Any(key =>
+                        key.Terms.Length > 1
+                        && key.Terms.Any(term => term.Symbol == symbol)
+                        && key.Terms.Any(term => term.Symbol.Doubt is not null)
+                    )
+                || symbol.HasHiddenRange
+                    && bound < Constants.Largest
+                    && value.Terms.Length == 1
+                    && path.Facts.Mentions(symbol)
+                || symbol is { Source: SymbolSource.Computed, Formula.Function: not ("/" or "%" or ">>") }
+                    && bound <= 1
+                    && symbol.Inputs.Any(input => input.Source == SymbolSource.Size)
+            )
+            {
+                return path.DoubtHere("the possible results of a computation are not known");
+            }
+
+            if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
+                return path.DoubtHere("this test may depend on an earlier one");
+            if (symbol.Inputs.Append(symbol).Any(input => path.Facts.About(input).IsPartial))
+                return path.DoubtHere(Widening.Reason);
+        }
+
+        return path.Facts.IsEntangled(value) ? path.DoubtHere("this test may depend on an earlier one") : null;
+    }
+
+    private static Field? AssumptionOf(Value value) =>
+        value
+            .Terms.SelectMany(term => term.Symbol.Inputs)
+            .Where(input => input.Source != SymbolSource.Size)
+            .Select(input => input.OwnerField)
+            .OfType<Field>()
+            .ToList() switch
+        {
+            [] => null,
+            [var only] => only,
+            _ => PathRun.WholeOwner,
+        };
+}

@@ -1,0 +1,181 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Throws and unwinds. An async method runs at once, and its task keeps the result or the exception.</summary>
+internal static class Exceptions
+{
+    private static readonly Field s_failure = new("<exception>");
+
+    /// <summary>Forks off a path on which the current call throws, if the author or the options expect that.</summary>
+    public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
+    {
+        if (
+            callee?.Has(CalleeTraits.NeverThrows) == true
+            || (path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry)
+            || !(
+                path.Explorer.Options.AllExceptions
+                || path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
+            )
+        )
+        {
+            return;
+        }
+
+        if (prepare is null && callee?.Has(CalleeTraits.CallsBack) != true)
+        {
+            var handler = path
+                .State.Frame.Stack.Select(frame => frame.Instruction.Region.Handler)
+                .FirstOrDefault(label => label is not null);
+            if (handler is not null && handler == path.VisitedHandler)
+                return;
+            path.VisitedHandler = handler;
+        }
+
+        path.Fork(other =>
+        {
+            prepare?.Invoke(other.State);
+            if (
+                callee?.Has(CalleeTraits.CallsBack) == true
+                || (
+                    !other.Explorer.Options.AllExceptions
+                    && other.State.Frame.Stack.SkipWhile(frame => !frame.Instruction.Region.IsInTry).First()
+                        is { Instruction.Op: OpCode.Invoke } guard
+                    && guard != other.State.Frame
+                )
+            )
+                other.Doubt("it is not known whether this call can throw");
+            var exception = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
+            other.State.Heap[exception] = new() { Behavior = new Thrown(IsExplicit: false, []) };
+            other.Note(TrailStep.Exception, other.Site);
+            other.IsAtJoin = true;
+            Unwind(other, exception);
+        });
+    }
+
+    /// <summary>Whether the current instruction makes a later exception differ from an earlier one.</summary>
+    public static bool IsVisibleToHandler(PathRun path) =>
+        path.Instruction switch
+        {
+            { Op: OpCode.Store, Data: Field { Kind: FieldKind.Reference } } => false,
+            { Op: OpCode.Move, Region.Handler: { } handler } move => path.State.Frame.Function.Liveness.At(
+                    handler.Position
+                )
+                .BinarySearch(move.Result) >= 0
+                || handler != path.VisitedHandler,
+            { Op: OpCode.Move } => !path.State.Frame.Stack.Any(frame =>
+                frame.Instruction.Region.Handler == path.VisitedHandler
+            ),
+            { Op: OpCode.Use } => path.State.Copies.Any(copy =>
+                path.State[copy].Obligation is { Origin.Source.Kind: AcquisitionKind.Parameter } obligation
+                && !obligation.Has(CopyFlags.Used)
+            ),
+            var other => other.Data is Acquisition or Accounting
+                || other.Op
+                    is OpCode.Store
+                        or OpCode.SetItem
+                        or OpCode.Append
+                        or OpCode.Insert
+                        or OpCode.RemoveAt
+                        or OpCode.Change
+                        or OpCode.Resume
+                        or OpCode.Catch
+                        or OpCode.Await
+                        or OpCode.Return,
+        };
+
+    public static void Throw(PathRun path, Value value)
+    {
+        var exception = value as Symbol ?? Symbol.Unknown(path.DoubtHere("the type of the exception is not known"));
+        path.Facts.Assume(exception, Interval.NotNull);
+        path.State.Heap[exception] = path.State[exception] with { Behavior = new Thrown(IsExplicit: true, []) };
+        path.Note(path.Instruction.Data is true ? TrailStep.Exception : TrailStep.Leave, path.Site);
+        Unwind(path, exception);
+    }
+
+    public static void Continue(PathRun path, Symbol exception)
+    {
+        if (
+            path.Instruction.Data is Site block
+            && path.State[exception].Behavior is Thrown { IsExplicit: false } thrown
+            && !thrown.Finallies.Contains(block)
+        )
+            path.State.Heap[exception] = path.State[exception] with
+            {
+                Behavior = thrown with { Finallies = thrown.Finallies.Add(block) },
+            };
+        Unwind(path, exception);
+    }
+
+    public static Value Catch(State state)
+    {
+        var exception = state.Exception!;
+        state.Exception = null;
+        return exception;
+    }
+
+    public static void Await(PathRun path, Value value)
+    {
+        var state = path.State;
+        BackgroundUses.Wait(state);
+        if (state[value][s_failure] is Symbol exception)
+        {
+            // A blocking wait may wrap the exception.
+            if (
+                state.Frame is { Caller: not null, Function.IsAsync: false }
+                && Symbol.Unknown(path.DoubtHere("the type of the exception is not known")) is var wrapper
+            )
+            {
+                path.Facts.Assume(wrapper, Interval.NotNull);
+                (state.Heap[wrapper], exception) = (new() { Behavior = state[exception].Behavior }, wrapper);
+            }
+
+            Unwind(path, exception);
+            return;
+        }
+
+        if (value is not Symbol task || task.Source == SymbolSource.Copy || state.Unwrap(task) != task)
+        {
+            path.Advance(value);
+            return;
+        }
+
+        if (state[task] is { Unread: Unread.Default } pending && pending[Field.Result] is null)
+            Escapes.Escape(path, [task], path.DoubtHere("the task is completed by other code"));
+        if (task.OwnerField is { Owned: null })
+            path.AssumeOwnerState(PathRun.IdleWorker);
+        if (state[task].Unread != Unread.Default && path.Instruction.Data is not true)
+        {
+            // A task that fails delivers no copies.
+            MayThrow(path, null, failed => failed.CopiesIn(task).ForEach(copy => failed.Flag(copy, CopyFlags.Exempt)));
+        }
+
+        var result = Fields.Load(path, task, Field.Result);
+        state.Heap[task] = state[task] with { Unread = Unread.Default };
+        path.Advance(result);
+    }
+
+    private static void Unwind(PathRun path, Symbol exception)
+    {
+        var state = path.State;
+        while (state.Frame is { Instruction.Region.Handler: null } frame)
+        {
+            if (frame.Caller is null)
+            {
+                Lifetimes.Finish(path, (Thrown?)state[exception].Behavior);
+                return;
+            }
+
+            Calls.Leave(path, Value.Null);
+            if (frame is { Function.IsAsync: true, Enumerator: null })
+            {
+                path.Advance(state.Create(HeapObject.Empty.With(s_failure, exception)));
+                return;
+            }
+        }
+
+        state.Exception = exception;
+        state.Frame.Position = path.Instruction.Region.Handler!.Position;
+    }
+}

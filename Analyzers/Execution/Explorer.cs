@@ -1,0 +1,92 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Runs a function on all its paths.</summary>
+internal sealed class Explorer
+{
+    private const int StepsPerInstruction = 4;
+
+    private readonly Dictionary<Formula, Symbol> _formulas = [];
+    private readonly Slice _slice;
+    private int _budget;
+
+    private Explorer(ExecutionOptions options) => (Options, _budget, _slice) = (options, options.Steps, new(options));
+
+    public ExecutionOptions Options { get; }
+
+    public Observations Seen { get; } = new();
+
+    public Fingerprint Fingerprint { get; } = new();
+
+    public WorkList Pending { get; } = new();
+
+    public static Observations Explore(Function entry, ExecutionOptions options)
+    {
+        var explorer = new Explorer(options);
+        var joins = new JoinTable(explorer);
+        explorer.Pending.Add(new PathRun(explorer, new State(new Frame(entry, null)), explorer.Seen.Start));
+        while (explorer.Pending.Take() is { } path)
+        {
+            options.Cancellation.ThrowIfCancellationRequested();
+            explorer.Run(path, joins);
+        }
+
+        return explorer.Seen;
+    }
+
+    public Symbol Intern(Formula formula, Func<Symbol> create) =>
+        _formulas.TryGetValue(formula, out var known) ? known : _formulas[formula] = create();
+
+    /// <summary>Runs a path to its end or to the next join.</summary>
+    private void Run(PathRun path, JoinTable joins)
+    {
+        while (!path.IsOver)
+        {
+            if (++Seen.Steps > _budget)
+            {
+                Seen.RanOutOfBudget = true;
+                path.End();
+                return;
+            }
+
+            if (!path.State.NewLists.IsEmpty)
+            {
+                Sampling.ChooseNewList(path);
+                continue;
+            }
+
+            if (path.IsAtJoin)
+            {
+                joins.Arrive(path);
+                return;
+            }
+
+            var frame = path.State.Frame;
+            if (!Seen.Coverage.TryGetValue(frame.Function, out var covered))
+            {
+                Seen.Coverage[frame.Function] = covered = new bool[frame.Function.Code.Length];
+                _budget += covered.Length * StepsPerInstruction;
+            }
+
+            covered[frame.Position] = true;
+            if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && !_slice.HasWorkLeft(path.State))
+            {
+                Seen.WasShortened = true;
+                Lifetimes.Finish(path, null);
+                return;
+            }
+            Interpreter.Step(path);
+            var next = path.State.Frame;
+            path.IsAtJoin =
+                !path.IsOver
+                && (
+                    next.Function.Liveness.IsLoopHead(next.Position)
+                    || (next.Function.Liveness.IsJoin(next.Position) || (next.Depth < frame.Depth && path.HasForked))
+                        && next.Instruction.Op != OpCode.Jump
+                        && Pending.HasEarlier(path)
+                );
+        }
+    }
+}

@@ -1,0 +1,161 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Runs one instruction.</summary>
+internal static class Interpreter
+{
+    public static void Step(PathRun path)
+    {
+        var (instruction, state) = (path.Instruction, path.State);
+        if (path.VisitedHandler is not null && Exceptions.IsVisibleToHandler(path))
+            path.VisitedHandler = null;
+        switch (instruction.Op)
+        {
+            case OpCode.Jump:
+                state.Frame.Position = instruction.Target!.Position;
+                break;
+            case OpCode.Branch:
+                var holds = !path.IsZero(path.Argument(0));
+                if (instruction.Data is Site written)
+                    path.Note(holds ? TrailStep.True : TrailStep.False, written);
+                state.Frame.Position = holds ? state.Frame.Position + 1 : instruction.Target!.Position;
+                break;
+            case OpCode.Call:
+                Calls.Call(path, instruction.Get<Callee>(), path.Arguments());
+                break;
+            case OpCode.Invoke:
+                Calls.Invoke(path, path.Argument(0), path.Arguments(1));
+                break;
+            case OpCode.Return:
+                Calls.Return(path, path.Argument(0));
+                break;
+            case OpCode.Resume:
+                Enumerators.Resume(path, path.Argument(0));
+                break;
+            case OpCode.Yield:
+                Enumerators.Yield(path, path.Argument(0));
+                break;
+            case OpCode.Close:
+                Enumerators.Close(path, path.Argument(0));
+                break;
+            case OpCode.Await:
+                Exceptions.Await(path, path.Argument(0));
+                break;
+            case OpCode.Throw:
+                Exceptions.Throw(path, path.Argument(0));
+                break;
+            case OpCode.Unwind:
+                Exceptions.Continue(path, (Symbol)path.Argument(0));
+                break;
+            case OpCode.Fail:
+                Exceptions.MayThrow(path, null);
+                path.Drop();
+                break;
+            case OpCode.Stop:
+                path.End();
+                break;
+            case var _ when instruction.Result < 0:
+                Perform(path, instruction);
+                path.Advance();
+                break;
+            default:
+                path.Advance(Evaluate(path, instruction));
+                break;
+        }
+    }
+
+    private static Value Evaluate(PathRun path, Instruction instruction)
+    {
+        var (state, type) = (path.State, instruction.Type);
+        var first = instruction.Args.Length > 0 ? path.Argument(0) : Value.Null;
+        var second = instruction.Args.Length > 1 ? path.Argument(1) : Value.Null;
+        return instruction.Op switch
+        {
+            OpCode.Const => Value.Of(instruction.Get<double>()),
+            OpCode.Move => Acquiring.Name(path, first, instruction.Data as string),
+            OpCode.Input => Fields.Input(state, instruction.Data as InputRole? ?? InputRole.Plain, instruction),
+            OpCode.IsLazy => Value.Of(state[first].Behavior is Iterator or CopySource { Layout.IsLazy: true }),
+            OpCode.IsExplicit => Value.Of(state[first].Behavior is Thrown { IsExplicit: true }),
+            OpCode.DefaultResult => Fields.Default(state, path.SourceFrame.Instruction.Type),
+            OpCode.DefaultItem => Fields.Default(state, (first as Symbol)?.Type?.Element),
+            OpCode.Unknown => Symbol.Unknown(path.DoubtHere(instruction.Get<string>()), type),
+            OpCode.Add => Arithmetic.Add(path, first, second),
+            OpCode.Subtract => Arithmetic.Bounded(path, first.Minus(second)),
+            OpCode.Multiply => Arithmetic.Multiply(path, first, second),
+            OpCode.Apply => Arithmetic.Apply(path, instruction.Get<string>(), path.Arguments(), type),
+            OpCode.Equal or OpCode.Less => Value.Of(path.Compare(first, second)),
+            OpCode.IsType => Value.Of(path.IsType(first, instruction.Get<IrType>())),
+            OpCode.New => state.Create(HeapObject.Empty, type),
+            OpCode.Clone => Fields.Clone(path, first, isWith: instruction.Data is true),
+            OpCode.Statics => instruction.Data is true ? Fields.Reset(state, state.Statics) : state.Statics,
+            OpCode.Load => Fields.Load(path, first, instruction.Get<Field>()),
+            OpCode.NewList => state.Create(HeapObject.Empty.WithItems([.. path.Arguments()]), type),
+            OpCode.NewArray => state.Create(
+                HeapObject.Empty.With(Field.Count, Sampling.ArrayLength(first, type, path.Explorer.Options.IsHistory)),
+                type
+            ),
+            OpCode.Length => Lists.Length(path, first),
+            OpCode.Size => Value.Of(Sampling.Items(path, first).Length),
+            OpCode.Item => Lists.Item(path, first, second),
+            OpCode.RemoveAt => Lists.RemoveAt(path, first, second),
+            OpCode.Find or OpCode.FindKey => Value.Of(
+                Lists.Find(path, first, second, byKey: instruction.Op == OpCode.FindKey)
+            ),
+            OpCode.Closure => Calls.Closure(path, instruction.Get<Callee>()),
+            OpCode.Enumerate => Enumerators.Start(path, first),
+            OpCode.Catch => Exceptions.Catch(state),
+            OpCode.Acquire => Acquiring.Acquire(path, instruction.Get<Acquisition>()),
+            OpCode.Measure => Amounts.Measure(path, first, instruction.Get<Portion>()),
+            OpCode.Share => Fields.Share(path, first),
+            _ => throw new InvalidOperationException($"{instruction.Op} has no result"),
+        };
+    }
+
+    private static void Perform(PathRun path, Instruction instruction)
+    {
+        var first = instruction.Args.Length > 0 ? path.Argument(0) : Value.Null;
+        switch (instruction.Op)
+        {
+            case OpCode.Store:
+                Fields.Store(path, first, instruction.Get<Field>(), path.Argument(1));
+                break;
+            case OpCode.SetItem:
+                Lists.SetItem(path, first, path.Argument(1), path.Argument(2));
+                break;
+            case OpCode.Append:
+                Lists.Append(path, first, path.Argument(1));
+                break;
+            case OpCode.Insert:
+                Lists.Insert(path, first, path.Argument(1), path.Argument(2));
+                break;
+            case OpCode.Report or OpCode.Release or OpCode.Transfer or OpCode.Dispose:
+                Ledger.Account(path, first, instruction.Get<Accounting>());
+                break;
+            case OpCode.Change:
+                Amounts.Change(path.State, first);
+                break;
+            case OpCode.Use:
+                Ledger.Use(path, first);
+                break;
+            case OpCode.Suspend:
+                Boundaries.Suspend(path);
+                break;
+            case OpCode.Abandon:
+                Escapes.Escape(path, path.Arguments(), path.DoubtHere(instruction.Get<string>()));
+                break;
+            case OpCode.Doubt:
+                path.Doubt(instruction.Get<string>());
+                break;
+            case OpCode.Check:
+                Boundaries.Check(path, instruction.Get<Boundary>(), path.Arguments());
+                break;
+            case OpCode.Leave:
+                path.Note(TrailStep.Leave, path.Site);
+                break;
+            default:
+                throw new InvalidOperationException($"{instruction.Op} needs a result");
+        }
+    }
+}

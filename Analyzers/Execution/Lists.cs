@@ -1,0 +1,298 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>The one shape of all collections: a list. A dictionary is a list of pairs.</summary>
+internal static class Lists
+{
+    public static Value Length(PathRun path, Value value)
+    {
+        if (Fields.Dereference(path, value) is not { } list)
+            return value.Offset == Constants.EmptyText
+                ? Value.Zero
+                : Symbol.Unknown(path.DoubtHere("the length of a string is not tracked"));
+        var content = path.State[list];
+        if (content[Field.Count] is { } known)
+            return known;
+        var doubt = list.Doubt
+            ?? content.Doubt
+            ?? (
+                content.Unread == Unread.Default || list.Formula?.Function is "format"
+                    ? path.DoubtHere("this length is not tracked")
+                    : null
+            );
+        if (content.Unread == Unread.Default)
+            path.State.Heap[list] = content with { Unread = Unread.Input, Doubt = doubt };
+        var count = new Symbol(SymbolSource.Input)
+        {
+            Parent = list,
+            Field = Field.Count,
+            Range = Interval.AtLeast(0),
+            Doubt = doubt,
+            HasHiddenRange = list.HasHiddenRange,
+        };
+        path.State.Set(list, Field.Count, count);
+        return count;
+    }
+
+    public static Value Item(PathRun path, Value value, Value index)
+    {
+        if (value is not Symbol list || IsPlain(path, list, index))
+        {
+            if (
+                index.IsConstant
+                && value is Symbol
+                && Length(path, value) is var length
+                && path.Facts.RangeOf(length).Max > index.Offset
+            )
+                path.Facts.Assume(length, Interval.AtLeast(index.Offset + 1));
+            var content = path.State[value];
+            if (content.Doubt is { } doubt)
+                return Symbol.Unknown(doubt, path.Instruction.Type);
+            var type = path.Instruction.Type;
+            return content.Unread == Unread.Default
+                    ? Symbol.Unknown(path.DoubtHere("the element at this index is not tracked"), type)
+                : path.Facts.Simplify(index) is { IsConstant: true } position
+                    ? Fields.Load(path, value, new Field($"[{position.Offset}]", type))
+                : Arithmetic.Compute(
+                    path,
+                    "[]",
+                    [Fields.Load(path, value, new Field("[]")), index],
+                    type,
+                    type?.Range ?? Interval.All
+                );
+        }
+
+        var items = Sampling.Items(path, list);
+        return Position(path, list, index, items.Length) is { } at ? items[at] : Value.Null;
+    }
+
+    public static void SetItem(PathRun path, Value target, Value index, Value value)
+    {
+        var state = path.State;
+        if (Fields.Dereference(path, target) is not { } list)
+            return;
+        if (
+            IsPlain(path, list, index)
+            && (list.Source != SymbolSource.Created || state.CopiesBehind([value]).Count == 0)
+        )
+        {
+            var doubt = path.DoubtHere("the element at this index is not tracked");
+            Escapes.Escape(path, [value], doubt);
+            state.Heap[list] = (state[list].WithoutItems(doubt) with { Fields = [] })
+                .With(Field.Count, Length(path, list))
+                .With(HeapObject.Target, state[list][HeapObject.Target]);
+            state.HasChangedOwner |= list.OwnerField is not null;
+            return;
+        }
+
+        var items = Sampling.Items(path, list);
+        if (Position(path, list, index, items.Length) is { } at && !items[at].Equals(value))
+            Update(path, list, items.SetItem(at, value), items[at], value);
+    }
+
+    public static void Append(PathRun path, Value target, Value value)
+    {
+        var state = path.State;
+        if (
+            target is Symbol list
+            && state[list].Items is null
+            && state.CopiesBehind([value]).Count == 0
+            && state[value].Behavior is null
+        )
+        {
+            // Nothing needs the elements yet.
+            var length = Length(path, list).Plus(1);
+            state.Heap[list] = state[list]
+                .WithoutItems(path.DoubtHere("the elements of this collection are not tracked"))
+                .With(Field.Count, length);
+            state.HasChangedOwner |= list.OwnerField is not null;
+        }
+        else
+        {
+            Insert(path, target, Value.Of(Sampling.Items(path, target).Length), value);
+        }
+    }
+
+    public static void Insert(PathRun path, Value target, Value index, Value value)
+    {
+        var items = Sampling.Items(path, target);
+        if (
+            items.Length >= 2 * path.Explorer.Options.CopiesPerOrigin + 2
+            && (path.State.CopiesBehind([target]).Count > 0 || path.State[value].Behavior is not null)
+        )
+            path.Cut();
+        else if (target is Symbol list && Position(path, list, index, items.Length + 1) is { } at)
+            Update(path, list, items.Insert(at, value), null, value);
+    }
+
+    public static Value RemoveAt(PathRun path, Value target, Value index)
+    {
+        var items = Sampling.Items(path, target);
+        if (target is not Symbol list || Position(path, list, index, items.Length) is not { } at)
+            return Value.Null;
+        Update(path, list, items.RemoveAt(at), items[at], null);
+        return items[at];
+    }
+
+    public static int Find(PathRun path, Value list, Value wanted, bool byKey)
+    {
+        var keys = Sampling
+            .Items(path, list)
+            .Select(item => byKey ? Fields.Load(path, item, Field.Key) : item)
+            .ToList();
+        var found = keys.IndexOf(wanted) is >= 0 and var same
+            ? same
+            : keys.FindIndex(key => !AreDistinct(key) && path.AreEqual(key, wanted));
+        if (byKey && found >= 0 && !keys.Contains(wanted))
+        {
+            // The keys of a dictionary differ, and the owner may know that a key of its own is new.
+            if (keys.Skip(found + 1).Any(other => path.AreEqual(other, wanted)))
+                path.Drop();
+            foreach (var other in keys.Skip(found + 1))
+                path.Facts.Assume(other.Minus(wanted), Interval.Except(0));
+            if (
+                wanted.Terms.Any(term => term.Symbol is { Field.Kind: FieldKind.Mutable, Parent.Role: InputRole.This })
+                && path.State.HasChangedOwner
+            )
+                path.Doubt("the key may always be a new one");
+        }
+        if (
+            keys.Count > 0
+            && !keys.Contains(wanted)
+            && (
+                byKey
+                    && path.State.CopiesIn(list).Count > 0
+                    && (
+                        wanted is Symbol { Role: InputRole.Result }
+                        || (
+                            wanted is Symbol { Source: SymbolSource.Created }
+                            && path.State[wanted].Fields.Any(part => part.Value is Symbol { Parent: not null })
+                        )
+                    )
+                || (
+                    found >= 0
+                        ? (
+                            path.Instruction.Data is "distinct"
+                            && list is Symbol { Source: SymbolSource.Created }
+                            && !path.Explorer.Options.IsHistory
+                        )
+                            || path.Instruction.Data is "query"
+                                && wanted is Symbol { Copy: not null }
+                                && keys[found] is Symbol { Copy: not null }
+                        : wanted.Offset > Constants.Largest
+                            && path.Instruction.Data is not "distinct"
+                            && keys.Exists(key => key.IsConstant)
+                )
+            )
+        )
+            path.Doubt("it is not known which keys are equal");
+        if (
+            byKey
+            && !keys.Contains(wanted)
+            && wanted
+                .Terms.SelectMany(term => term.Symbol.Inputs)
+                .Any(input =>
+                    input.Copy is { } copy
+                    && path.State.CopiesIn(list).Contains(copy)
+                    && (found < 0 || !path.State.CopiesIn(Sampling.Items(path, list)[found]).Contains(copy))
+                )
+        )
+        {
+            // A key that is read from an element is presumed to be that element's key.
+            path.Drop();
+        }
+
+        return found;
+
+        // Code that stores under a key without asking presumes that the keys from one source differ.
+        bool AreDistinct(Value key) =>
+            path.Instruction.Data is "distinct"
+            && !path.Facts.Is(key.Minus(wanted), 0)
+            && wanted.Terms.All(term => term.Symbol is { Source: SymbolSource.Input, Copy: null })
+            && list is Symbol { Source: SymbolSource.Created }
+            && !path.Explorer.Options.IsHistory;
+    }
+
+    /// <summary>Whether an access has nothing to do with copies, and is not worth a fork.</summary>
+    private static bool IsPlain(PathRun path, Symbol list, Value index)
+    {
+        var content = path.State[list];
+        var position = path.Facts.Simplify(index);
+        if (content.Items is { } items)
+            return !(position.IsConstant && position.Offset < items.Length)
+                && !HoldsCopies()
+                && path.State.CopiesBehind(items).Count == 0;
+        return !HoldsCopies()
+            && !(
+                content.Unread == Unread.Default
+                && position.IsConstant
+                && path.Facts.RangeOf(Length(path, list)).Min <= Sampling.MaxLength
+            );
+
+        bool HoldsCopies() =>
+            content.Obligation is not { Origin.Source.Portion: Portion.None }
+            && list.Type?.Element?.Has(TypeTraits.HoldsCopies) == true;
+    }
+
+    /// <summary>Chooses the index among the valid ones. The path is cut if it is none of them.</summary>
+    private static int? Position(PathRun path, Symbol list, Value index, int count)
+    {
+        for (var at = 0; at < count; at++)
+        {
+            if (!path.IsZero(index.Plus(-at)))
+                continue;
+
+            // Which slots are in use is the owner's knowledge.
+            if (
+                index
+                    .Terms.SelectMany(term => term.Symbol.Inputs)
+                    .Any(input =>
+                        input.OwnerField is { } field
+                        && (field != list.OwnerField || field.Owned?.Layout is ListLayout { Element.MayBeNull: true })
+                    )
+            )
+                path.AssumeOwnerState();
+            if (
+                !index.IsConstant
+                && (
+                    path.Explorer.Options.IsHistory
+                    || (
+                        path.Instruction.Op == OpCode.SetItem
+                        && list.Source == SymbolSource.Created
+                        && index.Terms.Any(term => term.Symbol.Field != Field.Count)
+                    )
+                )
+            )
+                path.Doubt("the index comes from other code");
+            return at;
+        }
+
+        path.Seen.HasIndexAboveBound |= index.IsConstant;
+        path.Cut();
+        return null;
+    }
+
+    private static void Update(PathRun path, Symbol list, ImmutableArray<Value> items, Value? removed, Value? added)
+    {
+        var state = path.State;
+        if (
+            list.Copy is { } copy
+            && list.CarriesBytes()
+            && list.Type?.Element?.Has(TypeTraits.HoldsCopies) == true
+            && state.IsOpen(copy)
+        )
+            path.Abandon([copy], path.DoubtHere("its entries are changed"));
+        Fields.Replace(path, list, removed, added);
+        state.HasChangedOwner |= list.OwnerField is { Owned: null };
+        var length = items.IsEmpty
+            ? Value.Zero
+            : Length(path, list).Plus(items.Length - (state[list].Items?.Length ?? 0));
+        if (list.Source != SymbolSource.Copy || !items.IsEmpty)
+            state.Heap[list] = state[list].With(Field.Count, length) with { Items = items };
+        else
+            state.Heap[list] = state[list] with { Items = items };
+    }
+}

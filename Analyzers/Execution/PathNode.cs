@@ -1,0 +1,31 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>A stretch of a path between two forks or joins. Together the nodes form the graph of explored paths.</summary>
+internal sealed class PathNode
+{
+    public List<PathNode> Next { get; } = [];
+
+    public List<PathNode> Previous { get; } = [];
+
+    /// <summary>Set if the fork at its end is inexact: some successor is possible, but it is not known which.</summary>
+    public Doubt? Doubt { get; set; }
+
+    /// <summary>The field of the analyzed object that the fork assumes something about.</summary>
+    public Field? Assumption { get; set; }
+
+    /// <summary>The fork decides whether a loop continues.</summary>
+    public bool IsLoopTest { get; set; }
+
+    /// <summary>The path ends here, or is not explored further. Any other node without successors is impossible.</summary>
+    public bool IsEnd { get; set; }
+
+    public PathNode LinkTo(PathNode next)
+    {
+        Next.Add(next);
+        next.Previous.Add(this);
+        return next;
+    }
+}

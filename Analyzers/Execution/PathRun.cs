@@ -1,0 +1,181 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>
+/// One path while it runs. After a fork, the other path repeats the current instruction with one more fact. An instruction
+/// must therefore make all its tests before it changes anything.
+/// </summary>
+internal sealed class PathRun(Explorer explorer, State state, PathNode node)
+{
+    /// <summary>Stands for an assumption that relates two parts of the analyzed object.</summary>
+    public static readonly Field WholeOwner = new("<owner>");
+
+    /// <summary>Stands for the assumption that no background work empties the analyzed object.</summary>
+    public static readonly Field IdleWorker = new("<worker>");
+
+    public Explorer Explorer { get; } = explorer;
+
+    public State State { get; } = state;
+
+    public PathNode Node { get; private set; } = node;
+
+    public Trail? Trail { get; private set; }
+
+    public bool IsOver { get; private set; }
+
+    /// <summary>It has passed no inexact fork, and has forgotten nothing.</summary>
+    public bool IsExact { get; set; } = true;
+
+    /// <summary>The handler that an earlier call has thrown to. Null once anything changes that the handler could see.</summary>
+    public Label? VisitedHandler { get; set; }
+
+    /// <summary>It has forked since the last join.</summary>
+    public bool HasForked { get; private set; }
+
+    /// <summary>It must be compared with other paths before it continues.</summary>
+    public bool IsAtJoin { get; set; }
+
+    public Observations Seen => Explorer.Seen;
+
+    public PathFacts Facts => State.Facts;
+
+    public Instruction Instruction => State.Frame.Instruction;
+
+    /// <summary>The innermost frame that has a place in the source.</summary>
+    public Frame SourceFrame
+    {
+        get
+        {
+            var frame = State.Frame;
+            while (frame is { Instruction.Site: null, Caller: { } caller })
+                frame = caller;
+            return frame;
+        }
+    }
+
+    public Site Site => SourceFrame.Instruction.Site!;
+
+    public Value Argument(int index) =>
+        State.Frame.Registers.TryGetValue(Instruction.Args[index], out var value) ? value : Value.Null;
+
+    public Value[] Arguments(int first = 0) =>
+        [.. Enumerable.Range(first, Instruction.Args.Length - first).Select(Argument)];
+
+    /// <summary>Finishes the current instruction.</summary>
+    public void Advance(Value? result = null)
+    {
+        if (result is not null && Instruction.Result >= 0)
+            State.Frame.Registers[Instruction.Result] = result;
+        State.Frame.Position++;
+    }
+
+    public void Note(TrailStep step, Site site) => Trail = new(Trail, step, site);
+
+    public Doubt? LoanOf(Symbol copy) =>
+        State[copy].Obligation is { } obligation && Seen.Loans.TryGetValue(obligation.Origin.Source, out var loan)
+            ? loan
+            : null;
+
+    public Doubt DoubtHere(string reason) => new(Site, reason);
+
+    /// <summary>Splits off a path, lets <paramref name="prepare"/> make it different, and schedules it.</summary>
+    public void Fork(Action<PathRun> prepare, Doubt? doubt = null, Field? assumption = null)
+    {
+        if (IsOver)
+            return;
+        Seen.Steps += (Facts.All.Count + State.Heap.Count) / 8;
+        (Node.Doubt, Node.Assumption, HasForked) = (doubt, assumption, true);
+        Node.IsLoopTest =
+            State.Frame.Function.Kind == FunctionKind.Synthetic
+            || State.Frame.Stack.Any(frame => frame.Instruction.Region.IsLoopCondition);
+        var other = new PathRun(Explorer, State.Clone(), Node.LinkTo(new()))
+        {
+            VisitedHandler = VisitedHandler,
+            Trail = Trail,
+            HasForked = true,
+            IsExact = IsExact &= doubt is null,
+        };
+        Node = Node.LinkTo(new());
+        prepare(other);
+        if (!other.IsOver)
+            Explorer.Pending.Add(other);
+    }
+
+    /// <summary>Makes the rest of the path inexact.</summary>
+    public void Doubt(string reason)
+    {
+        if (IsOver)
+            return;
+        (Node.Doubt, IsExact) = (DoubtHere(reason), false);
+        AddDeadEnd();
+    }
+
+    /// <summary>Makes the rest of the path depend on the history of the analyzed object.</summary>
+    public void AssumeOwnerState(Field? assumption = null)
+    {
+        if (IsOver)
+            return;
+        Node.Assumption = assumption ?? WholeOwner;
+        AddDeadEnd();
+    }
+
+    private void AddDeadEnd()
+    {
+        Node.LinkTo(new() { IsEnd = true });
+        Node = Node.LinkTo(new());
+    }
+
+    public PathNode StartNode()
+    {
+        HasForked = IsAtJoin = false;
+        return Node = Node.LinkTo(new());
+    }
+
+    public void MergeInto(PathNode other)
+    {
+        Node.LinkTo(other);
+        IsOver = true;
+    }
+
+    public void End()
+    {
+        Node.IsEnd |= !IsOver;
+        Seen.HasEnded |= !IsOver;
+        IsOver = true;
+    }
+
+    /// <summary>Drops a path that a working program does not take.</summary>
+    public void Drop() => IsOver = true;
+
+    /// <summary>Drops a path that has left the bounds of the analysis.</summary>
+    public void Cut()
+    {
+        Seen.WasCut = true;
+        Node.IsEnd |= !IsOver;
+        IsOver = true;
+    }
+
+    public Violation Violation(ViolationKind kind, Obligation copy, Site site) => new(kind, copy, site, Node, Trail);
+
+    public void Record(Violation violation)
+    {
+        if (!IsOver)
+            Seen.Violations.Add(violation);
+    }
+
+    /// <summary>Gives up on copies. They become undecided.</summary>
+    public void Abandon(IEnumerable<Symbol> copies, Doubt doubt)
+    {
+        foreach (var copy in copies)
+        {
+            if (State.ObligationOf(copy) is { } obligation && !IsOver && State.Needless(copy) != Progress.All)
+                Seen.Abandoned.Add((obligation.Origin, doubt.Site is null ? doubt with { Site = Site } : doubt));
+            State.Flag(
+                copy,
+                State.ObligationOf(copy) is null ? CopyFlags.Exempt : CopyFlags.Exempt | CopyFlags.Abandoned
+            );
+        }
+    }
+}

@@ -1,0 +1,49 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>A broken obligation on one path. The path may be inexact.</summary>
+internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site, PathNode Node, Trail? Trail)
+{
+    public Portion Portion { get; init; } = Portion.All;
+
+    /// <summary>Completes the message.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Some bytes of the copy were reported.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>The exception that left the member.</summary>
+    public Thrown? Exception { get; init; }
+
+    /// <summary>This call has shown that the copy was not released before, so the owner's history does not matter.</summary>
+    public bool IsSelfContained { get; init; }
+
+    /// <summary>A flag of the owner may prevent the fault.</summary>
+    public bool NeedsHistory { get; init; }
+
+    /// <summary>The second event has not happened yet. The owner still holds the copy, and will repeat the first one.</summary>
+    public bool StaysInOwner { get; init; }
+}
+
+internal enum ViolationKind
+{
+    Unreported,
+    Unreleased,
+    ReportedTwice,
+    WrongAmount,
+    ReleasedTwice,
+    ReleasedUnreported,
+    UsedAfterRelease,
+    HeldAcrossSuspension,
+
+    /// <summary>Returned without <c>[TracksMemory]</c>.</summary>
+    Exposed,
+
+    /// <summary>Reported or kept although the result says that it was declined.</summary>
+    NotDeclined,
+
+    /// <summary>Still open after its owner's disposal.</summary>
+    NotDisposed,
+}

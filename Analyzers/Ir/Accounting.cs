@@ -1,0 +1,26 @@
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>The details of a report, release or transfer.</summary>
+/// <param name="Portion">The portion that the attribute names.</param>
+/// <param name="Form">How the copy is passed.</param>
+/// <param name="Type">The static type of the argument.</param>
+/// <param name="Argument">Where the argument is written.</param>
+internal sealed record Accounting(Portion Portion, ArgumentForm Form, IrType? Type, Site? Argument)
+{
+    /// <summary>Whether a copy of a type that is reported by this number must also be released by a number.</summary>
+    public Func<IrType, bool>? NeedsNumberBack { get; init; }
+
+    /// <summary>The call disposes its receiver. That does nothing to the elements of a collection.</summary>
+    public bool IsDisposal { get; init; }
+
+    public override string ToString() => $"{Portion} {Form}";
+}
+
+internal enum ArgumentForm
+{
+    /// <summary>The compiler wrote the call, as for <c>using</c>.</summary>
+    Implicit,
+    Argument,
+    Number,
+    Result,
+}

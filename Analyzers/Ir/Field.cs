@@ -1,0 +1,48 @@
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>A field or property. Fields with the same name are the same field, so models can name them.</summary>
+internal sealed class Field(string name, IrType? type = null)
+{
+    /// <summary>The content of a captured or <c>ref</c> variable, and the value of a pair.</summary>
+    public static readonly Field Value = new("Value");
+    public static readonly Field Key = new("Key");
+    public static readonly Field Result = new("Result");
+    public static readonly Field Current = new("Current");
+
+    /// <summary>The length of a list.</summary>
+    public static readonly Field Count = new("<count>");
+
+    public string Name { get; } = name;
+
+    public ulong Id { get; } = Constants.Hash(name);
+
+    public IrType? Type { get; } = type;
+
+    public FieldKind Kind { get; init; }
+
+    /// <summary>Its possible values, if these are fewer than those of its type.</summary>
+    public Interval Range { get; init; } = Interval.All;
+
+    /// <summary>What the field holds if it has <c>[OwnsMemory]</c>.</summary>
+    public Acquisition? Owned { get; init; }
+
+    public override string ToString() => Name;
+}
+
+internal enum FieldKind
+{
+    Mutable,
+    ReadOnly,
+
+    /// <summary>Its type decides the value, so it is not a free input.</summary>
+    Preset,
+
+    /// <summary>A property with a getter that is not followed.</summary>
+    Computed,
+
+    /// <summary>It can change between two reads.</summary>
+    Volatile,
+
+    /// <summary>The content of a <c>ref</c> or <c>out</c> argument.</summary>
+    Reference,
+}

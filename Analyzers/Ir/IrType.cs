@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>What execution needs to know about a type.</summary>
+internal abstract class IrType
+{
+    public abstract Interval Range { get; }
+
+    /// <summary>The element type of a collection.</summary>
+    public abstract IrType? Element { get; }
+
+    public abstract bool Has(TypeTraits traits);
+
+    public abstract bool IsSubtypeOf(IrType other);
+
+    /// <summary>Whether one object could have both types.</summary>
+    public abstract bool Overlaps(IrType other);
+}
+
+[Flags]
+internal enum TypeTraits
+{
+    None = 0,
+
+    /// <summary>A number, <c>bool</c>, enum or string.</summary>
+    Scalar = 1,
+    Nullable = 2,
+
+    /// <summary>A copy, an entry that has a size, or a container of these.</summary>
+    HoldsCopies = 4,
+
+    /// <summary>Values are equal if their fields are.</summary>
+    ValueEquality = 8,
+
+    /// <summary>A <c>KeyValuePair</c>.</summary>
+    Pair = 16,
+
+    /// <summary>Type tests may cover all its subtypes.</summary>
+    Abstract = 32,
+
+    /// <summary>A type of the .NET libraries.</summary>
+    Library = 64,
+
+    /// <summary>A type parameter, or a type that contains one.</summary>
+    Generic = 128,
+
+    /// <summary>It may compute its elements as it is enumerated.</summary>
+    Lazy = 256,
+
+    /// <summary>It has an owned field.</summary>
+    Owner = 512,
+
+    /// <summary>A span or memory, which shows the bytes of another object.</summary>
+    View = 1024,
+    Boolean = 2048,
+
+    /// <summary>A reference type that is declared as never null.</summary>
+    NotNull = 4096,
+
+    /// <summary>A private type whose methods other code can call through an interface or base class.</summary>
+    Callback = 8192,
+    NullableEnum = 16384,
+    Task = 32768,
+    Set = 65536,
+
+    /// <summary>A collection that can grow and shrink.</summary>
+    Resizable = 131072,
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>Where the copies are inside a value.</summary>
+internal abstract record Layout(IrType? Type)
+{
+    public bool MayBeNull { get; init; }
+}
+
+/// <summary>The value is a copy.</summary>
+/// <param name="Type">Its type.</param>
+/// <param name="NeedsRelease">It must be released once it is reported.</param>
+/// <param name="Disposal">What an unannotated <c>Dispose</c> does to it.</param>
+/// <param name="IsWrapper">No report accepts it, so the real copy may be inside, or absent.</param>
+internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Disposal, bool IsWrapper) : Layout(Type);
+
+/// <summary>A collection. A lazy one makes new copies each time it is enumerated.</summary>
+internal sealed record ListLayout(IrType Type, Layout Element, bool IsLazy) : Layout(Type);
+
+/// <summary>A tuple, record, task or other object with copies in its fields.</summary>
+internal sealed record ObjectLayout(IrType? Type, ImmutableArray<(Field Field, Layout Layout)> Parts) : Layout(Type);
+
+internal enum Disposal
+{
+    None,
+    Releases,
+
+    /// <summary>The copy is an owner, and its disposal meets all obligations.</summary>
+    Completes,
+}

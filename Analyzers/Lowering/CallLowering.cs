@@ -1,0 +1,223 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Lowers a call to a model, to the effects of a contract, or to a plain call.</summary>
+internal sealed class CallLowering(BodyBuilder code)
+{
+    public int Invocation(IInvocationOperation call) =>
+        CompiledOut.Is(call)
+            ? code.Null()
+            : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false);
+
+    public int Creation(IMethodSymbol constructor, ImmutableArray<IArgumentOperation> arguments) =>
+        constructor is { IsImplicitlyDeclared: true, ContainingType.IsValueType: true }
+            ? code.Default(constructor.ContainingType)
+            : WithArguments(constructor, null, arguments, isCreation: true);
+
+    /// <summary>The receiver and the arguments in the order of the parameters.</summary>
+    public int[] Operands(
+        IOperation? instance,
+        ImmutableArray<IArgumentOperation> arguments,
+        IMethodSymbol? method,
+        List<Action>? copyBack = null
+    )
+    {
+        var contract = code.Context.Contracts.For(method);
+        var isRead =
+            method is null
+            || !(
+                method.IsDisposal()
+                || method.IsNested()
+                || (method.IsLibrary() && method.ContainingType.Name is "Object" or "GC" or "Nullable")
+            );
+        var operands = new int[arguments.Length + (instance is null ? 0 : 1)];
+        if (instance is not null)
+            operands[0] =
+                isRead && contract is { ReleasesReceiver: false, ReportsReceiver: null }
+                    ? code.Expressions.Used(instance)
+                    : code.Value(instance);
+        foreach (var argument in arguments.Where(argument => argument.Parameter is not null))
+        {
+            var parameter = argument.Parameter!;
+            ref var operand = ref operands[operands.Length - arguments.Length + parameter.Ordinal];
+            if (
+                parameter.RefKind is RefKind.Ref or RefKind.Out
+                || (parameter.RefKind != RefKind.None && method?.ContainingType.Name is "Volatile" or "Interlocked")
+            )
+            {
+                var place = code.Places.Of(argument.Value);
+                var cell = operand = Cell(
+                    parameter.Type,
+                    parameter.RefKind == RefKind.Out ? code.Default(parameter.Type) : place.Read()
+                );
+                copyBack?.Add(() => place.Write(code.Load(cell, Field.Value)));
+                continue;
+            }
+
+            operand = code.Expressions.Copied(argument.Value);
+            if (
+                isRead
+                && contract.Parameter(parameter.Ordinal) is { Releases: false, Reports: null, Owns: null }
+                && !(
+                    method is not null
+                    && (
+                        method.IsPrivateCode() && code.Context.Callees.Of(method).Has(CalleeTraits.Small)
+                        || LibraryCalls.Find(
+                            code,
+                            new(method, []) { IsCreation = method.MethodKind == MethodKind.Constructor }
+                        )
+                            is not null
+                    )
+                )
+            )
+                code.Expressions.Use(
+                    argument.Value,
+                    operand,
+                    // Generic code cannot look into its elements.
+                    isWhole: method?.IsPrivateCode() == false
+                        && parameter.OriginalDefinition.Type
+                            is not (ITypeParameterSymbol or IArrayTypeSymbol { ElementType: ITypeParameterSymbol })
+                );
+        }
+
+        return operands;
+    }
+
+    /// <summary>The cell that stands for a <c>ref</c> or <c>out</c> argument during the call.</summary>
+    public int Cell(ITypeSymbol? type, int value) =>
+        code.Box(new(Field.Value.Name, code.TypeOf(type)) { Kind = FieldKind.Reference }, value);
+
+    /// <summary>A lazy sequence of copies as a list, because its new owner will enumerate it once.</summary>
+    public int Enumerated(int value, ITypeSymbol? type) => ContractLowering.Enumerated(code, code.Context, value, type);
+
+    public int Call(CallSite call)
+    {
+        var (method, context) = (call.Method, code.Context);
+        var contract = context.Contracts.For(method);
+        if (contract.ChangesReceiver && call.Operands is [var changed, ..])
+            code.Do(OpCode.Change, [changed]);
+        if (
+            (contract.ChangesReceiver || !context.Contracts.IsAnnotated(method.OriginalDefinition))
+            && LibraryCalls.Lower(code, call) is { } modeled
+        )
+            return modeled;
+        if (ExtensionBlocks.Receiver(method) is { RefKind: RefKind.Ref })
+            code.Unsupported("a 'ref' receiver", call.Operands);
+        if (
+            method is { Name: "IsEmpty", ReturnType.SpecialType: SpecialType.System_Boolean }
+            && call.Operands is [var asked]
+            && context.Shapes.Of(method.IsStatic ? method.Parameters[0].Type : method.ContainingType).HasCopies
+        )
+            return code.Not(code.Emit(OpCode.Length, [asked]));
+        if (method.IsDisposal() && call.Operands is [var disposed])
+        {
+            code.Do(OpCode.Close, [disposed]);
+            if (contract is { ReleasesReceiver: false, ReportsReceiver: null })
+                code.Do(
+                    OpCode.Dispose,
+                    [disposed],
+                    new Accounting(
+                        Portion.All,
+                        ArgumentForm.Implicit,
+                        code.TypeOf(call.Instance?.Type ?? method.ContainingType),
+                        code.Site
+                    )
+                    {
+                        IsDisposal = true,
+                    }
+                );
+        }
+
+        if (contract != MemberContract.None && !IsInsideOwner(call, contract))
+            return new ContractLowering(code, call, contract).Lower();
+        var type = code.TypeOf(method.ReturnType);
+        var result =
+            code.Member.Function(method) is { } local
+                ? code.Emit(OpCode.Call, [.. code.Environment(method), .. call.Operands], local.Callee, type)
+            : method.MethodKind == MethodKind.DelegateInvoke ? code.Emit(OpCode.Invoke, call.Operands, type: type)
+            : Direct(call, isAnnotated: false);
+        LibraryCalls.LowerExit(code, call);
+        return result;
+    }
+
+    public int Direct(CallSite call, bool isAnnotated)
+    {
+        var method = call.Method;
+        var isVirtual =
+            (method.IsVirtual || method.IsAbstract || method.IsOverride)
+            && !method.IsSealed
+            && !method.ContainingType.IsSealed
+            && call.Instance?.Syntax is not BaseExpressionSyntax;
+        var callee = method.IsNested()
+            ? new OpaqueCallee(method.Name, CalleeKind.Public) { Traits = CalleeTraits.Annotated }
+            : (Callee)code.Context.Callees.Of(method, isVirtual, isAnnotated);
+        if (!call.IsCreation)
+            return code.Emit(OpCode.Call, call.Operands, callee, code.TypeOf(method.ReturnType));
+        var created = code.Emit(OpCode.New, [], type: code.TypeOf(method.ContainingType));
+        code.Emit(OpCode.Call, [created, .. call.Operands], callee);
+        return created;
+    }
+
+    /// <summary>An owner's calls of its own members are followed, because their contracts do not say what happens to its fields.</summary>
+    private bool IsInsideOwner(CallSite call, MemberContract contract) =>
+        call.Instance is IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance }
+        && !call.Method.IsAbstract
+        && !call.Method.IsNested()
+        && contract.Bytes is null
+        && contract.Parameters.All(parameter => parameter is { Reports: null, Releases: false })
+        && code.Context.Callees.DeclarationOf(call.Method) is not null
+        && code.Context.Fields.OwnedBy(call.Method.ContainingType)
+            .Exists(field => code.Context.Callees.Of(call.Method).MayAccess(code.Context.Fields.Of(field)));
+
+    private int WithArguments(
+        IMethodSymbol method,
+        IOperation? instance,
+        ImmutableArray<IArgumentOperation> arguments,
+        bool isCreation
+    )
+    {
+        var copyBack = new List<Action>();
+        instance = method.IsNested() ? null : instance;
+        var call = new CallSite(method, Operands(instance, arguments, method, copyBack))
+        {
+            Instance = instance,
+            Arguments = arguments,
+            IsCreation = isCreation,
+        };
+        var result = 0;
+        if (copyBack.Count > 0 && method.IsPrivateCode())
+        {
+            code.Scopes.Protect(() => result = Call(call), () => copyBack.ForEach(write => write()));
+            return result;
+        }
+
+        result = Call(call);
+        copyBack.ForEach(write => write());
+        return result;
+    }
+}
+
+/// <summary>A call whose operands are evaluated: the receiver, if it has one, and the arguments.</summary>
+internal sealed record CallSite(IMethodSymbol Method, int[] Operands)
+{
+    public IOperation? Instance { get; init; }
+
+    /// <summary>The arguments as they are written. Empty for a call that the compiler adds.</summary>
+    public ImmutableArray<IArgumentOperation> Arguments { get; init; } = [];
+
+    public bool IsCreation { get; init; }
+
+    public int OperandFor(IParameterSymbol parameter) =>
+        Operands[Operands.Length - Method.Parameters.Length + parameter.Ordinal];
+
+    public IArgumentOperation? ArgumentFor(IParameterSymbol parameter) =>
+        Arguments.FirstOrDefault(argument => argument.Parameter?.Ordinal == parameter.Ordinal);
+}

@@ -1,0 +1,218 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Expands the attributes of a called member into instructions, so that execution never sees an attribute.</summary>
+internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberContract contract)
+{
+    private readonly IMethodSymbol _method = call.Method;
+    private int _result;
+
+    public static int Enumerated(FunctionBuilder code, LoweringContext context, int value, ITypeSymbol? type) =>
+        type is not null && TypeShapes.IsLazy(type) && !PlainTypes.IsPlain(type)
+            ? code.Choose(
+                code.Emit(OpCode.IsLazy, [value]),
+                () => code.Emit(OpCode.Call, [value], ModelTable.Shipped["snapshot"]),
+                () => value
+            )
+            : value;
+
+    public int Lower()
+    {
+        if (contract.Bytes is { } portion && call.Operands is [var measured, ..])
+            return AsResult(
+                code.Emit(
+                    OpCode.Measure,
+                    [code.Calls.Enumerated(measured, _method.Parameters.FirstOrDefault()?.Type)],
+                    (Portion)portion
+                )
+            );
+        var first = call.Operands.Length - _method.Parameters.Length;
+        foreach (
+            var parameter in _method.Parameters.Where(parameter =>
+                contract.Parameter(parameter.Ordinal) is not { Reports: null, Owns: null, Releases: false }
+            )
+        )
+            call.Operands[first + parameter.Ordinal] = code.Calls.Enumerated(
+                call.OperandFor(parameter),
+                parameter.Type
+            );
+        var values = _method
+            .Parameters.Select(parameter =>
+                parameter.RefKind == RefKind.Ref
+                    ? code.Load(call.OperandFor(parameter), Field.Value)
+                    : call.OperandFor(parameter)
+            )
+            .ToList();
+        var shared = _method
+            .Parameters.Where(parameter => contract.Parameter(parameter.Ordinal).Shares)
+            .Select(parameter => (Value: values[parameter.Ordinal], parameter.Type))
+            .ToList();
+        if (contract.SharesReceiver && first > 0)
+            shared.Add((call.Operands[0], _method.ContainingType));
+
+        var onlyShares =
+            shared.Count > 0
+            && _method.Parameters.All(parameter =>
+                parameter.RefKind == RefKind.None && parameter.Type.TypeKind != TypeKind.Delegate
+            );
+        _result = onlyShares ? code.Null() : code.Calls.Direct(call, isAnnotated: true);
+        if (_method.ReturnType.IsTask() && contract.Tracks is null && !onlyShares)
+            _result = AsResult(code.Emit(OpCode.Input, [], type: code.TypeOf(ResultTypes.Of(_method))));
+        if (first > 0)
+        {
+            Account(
+                new(
+                    null,
+                    contract.ReportsReceiver,
+                    contract.ReleasesReceiver,
+                    _method.AssociatedSymbol is null ? contract.Owns : null,
+                    false
+                ),
+                call.Operands[0],
+                call.Instance,
+                null
+            );
+        }
+
+        foreach (var parameter in _method.Parameters)
+            LowerParameter(parameter, values[parameter.Ordinal]);
+
+        var type = call.IsCreation ? _method.ContainingType : _method.ReturnType;
+        if (contract.Tracks is { } tracks && type.SpecialType != SpecialType.System_Void)
+            return Acquire(type, _method.OriginalDefinition.ReturnType, tracks, isCertain: call.IsCreation) ?? _result;
+        if (_method.MethodKind == MethodKind.Constructor && !call.IsCreation)
+            return code.Unsupported("a chained constructor that wraps a copy", [.. shared.Select(one => one.Value)]);
+        return shared switch
+        {
+            [] => _result,
+            [var (value, from)] => Share(value, from, type),
+            _ => code.Emit(
+                OpCode.Share,
+                [code.Emit(OpCode.NewList, [.. shared.Select(one => one.Value)])],
+                type: code.TypeOf(type)
+            ),
+        };
+    }
+
+    private int AsResult(int value) => _method.ReturnType.IsTask() ? code.Box(Field.Result, value) : value;
+
+    private int Share(int value, ITypeSymbol from, ITypeSymbol to)
+    {
+        var isSlice =
+            _method.Parameters.Any(parameter =>
+                NumericTypes.IsNumeric(parameter.Type) || parameter.Type.Name == nameof(Range)
+            )
+            && _method.ContainingType.Name != "StringBuilder";
+        var isSame = !isSlice && (_method.IsLibrary() || SymbolFacts.Same(from, to) || from.IsTask());
+        return isSame
+            ? value
+            : AsResult(
+                code.Emit(
+                    OpCode.Share,
+                    [value, .. call.Operands.Where(operand => operand != value)],
+                    type: code.TypeOf(ResultTypes.Awaited(to))
+                )
+            );
+    }
+
+    private void LowerParameter(IParameterSymbol parameter, int value)
+    {
+        var (part, argument) = (contract.Parameter(parameter.Ordinal), call.ArgumentFor(parameter));
+        Account(part, value, argument?.Value, parameter);
+        if (parameter.RefKind == RefKind.Ref && (part.Owns is not null || part.Releases))
+            code.Store(
+                call.OperandFor(parameter),
+                Field.Value,
+                code.Emit(OpCode.Input, [], type: code.TypeOf(parameter.Type))
+            );
+        if (part.Tracks is not { } tracks || parameter.RefKind is not (RefKind.Out or RefKind.Ref))
+            return;
+        if (tracks.When is not null)
+            code.Store(call.OperandFor(parameter), Field.Value, code.Default(parameter.Type));
+        When(tracks.When, () =>
+        {
+            var outer = code.Site;
+            code.Site = argument is null ? outer : SourceSite.Of(argument.Syntax);
+            if (
+                Acquire(
+                    parameter.Type,
+                    parameter.OriginalDefinition.Type,
+                    tracks,
+                    isCertain: tracks.When is not null
+                ) is
+                { } copy
+            )
+                code.Store(call.OperandFor(parameter), Field.Value, copy);
+            code.Site = outer;
+        });
+    }
+
+    private void Account(ParameterContract part, int value, IOperation? written, IParameterSymbol? parameter)
+    {
+        var type = written?.WithoutConversions().Type ?? parameter?.Type ?? _method.ContainingType;
+        var form =
+            NumericTypes.IsNumeric(type) ? ArgumentForm.Number
+            : written is null ? ArgumentForm.Implicit
+            : ArgumentForm.Argument;
+        var contracts = code.Context.Contracts;
+        var how = new Accounting(
+            Portion.All,
+            form,
+            code.TypeOf(type),
+            written is null ? code.Site : SourceSite.Of(written.Syntax)
+        )
+        {
+            IsDisposal = _method.IsDisposal() && _method.IsLibrary(),
+            NeedsNumberBack = copy => contracts.TakesBack(_method.ContainingType, ((SourceType)copy).Symbol),
+        };
+        if (part.Reports is { } reports)
+            When(reports.When, () => code.Do(OpCode.Report, [value], how with { Portion = (Portion)reports.Portion }));
+        if (part.Owns is { } owns)
+            When(owns.When, () => code.Do(OpCode.Transfer, [value], how with { Portion = (Portion)owns.Portion }));
+        else if (part.Releases)
+            code.Do(OpCode.Release, [value], how);
+    }
+
+    private void When(bool? expected, Action effect)
+    {
+        if (expected is null || !ResultTypes.IsBoolean(_method))
+        {
+            effect();
+            return;
+        }
+
+        var answer = _method.ReturnType.IsTask() ? code.Load(_result, Field.Result) : _result;
+        code.If(expected.Value ? answer : code.Not(answer), effect);
+    }
+
+    private int? Acquire(ITypeSymbol type, ITypeSymbol declared, PortionContract tracks, bool isCertain)
+    {
+        // A member that returns its type argument returns one copy, whatever that type holds.
+        var copyType =
+            ResultTypes.Awaited(declared) is ITypeParameterSymbol || call.IsCreation ? ResultTypes.Awaited(type) : null;
+        var layout =
+            declared is IArrayTypeSymbol { ElementType: ITypeParameterSymbol }
+            && code.Context.Contracts.HasReleaseHalf(type)
+            && _method.IsLibrary()
+                ? new CopyLayout(code.TypeOf(type)!, NeedsRelease: true, Disposal.None, IsWrapper: false)
+                : code.Context.Layouts.OfValue(type, (Portion)tracks.Portion, isLazy: true, copyType);
+        return layout is null
+            ? null
+            : code.Emit(
+                OpCode.Acquire,
+                [],
+                new Acquisition(
+                    AcquisitionKind.Call,
+                    code.Site!,
+                    MemberWords.Of(_method),
+                    (Portion)tracks.Portion,
+                    isCertain ? layout with { MayBeNull = false } : layout
+                )
+            );
+    }
+}

@@ -1,0 +1,242 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Builds the code that calls a member as any caller could, and checks the member's own contract.</summary>
+internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
+{
+    /// <summary>The entry function for a member, or for a function inside one.</summary>
+    public static Function For(LoweringContext context, IMethodSymbol member, NestedFunction? nested = null)
+    {
+        var code = new EntryBuilder(context) { Site = nested?.Site ?? SiteOf(member) };
+        var self = code.Owner(
+            member.ContainingType,
+            isNew: nested is null && member.MethodKind == MethodKind.Constructor
+        );
+        if (member.MethodKind == MethodKind.StaticConstructor && nested is null)
+            code.Emit(OpCode.Statics, [], true);
+        if (nested is null)
+            code.Call(member, self);
+        else
+            code.Call(
+                nested.Symbol,
+                nested.Callee,
+                nested.Contract,
+                [
+                    self,
+                    .. Enumerable
+                        .Range(0, nested.CaptureCount)
+                        .Select(_ =>
+                            code.Emit(
+                                OpCode.Input,
+                                [],
+                                IsWholeBody(nested, member) ? InputRole.Plain : InputRole.Captured
+                            )
+                        ),
+                ],
+                isPrivate: true
+            );
+        if (!EndsOwner(context, member))
+            code.Do(OpCode.Check, [self], Boundary.Kept);
+        return code.Build();
+    }
+
+    /// <summary>No code runs before such a lambda, so it captures the arguments of an unknown caller.</summary>
+    private static bool IsWholeBody(NestedFunction lambda, IMethodSymbol member) =>
+        member.DeclaredAccessibility != Accessibility.Private
+        && lambda.Symbol.DeclaringSyntaxReferences is [var source]
+        && source.GetSyntax().Parent
+            is ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax }
+                or ReturnStatementSyntax
+                {
+                    Parent: BlockSyntax { Statements.Count: 1, Parent: MethodDeclarationSyntax }
+                };
+
+    /// <summary>Picks the parameters that configure an owner. They may be meant to take only some values.</summary>
+    public Func<IParameterSymbol, bool> IsSetting { get; init; } = _ => false;
+
+    public static SourceSite SiteOf(IMethodSymbol method) =>
+        SourceSite.Of(method.AssociatedSymbol ?? method) ?? SourceSite.Of(method.ContainingType)!;
+
+    /// <summary>Whether the member is meant to meet the obligations of its object's fields.</summary>
+    public static bool EndsOwner(LoweringContext context, IMethodSymbol method) =>
+        method.IsDisposal()
+        || method is { MethodKind: MethodKind.Destructor } or { Name: "Close" or "ReleaseHandle", IsOverride: true }
+        || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true };
+
+    public int Owner(ITypeSymbol type, bool isNew) =>
+        Emit(OpCode.Input, [], isNew ? InputRole.NewThis : InputRole.This, context.TypeOf(type));
+
+    public Function Build() => Build("entry", FunctionKind.Synthetic, Null());
+
+    public int Call(IMethodSymbol method, int self)
+    {
+        Site = SiteOf(method);
+        var receiver =
+            ExtensionBlocks.Receiver(method) is { } extended && !method.IsStatic
+                ? Parameter(
+                    extended,
+                    ParameterContract.None with
+                    {
+                        Owns = context.Contracts.For(method).Owns is { When: null } owns ? owns : null,
+                    },
+                    isTrusted: context.Contracts.For(method) != MemberContract.None || method.IsPrivateCode()
+                )
+                : self;
+        return Call(
+            method,
+            new InlineCallee(method.Name, () => context.Callees.Lower(method)!.Body),
+            context.Contracts.For(method),
+            method.IsStatic ? [] : [receiver],
+            method.IsPrivateCode()
+        );
+    }
+
+    private int Call(IMethodSymbol method, Callee callee, MemberContract contract, int[] environment, bool isPrivate)
+    {
+        var site = Site;
+        var isTrusted = isPrivate || contract.ReportsReceiver is not null || contract.Owns is not null;
+        var values = method
+            .Parameters.Select(parameter =>
+                method.IsDisposal() && parameter.Type.SpecialType == SpecialType.System_Boolean
+                    ? Const(1)
+                    : Parameter(parameter, contract.Parameter(parameter.Ordinal), isTrusted)
+            )
+            .ToList();
+        var arguments = method
+            .Parameters.Select(parameter =>
+                parameter.RefKind is RefKind.Ref or RefKind.Out
+                    ? Box(Field.Value, values[parameter.Ordinal])
+                    : values[parameter.Ordinal]
+            )
+            .ToList();
+        int[] visible = isPrivate
+            ?
+            [
+                .. environment,
+                .. arguments.Where(
+                    (_, i) =>
+                        contract.Parameter(i).Owns is null
+                        && (
+                            method.Parameters[i].RefKind != RefKind.None
+                            || !PlainTypes.IsScalar(method.Parameters[i].Type)
+                        )
+                ),
+            ]
+            : [];
+        var result = NewRegister();
+        Site = site;
+        Try(
+            () =>
+            {
+                Move(result, Emit(OpCode.Call, [.. environment, .. arguments], callee));
+                if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
+                    Move(result, Emit(OpCode.Await, [result], true));
+                Deliver(result, ResultTypes.Of(method), contract.Tracks, isPrivate);
+            },
+            exception =>
+            {
+                if (isPrivate)
+                    Do(OpCode.Check, visible, Boundary.Visible);
+                if (method.MethodKind == MethodKind.Constructor)
+                    Do(OpCode.Check, environment, Boundary.Discarded);
+                Do(OpCode.Unwind, [exception]);
+            }
+        );
+
+        foreach (var parameter in method.Parameters)
+        {
+            var part = contract.Parameter(parameter.Ordinal);
+            if (
+                parameter.RefKind == RefKind.Out
+                || (parameter.RefKind == RefKind.Ref && (isPrivate || part.Tracks is not null || part.Owns is not null))
+            )
+                When(part.Tracks?.When, () =>
+                    Deliver(Load(arguments[parameter.Ordinal], Field.Value), parameter.Type, part.Tracks, isPrivate)
+                );
+            if (part.Owns?.When is { } accepted && ResultTypes.IsBoolean(method))
+                When(!accepted, () => Do(OpCode.Check, [values[parameter.Ordinal]], Boundary.Declined));
+        }
+
+        if (isPrivate)
+            Do(OpCode.Check, visible, Boundary.Visible);
+        return result;
+
+        void When(bool? expected, Action check) =>
+            If(
+                expected is null || !ResultTypes.IsBoolean(method) ? Const(1)
+                    : expected.Value ? result
+                    : Not(result),
+                check
+            );
+    }
+
+    private int Parameter(IParameterSymbol parameter, ParameterContract part, bool isTrusted)
+    {
+        if (parameter.ContainingSymbol is not IMethodSymbol { MethodKind: MethodKind.DelegateInvoke })
+            Site = SourceSite.Of(parameter) ?? Site;
+        if (
+            part is { Owns: { } owns, Reports: null, Releases: false }
+            && parameter.Type is not ITypeParameterSymbol { ConstraintTypes.IsEmpty: true }
+            && context.Layouts.OfValue(parameter.Type, (Portion)owns.Portion, isLazy: false) is { } layout
+        )
+            return Emit(
+                OpCode.Acquire,
+                [],
+                new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, (Portion)owns.Portion, layout)
+            );
+        if (IsSetting(parameter))
+            return Emit(
+                OpCode.Unknown,
+                [],
+                "it depends on how the owner is configured",
+                context.TypeOf(parameter.Type)
+            );
+        var isBorrowed =
+            !isTrusted
+            && context.Contracts.HasReports
+            && part is { Reports: null, Owns: null, Releases: false }
+            && context.Shapes.MayBeReported(parameter);
+        return Emit(
+            OpCode.Input,
+            [],
+            isBorrowed ? InputRole.Borrowed : InputRole.Plain,
+            context.TypeOf(parameter.Type)
+        );
+    }
+
+    /// <summary>Gives a result to the caller. A lazy sequence is enumerated, as the caller will do.</summary>
+    private void Deliver(int value, ITypeSymbol? type, PortionContract? tracks, bool isPrivate)
+    {
+        if (
+            type is not null
+            && (
+                TypeShapes.IsLazy(type)
+                || type.SpecialType
+                    is SpecialType.System_Collections_IEnumerable
+                        or SpecialType.System_Collections_IEnumerator
+            )
+        )
+            If(Emit(OpCode.IsLazy, [value]), () => ForEach(Emit(OpCode.Enumerate, [value]), Give), () => Give(value));
+        else
+            Give(value);
+
+        void Give(int given)
+        {
+            if (type?.Name == "ChannelReader" && tracks is not null)
+                Do(OpCode.Abandon, [given], "the channel has another reader");
+            if (tracks is { } promised)
+                Do(
+                    OpCode.Transfer,
+                    [given],
+                    new Accounting((Portion)promised.Portion, ArgumentForm.Result, context.TypeOf(type), Site)
+                );
+            else
+                Do(OpCode.Check, [given], isPrivate ? Boundary.Returned : Boundary.Exposed);
+        }
+    }
+}

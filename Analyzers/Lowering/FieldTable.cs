@@ -1,0 +1,133 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Maps fields, properties, events and captured constructor parameters to the fields of the IR.</summary>
+internal sealed class FieldTable(LoweringContext context)
+{
+    private readonly Dictionary<ISymbol, Field> _fields = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, List<IFieldSymbol>> _owned = new(SymbolEqualityComparer.Default);
+
+    /// <param name="member">The member.</param>
+    /// <param name="use">Where it is used. It stands in for the declaration of a member of another assembly.</param>
+    public Field Of(ISymbol member, Site? use = null)
+    {
+        member = member switch
+        {
+            IFieldSymbol { CorrespondingTupleField: { } item } => item,
+            IFieldSymbol { AssociatedSymbol: IPropertySymbol property } when property.IsAutomatic() => property,
+            _ => member,
+        };
+        return _fields.TryGetValue(member, out var known) ? known : _fields[member] = Create(member, use);
+    }
+
+    /// <summary>The owned instance fields of a type and its base classes.</summary>
+    public List<IFieldSymbol> OwnedBy(ITypeSymbol? type) =>
+        type is null || IsSystem(type) ? []
+        : _owned.TryGetValue(type, out var known) ? known
+        : _owned[type] = [
+            .. type.GetMembers()
+                .OfType<IFieldSymbol>()
+                .Where(field => !field.IsStatic && context.Contracts.For(field).Owns is not null),
+            .. OwnedBy(type.BaseType),
+        ];
+
+    private Field Create(ISymbol member, Site? use)
+    {
+        var name = member is IFieldSymbol { AssociatedSymbol: { } declared }
+            ? declared.Name
+            : CapturedParameters.NameOf(member);
+        var type = (member as IEventSymbol)?.Type ?? member.HeldType();
+        var kind = KindOf(member, type);
+        var declaration = SourceSite.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member);
+        var site =
+            declaration is not null && context.Compilation.ContainsSyntaxTree(declaration.Tree) ? declaration : use;
+        return new(member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name, context.TypeOf(type))
+        {
+            Kind = kind,
+            Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
+            Owned =
+                context.Contracts.For(member).Owns is { } owns && kind != FieldKind.Computed && site is not null
+                    ? new(
+                        AcquisitionKind.Field,
+                        site,
+                        name,
+                        (Portion)owns.Portion,
+                        context.Layouts.OfField(type, (Portion)owns.Portion, kind == FieldKind.Mutable)
+                    )
+                    : null,
+        };
+    }
+
+    private FieldKind KindOf(ISymbol member, ITypeSymbol type)
+    {
+        if (!member.IsInSource() && ModelTable.Shipped.HasTag("unknown", member.ContainingType.Name, member.Name))
+            return FieldKind.Preset;
+        if (
+            member is IFieldSymbol { IsVolatile: true, Type.SpecialType: SpecialType.System_Boolean }
+            || member.IsLibrary() && ModelTable.Shipped.HasTag("volatile", member.ContainingType.Name, member.Name)
+        )
+            return FieldKind.Volatile;
+        if (member is IPropertySymbol computed && !computed.IsAutomatic())
+            return FieldKind.Computed;
+        var isReadOnly =
+            member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null or { IsInitOnly: true } };
+        isReadOnly |=
+            member is IFieldSymbol captured
+            && !NumericTypes.IsNumeric(type)
+            && CapturedParameters.In(captured) is { } parameter
+            && !AssignedValues(parameter).Any();
+        var initializer = member
+            .OriginalDefinition.DeclaringSyntaxReferences.FirstOrDefault()
+            ?.GetSyntax()
+            .ChildNodes()
+            .OfType<EqualsValueClauseSyntax>()
+            .FirstOrDefault()
+            ?.Value;
+        var isPreset =
+            type.TypeKind == TypeKind.Delegate
+                ? member is { IsImplicitlyDeclared: false }
+                    && member.IsInSource()
+                    && (member.IsPrivateCode() || isReadOnly)
+                    && (
+                        initializer is not null && (member.IsStatic || initializer is not IdentifierNameSyntax)
+                        || AssignedValues(member).Any(value => !IsParameter(value))
+                    )
+                : (
+                    isReadOnly
+                    && member is not IPropertySymbol { SetMethod: not null }
+                    && (
+                        initializer
+                            is LiteralExpressionSyntax
+                                or CollectionExpressionSyntax { Elements.Count: > 0 }
+                                or InitializerExpressionSyntax
+                        || member.IsStatic
+                            && (member.IsLibrary() || (initializer is not null && TypeShapes.ElementOf(type) is null))
+                    )
+                );
+        return isPreset ? FieldKind.Preset
+            : isReadOnly ? FieldKind.ReadOnly
+            : FieldKind.Mutable;
+    }
+
+    private static bool IsParameter(ExpressionSyntax value) =>
+        value is IdentifierNameSyntax name
+        && value
+            .FirstAncestorOrSelf<BaseMethodDeclarationSyntax>()
+            ?.ParameterList.Parameters.Any(parameter => parameter.Identifier.ValueText == name.Identifier.ValueText)
+            == true;
+
+    private IEnumerable<ExpressionSyntax> AssignedValues(ISymbol member) =>
+        context
+            .NamesAround(member)
+            .Mentioning(member.Name)
+            .SelectMany(user => user.DescendantNodes().OfType<AssignmentExpressionSyntax>())
+            .Where(assignment => MemberNames.WrittenIn(assignment.Left) == member.Name)
+            .Select(assignment => assignment.Right);
+}

@@ -1,0 +1,173 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Finds the model for a call, and lowers the calls that are known to throw.</summary>
+internal static class LibraryCalls
+{
+    public static Model? Find(BodyBuilder code, CallSite call)
+    {
+        var method = call.Method;
+        if (!method.IsLibrary() || (method.MethodKind == MethodKind.Constructor && !call.IsCreation))
+            return null;
+        var types = Modeled(method)
+            .Select(parameter =>
+                parameter.OriginalDefinition.Type switch
+                {
+                    INamedTypeSymbol { DelegateInvokeMethod: { } invoke } => invoke.ReturnType.IsTask()
+                        ? "AsyncFunc"
+                        : "Func",
+                    var type => type.Name,
+                }
+            );
+        var model = ModelTable.Shipped.Find(
+            $"{method.ContainingType.Name}.{(call.IsCreation ? "new" : method.Name)}",
+            [.. HasReceiver(call) ? types.Prepend("this") : types]
+        );
+        var subject = HasReceiver(call)
+            ? method.ContainingType
+            : call.Arguments.FirstOrDefault()?.Value.WithoutConversions().Type
+                ?? method.Parameters.FirstOrDefault()?.Type;
+        return
+            model is not null
+            && subject is not null
+            && method.Parameters is not [{ RefKind: not RefKind.None }, ..]
+            && method.ContainingType.Name
+                is "Array"
+                    or "MemoryExtensions"
+                    or "Enumerable"
+                    or "Span"
+                    or "ReadOnlySpan"
+                    or "Memory"
+                    or "ReadOnlyMemory"
+                    or "ArraySegment"
+            && IsBuffer(code, subject, method)
+            ? null
+            : model;
+    }
+
+    public static int? Lower(BodyBuilder code, CallSite call)
+    {
+        if (Find(code, call) is not { } model)
+            return null;
+        int[] operands =
+        [
+            .. call.Operands.Take(HasReceiver(call) ? 1 : 0),
+            .. Modeled(call.Method).Select(call.OperandFor),
+        ];
+        var space = call.Method.ContainingNamespace;
+        var isQuery = space.Name == "Linq";
+        var callee =
+            !call.IsCreation
+            && (isQuery || space.ContainingNamespace?.Name == "Collections")
+            && !call
+                .Method.ContainingType.TypeArguments.Concat(call.Method.TypeArguments)
+                .Any(type => code.TypeOf(type)!.Has(TypeTraits.HoldsCopies))
+                ? new InlineCallee(model.Callee.Name, () => model.Callee.Body!)
+                {
+                    Traits = CalleeTraits.Collection | (isQuery ? CalleeTraits.Pure : CalleeTraits.None),
+                }
+                : model.Callee;
+        var result = code.Emit(
+            OpCode.Call,
+            operands,
+            callee,
+            code.TypeOf(call.IsCreation ? call.Method.ContainingType : call.Method.ReturnType)
+        );
+        if (IsGuard(call.Method))
+            code.If(result, () => Throw(code, call.Method));
+        return result;
+    }
+
+    /// <summary>Lowers the exception of a <c>[DoesNotReturn]</c> or <c>ThrowIf</c> method.</summary>
+    public static void LowerExit(BodyBuilder code, CallSite call)
+    {
+        var method = call.Method;
+        if (method.HasAttribute("DoesNotReturnAttribute"))
+        {
+            Throw(code, method);
+            return;
+        }
+
+        foreach (
+            var parameter in method.Parameters.Where(parameter =>
+                parameter.Type.SpecialType == SpecialType.System_Boolean
+            )
+        )
+        {
+            if (
+                parameter
+                    .GetAttributes()
+                    .FirstOrDefault(attribute => attribute.AttributeClass?.Name == "DoesNotReturnIfAttribute") is
+                { ConstructorArguments: [{ Value: bool value }] }
+            )
+            {
+                code.If(value ? call.OperandFor(parameter) : code.Not(call.OperandFor(parameter)), () =>
+                    Throw(code, method)
+                );
+                return;
+            }
+        }
+
+        if (IsGuard(method) && !method.IsPrivateCode())
+            code.If(
+                method.ContainingType.GetMembers(nameof(CancellationToken.IsCancellationRequested)) is [var requested]
+                && !method.IsStatic
+                    ? code.Load(call.Operands[0], code.Context.Fields.Of(requested))
+                    : code.Emit(OpCode.Input, []),
+                () => Throw(code, method)
+            );
+    }
+
+    public static bool IsGuard(IMethodSymbol method) => method.Name.StartsWith("ThrowIf", StringComparison.Ordinal);
+
+    private static void Throw(BodyBuilder code, IMethodSymbol method)
+    {
+        var type =
+            method.ContainingType.Name == nameof(CancellationToken)
+                ? code.Context.Compilation.GetTypeByMetadataName("System.OperationCanceledException")
+                : method.ContainingType;
+        if (method.IsLibrary() && type?.Name is "Debug" or "Trace")
+            code.Do(OpCode.Stop, []);
+        var isKnown = type?.Name.EndsWith("Exception", StringComparison.Ordinal) == true;
+        code.Do(
+            OpCode.Throw,
+            [
+                isKnown
+                    ? code.Emit(OpCode.New, [], type: code.TypeOf(type))
+                    : code.Emit(OpCode.Unknown, [], "the type of the exception is not known"),
+            ],
+            true
+        );
+    }
+
+    private static bool HasReceiver(CallSite call) => !call.Method.IsStatic && !call.IsCreation;
+
+    /// <summary>Tokens, comparers and options do not change what a model does.</summary>
+    private static IEnumerable<IParameterSymbol> Modeled(IMethodSymbol method) =>
+        method.Parameters.Where(parameter =>
+            parameter.OriginalDefinition.Type.Name
+                is not (
+                    nameof(CancellationToken)
+                    or "IEqualityComparer"
+                    or "IComparer"
+                    or "ParallelOptions"
+                    or "UnboundedChannelOptions"
+                    or "TaskCreationOptions"
+                )
+        );
+
+    /// <summary>The elements of a buffer are not tracked.</summary>
+    private static bool IsBuffer(BodyBuilder code, ITypeSymbol type, IMethodSymbol method) =>
+        TypeShapes.ElementOf(type) is { } element
+        && (
+            element.SpecialType is SpecialType.System_Byte or SpecialType.System_Char
+            || (
+                method.Name is "Slice" or "AsSpan" or "Clear"
+                && (!code.Context.Shapes.MayHold(element) || code.Context.Shapes.Of(type).Kind == ShapeKind.Copy)
+            )
+        );
+}

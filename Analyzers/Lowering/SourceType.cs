@@ -1,0 +1,126 @@
+using System.Globalization;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Answers execution's questions about a C# type.</summary>
+internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : IrType
+{
+    private const int MaxEnumSpan = 64;
+
+    private Interval? _range;
+    private TypeTraits _asked;
+    private TypeTraits _traits;
+
+    /// <summary>The type without <see cref="Nullable{T}"/> around it.</summary>
+    public ITypeSymbol Symbol { get; } = symbol.WithoutNullable();
+
+    public override Interval Range => _range ??= FindRange();
+
+    public override IrType? Element => field ??= context.TypeOf(TypeShapes.ElementOf(Symbol));
+
+    public override bool Has(TypeTraits traits)
+    {
+        for (var trait = TypeTraits.Scalar; (traits & ~_asked) != 0; trait = (TypeTraits)((int)trait << 1))
+        {
+            if ((traits & ~_asked & trait) == 0)
+                continue;
+            _asked |= trait;
+            if (Find(trait))
+                _traits |= trait;
+        }
+
+        return (_traits & traits) != 0;
+    }
+
+    public override bool IsSubtypeOf(IrType other) =>
+        ((SourceType)other).Symbol is var target
+        && (
+            target.SpecialType == SpecialType.System_Object
+            || context.Compilation.ClassifyCommonConversion(Symbol, target)
+                is { IsIdentity: true }
+                    or { IsImplicit: true, IsReference: true }
+            || Symbol.SelfAndBases().Contains(target, SymbolEqualityComparer.Default)
+        );
+
+    public override bool Overlaps(IrType other) =>
+        Has(TypeTraits.Generic)
+        || IsSubtypeOf(other)
+        || other.IsSubtypeOf(this)
+        || context.Compilation.ClassifyCommonConversion(Symbol, ((SourceType)other).Symbol).IsReference;
+
+    public override string ToString() => Symbol.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+
+    private bool Find(TypeTraits trait) =>
+        trait switch
+        {
+            TypeTraits.Scalar => PlainTypes.IsScalar(Symbol)
+                || Symbol.SpecialType is SpecialType.System_String or SpecialType.System_Void,
+            TypeTraits.Nullable => !symbol.IsValueType
+                || !ReferenceEquals(symbol, Symbol)
+                || symbol is IPointerTypeSymbol,
+            TypeTraits.HoldsCopies => !Has(TypeTraits.Scalar)
+                && (
+                    Symbol is ITypeParameterSymbol or { SpecialType: SpecialType.System_Object }
+                    || context.Shapes.MayHold(Symbol)
+                ),
+            TypeTraits.ValueEquality => Symbol.IsValueType || Symbol.IsRecord || Symbol.IsAnonymousType,
+            TypeTraits.Pair => Symbol.MetadataName == "KeyValuePair`2",
+            TypeTraits.Abstract => Symbol.IsAbstract,
+            TypeTraits.Library => IsSystem(Symbol),
+            TypeTraits.Generic => AcceptedTypes.MentionsTypeParameter(Symbol),
+            TypeTraits.View => IsSpanOrMemory(Symbol),
+            TypeTraits.Boolean => Symbol.SpecialType == SpecialType.System_Boolean,
+            TypeTraits.NotNull => symbol.NullableAnnotation == NullableAnnotation.NotAnnotated,
+            TypeTraits.Callback => Symbol is INamedTypeSymbol { IsRecord: false }
+                && Symbol.IsPrivateCode()
+                && (Symbol.AllInterfaces.Length > 0 || Symbol.BaseType?.SpecialType == SpecialType.None),
+            TypeTraits.NullableEnum => Symbol.TypeKind == TypeKind.Enum && Has(TypeTraits.Nullable),
+            TypeTraits.Task => Symbol.IsTask(),
+            TypeTraits.Set => Symbol.Name.EndsWith("Set", StringComparison.Ordinal),
+            TypeTraits.Resizable => !Symbol.GetMembers("Clear").IsEmpty && !Has(TypeTraits.View),
+            TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
+            _ => context.Fields.OwnedBy(Symbol).Count > 0,
+        };
+
+    private Interval FindRange()
+    {
+        if (
+            symbol.TypeKind == TypeKind.Enum
+            && !symbol.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == nameof(FlagsAttribute))
+        )
+        {
+            var values = symbol
+                .GetMembers()
+                .OfType<IFieldSymbol>()
+                .Where(member => member.HasConstantValue)
+                .Select(member => Convert.ToDouble(member.ConstantValue, CultureInfo.InvariantCulture))
+                .ToList();
+            if (
+                values.Count > 0
+                && values.Min() is var min
+                && values.Max() - min is < MaxEnumSpan and var span
+                && Math.Abs(min) < int.MaxValue
+            )
+                return new(
+                    min,
+                    min + span,
+                    [.. Enumerable.Range(0, (int)span).Select(offset => min + offset).Except(values)]
+                );
+        }
+
+        return symbol.SpecialType switch
+        {
+            SpecialType.System_Boolean => new(0, 1),
+            SpecialType.System_Byte => new(0, byte.MaxValue),
+            SpecialType.System_Char
+            or SpecialType.System_UInt16
+            or SpecialType.System_UInt32
+            or SpecialType.System_UInt64 => Interval.AtLeast(0),
+            _ => Has(TypeTraits.Nullable) ? Interval.All : Interval.NotNull,
+        };
+    }
+}

@@ -1,0 +1,90 @@
+using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Questions about symbols that several parts of lowering ask.</summary>
+internal static class SymbolFacts
+{
+    public static ITypeSymbol WithoutNullable(this ITypeSymbol type) =>
+        type
+            is INamedTypeSymbol
+            {
+                OriginalDefinition.SpecialType: SpecialType.System_Nullable_T,
+                TypeArguments: [var value]
+            }
+            ? value
+            : type;
+
+    public static bool IsTask(this ITypeSymbol? type) =>
+        type is not null && !ReferenceEquals(ResultTypes.Awaited(type), type);
+
+    public static bool IsLibrary(this ISymbol member) =>
+        member.ContainingType is { } type && IsSystem(type) && !member.IsInSource();
+
+    public static bool IsInSource(this ISymbol member) =>
+        member.OriginalDefinition.Locations is [{ IsInSource: true }, ..];
+
+    public static bool IsDisposal(this IMethodSymbol method) =>
+        !method.IsStatic && MemberNames.LastPart(method.Name) is "Dispose" or "DisposeAsync" or "DisposeAsyncCore";
+
+    public static bool IsNested(this IMethodSymbol method) =>
+        method.MethodKind is MethodKind.LocalFunction or MethodKind.AnonymousFunction;
+
+    /// <summary>Whether all callers are in the same type or file, so that the member needs no attributes.</summary>
+    public static bool IsPrivateCode(this ISymbol member) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.StaticConstructor } or INamespaceSymbol => false,
+            IMethodSymbol method when method.IsNested() => true,
+            IMethodSymbol { ExplicitInterfaceImplementations: [var implemented, ..] } => implemented.IsPrivateCode()
+                || member.ContainingType.IsPrivateCode(),
+            { DeclaredAccessibility: Accessibility.Private } or INamedTypeSymbol { IsFileLocal: true } => true,
+            _ => member.ContainingSymbol?.IsPrivateCode() == true,
+        };
+
+    public static bool HasAttribute(this ISymbol symbol, string name) =>
+        symbol.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == name);
+
+    /// <summary>Whether a property only stores its value.</summary>
+    public static bool IsAutomatic(this IPropertySymbol property) =>
+        property.ContainingType.IsAnonymousType
+        || property.OriginalDefinition.DeclaringSyntaxReferences is [var declaration]
+            && !property.IsAbstract
+            && declaration.GetSyntax() switch
+            {
+                PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } syntax => !syntax.Modifiers.Any(
+                    SyntaxKind.PartialKeyword
+                ) && accessors.All(accessor => accessor is { Body: null, ExpressionBody: null }),
+                var other => other is ParameterSyntax,
+            };
+
+    /// <summary>The method of a type that runs when <paramref name="method"/> is called on it.</summary>
+    public static IMethodSymbol ImplementationIn(this IMethodSymbol method, ITypeSymbol type)
+    {
+        if (method.ContainingType.TypeKind == TypeKind.Interface)
+        {
+            var declared = type
+                .AllInterfaces.SelectMany(contract => contract.GetMembers(method.Name))
+                .FirstOrDefault(member => Same(member, method));
+            method =
+                (declared is null ? null : type.FindImplementationForInterfaceMember(declared)) as IMethodSymbol
+                ?? method;
+        }
+
+        return type.SelfAndBases()
+            .SelectMany(part => part.GetMembers(method.Name))
+            .OfType<IMethodSymbol>()
+            .FirstOrDefault(Overrides)
+            ?? method;
+
+        bool Overrides(IMethodSymbol candidate) =>
+            Same(candidate, method) || (candidate.OverriddenMethod is { } overridden && Overrides(overridden));
+    }
+
+    public static bool Same(ISymbol? one, ISymbol? other) =>
+        SymbolEqualityComparer.Default.Equals(one?.OriginalDefinition, other?.OriginalDefinition);
+}

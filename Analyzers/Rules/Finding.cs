@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Rules;
+
+/// <summary>A verdict with everything that its diagnostic needs.</summary>
+/// <param name="Kind">The rule.</param>
+/// <param name="Location">Where the diagnostic is shown.</param>
+/// <param name="Subject">The name of the copy or member, without quotes.</param>
+/// <param name="Origin">The member that made the copy, such as <c>Cache.Take</c>. May be empty.</param>
+/// <param name="Portion">The portion that is concerned.</param>
+/// <param name="Reason">Completes the message, such as <c>when 'applied' is true</c>. May be empty.</param>
+/// <param name="Path">The acquisition, the branches and the exit.</param>
+/// <param name="Properties">What the code fixes need; see <see cref="FindingProperties"/>.</param>
+internal sealed record Finding(
+    FindingKind Kind,
+    Location Location,
+    string Subject,
+    string Origin,
+    MemoryPortion Portion,
+    string Reason,
+    ImmutableArray<PathStep> Path,
+    ImmutableDictionary<string, string?> Properties
+)
+{
+    /// <summary>The subject is a field, and the finding is about the copy in it.</summary>
+    public bool IsContent { get; init; }
+}
+
+internal readonly record struct PathStep(PathStepKind Kind, Location Location);
+
+internal enum PathStepKind
+{
+    Acquisition,
+    Branch,
+    Exception,
+    Report,
+    Exit,
+}

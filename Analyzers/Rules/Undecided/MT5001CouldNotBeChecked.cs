@@ -1,0 +1,9 @@
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Rules.Undecided;
+
+/// <summary>A copy that the analysis lost track of, or a member on which it ran out of budget or failed.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001CouldNotBeChecked, FindingKind.Undecided);

@@ -1,0 +1,256 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Verdicts;
+
+/// <summary>Reduces the violations on all paths to the most useful verdicts for each copy. One cause gives one verdict.</summary>
+internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
+{
+    private readonly ILookup<Site, CopyEnd> _ends = seen.Ends.ToLookup(end => end.Copy.Origin.Site);
+    private Certainty? _certainty;
+
+    public List<Verdict> Decide()
+    {
+        var verdicts = seen
+            .Violations.GroupBy(violation => violation.Copy.Origin.Site)
+            .SelectMany(copy => Decide(copy.ToLookup(violation => violation.Kind)))
+            .ToList();
+
+        // The size of one copy, reported in place of another's, is one mistake.
+        var mistaken = verdicts.FindAll(verdict => verdict is { Reason: Amounts.OtherCopy, Doubt: null });
+        verdicts.RemoveAll(verdict =>
+            verdict.Kind == FindingKind.ReportedTwice && mistaken.Exists(other => verdict.Site.Contains(other.Site))
+        );
+        return verdicts;
+    }
+
+    private IEnumerable<Verdict> Decide(ILookup<ViolationKind, Violation> found)
+    {
+        var report = Best(
+            Judge(FindingKind.WrongAmount, found[ViolationKind.WrongAmount]),
+            Judge(FindingKind.UnmarkedHandOut, found[ViolationKind.Exposed]),
+            Unreported([.. found[ViolationKind.Unreported].Where(loss => allExceptions || Counts(loss))])
+        );
+        var unreleased = found[ViolationKind.Unreleased].ToLookup(Counts);
+        var release = Best(
+            Judge(FindingKind.ReleasedTwice, found[ViolationKind.ReleasedTwice]),
+            Judge(FindingKind.UsedAfterRelease, found[ViolationKind.UsedAfterRelease]),
+            Explain(
+                Judge(FindingKind.NotReleasedOnEveryPath, unreleased[true]),
+                Progress.Released | Progress.Subtracted
+            ),
+            report?.Kind == FindingKind.WrongAmount
+                ? null
+                : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported]),
+            allExceptions ? Judge(FindingKind.NotReleasedOnException, unreleased[false]) : null
+        );
+        Verdict?[] verdicts =
+        [
+            report,
+            Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]),
+            release,
+            report is null
+            && Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.HeldAcrossSuspension]) is { } held
+            && HasProgress(held, Progress.Reported)
+                ? held with
+                {
+                    Site = held.Origin!.Site,
+                }
+                : null,
+            Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDeclined]),
+            Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDisposed]),
+        ];
+        return verdicts.OfType<Verdict>().Where(verdict => verdict.Doubt is null || !verdict.IsSuggestion);
+    }
+
+    private static Verdict? Best(params Verdict?[] candidates) =>
+        candidates
+            .OfType<Verdict>()
+            .OrderBy(verdict => verdict.IsSuggestion)
+            .ThenBy(verdict => verdict.Doubt is not null)
+            .FirstOrDefault();
+
+    private Verdict? Unreported(List<Violation> losses)
+    {
+        if (Judge(FindingKind.NotReportedOnEveryPath, losses) is not { } any)
+            return null;
+        var isEverReported = HasProgress(any, Progress.Reported);
+        var estimated = losses.Where(loss =>
+            loss.Copy.WrongAmount is { } amount && !(isEverReported && amount.Reason == Amounts.OtherCopy)
+        );
+        var verdict = Best(
+            Judge(
+                FindingKind.WrongAmount,
+                estimated.Select(loss =>
+                    loss with
+                    {
+                        Site = loss.Copy.WrongAmount!.Site!,
+                        Reason = loss.Copy.WrongAmount.Reason,
+                    }
+                )
+            ),
+            Judge(FindingKind.PartlyReported, losses.Where(loss => loss.IsPartial)),
+            isEverReported ? any : any with { Kind = FindingKind.NeverReported }
+        );
+        return Explain(verdict, Progress.Reported);
+    }
+
+    /// <summary>A call that may throw counts only if it runs a <c>finally</c> block that deals with this copy on another path.</summary>
+    private bool Counts(Violation loss) =>
+        loss.Exception is not { IsExplicit: false } thrown
+        || loss.Copy.Origin.Source.Layout is not ListLayout { IsLazy: false }
+            && thrown.Finallies.Any(block =>
+                seen.Cleanups.Contains((loss.Copy.Origin.Source, block))
+                || (_ends.Count == 1 && loss.Copy.Origin.Source.Layout is CopyLayout && Accounts(block))
+            );
+
+    private bool Accounts(Site block) =>
+        seen.Coverage.Keys.Any(function =>
+            function.Code.Any(instruction => instruction.Op == OpCode.Report && instruction.Region.Finally == block)
+        );
+
+    private IEnumerable<CopyEnd> EndsOf(Verdict verdict) =>
+        _ends[verdict.Origin!.Site].Where(end => end.Copy.RemovedAt == verdict.Example!.Copy.RemovedAt);
+
+    private bool HasProgress(Verdict verdict, Progress progress) =>
+        EndsOf(verdict).Any(end => (end.Progress & progress) != 0);
+
+    /// <summary>Finds the step at which the faulty path leaves the correct path that it follows longest.</summary>
+    private Verdict? Explain(Verdict? verdict, Progress progress)
+    {
+        if (verdict is not { Example: { } loss, Reason: null })
+            return verdict;
+        if (!HasProgress(verdict, progress))
+            return loss.Copy.Has(CopyFlags.LeftInField)
+                ? verdict with
+                {
+                    Site = verdict.Origin!.Source.Site,
+                    Origin = verdict.Origin with { Site = verdict.Origin.Source.Site },
+                }
+                : verdict;
+        var faulty = Decisions(loss.Copy.Start, loss.Trail);
+        var parting = -1;
+        foreach (
+            var correct in EndsOf(verdict)
+                .Where(end => end.IsClean)
+                .Take(16)
+                .Select(end => Decisions(end.Copy.Start, end.Trail))
+        )
+        {
+            var shared = faulty
+                .Zip(correct, (one, other) => one.Site == other.Site && one.Step == other.Step)
+                .TakeWhile(same => same)
+                .Count();
+            if (
+                shared < faulty.Count
+                && (
+                    faulty[shared].Step == TrailStep.Exception
+                    || (shared < correct.Count && correct[shared].Site == faulty[shared].Site)
+                )
+            )
+                parting = Math.Max(parting, shared);
+        }
+
+        return verdict with
+        {
+            Cause = parting >= 0 ? faulty[parting] : faulty.LastOrDefault(),
+        };
+
+        static List<Trail> Decisions(Trail? start, Trail? end) =>
+            Trail.Between(start, end).FindAll(step => step.Step != TrailStep.Leave);
+    }
+
+    private Verdict? Judge(FindingKind kind, IEnumerable<Violation> violations)
+    {
+        var all = violations.ToList();
+        var bySite = all.GroupBy(violation => violation.Site)
+            .OrderBy(site => site.Key.Position)
+            .Select(site => site.ToList())
+            .ToList();
+        return Best([
+            .. (bySite.Count > 1 ? bySite.Take(4).Append(all) : bySite).Select(group => JudgeTogether(kind, group)),
+        ]);
+    }
+
+    /// <summary>A path that skips the work proves little if the paths that do the work are not understood.</summary>
+    private Doubt? DoubtAboutOtherPaths(Origin origin, HashSet<PathNode> acquisitions)
+    {
+        HashSet<PathNode> correct =
+        [
+            .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
+        ];
+        return seen.Abandoned.Find(lost =>
+            lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason
+        ).Doubt
+            ?? (
+                correct.Count == 0
+                    ? null
+                    : _certainty!
+                        .Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason })
+                        ?.Doubt
+            );
+    }
+
+    private Verdict JudgeTogether(FindingKind kind, List<Violation> violations)
+    {
+        var example = violations.OrderBy(violation => violation.Exception is not null).First();
+        var origin = example.Copy.Origin;
+        var verdict = new Verdict(kind, example.Site, origin)
+        {
+            Example = example,
+            Reason = example.Reason,
+            Variable = seen.Names.TryGetValue(origin.Site, out var name) ? name : null,
+        };
+        HashSet<PathNode> acquisitions =
+            example.Kind == ViolationKind.NotDisposed
+                ? []
+                : [.. seen.Acquisitions.Where(made => made.Source == origin.Source).Select(made => made.Node)];
+        _certainty ??= new(seen.Start);
+
+        // Two releases with no fork between them are wrong however the code is reached.
+        if (
+            example is { Kind: ViolationKind.ReleasedTwice, IsSelfContained: true }
+            && seen.Releases.GroupBy(release => release.Call)
+                .Any(call => call.All(release => violations.Exists(second => second.Node == release.Node)))
+            && origin.Source.Layout is CopyLayout
+        )
+        {
+            return verdict;
+        }
+        if (
+            _certainty.Obstacle([.. violations.Select(violation => violation.Node)], acquisitions, node =>
+                node.Doubt is not null
+            ) is
+            { } inexact
+        )
+            return verdict with { Doubt = inexact.Doubt, NeedsHistory = example.Copy.IsContent };
+        if (
+            example
+                is { Kind: ViolationKind.Unreported or ViolationKind.Unreleased or ViolationKind.NotDisposed }
+                    or { Copy: { IsContent: true, Origin.Source.Layout: ListLayout } }
+            && DoubtAboutOtherPaths(origin, acquisitions) is { } elsewhere
+        )
+            return verdict with { Doubt = elsewhere };
+        var unconditional = violations.FindAll(violation => !violation.NeedsHistory);
+        if (
+            unconditional.Count > 0
+            && (
+                !(example.Copy.IsContent || example.Copy.RemovedAt is not null)
+                || example.IsSelfContained
+                || _certainty.Obstacle([.. unconditional.Select(violation => violation.Node)], [], AssumesOtherField)
+                    is null
+            )
+        )
+            return verdict;
+        return verdict with { Doubt = new(example.Site, "it depends on the state of its owner"), NeedsHistory = true };
+
+        bool AssumesOtherField(PathNode node) =>
+            node.Doubt is not null
+            || (
+                node.Assumption is { } field
+                && field.Owned != origin.Source
+                && (field != PathRun.IdleWorker || example.Kind == ViolationKind.NotDisposed)
+            );
+    }
+}

@@ -1,0 +1,57 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Verdicts;
+
+/// <summary>A fault of one copy, or the reason why it could not be checked. A clean copy has no verdict.</summary>
+/// <param name="Kind">What is wrong, or may be.</param>
+/// <param name="Site">Where to show it.</param>
+/// <param name="Origin">The copy. Null if the verdict is about a member or a parameter.</param>
+internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
+{
+    /// <summary>Set if the copy is undecided.</summary>
+    public Doubt? Doubt { get; init; }
+
+    /// <summary>It is undecided only because it assumes something about its owner.</summary>
+    public bool NeedsHistory { get; init; }
+
+    /// <summary>The path that shows the fault.</summary>
+    public Violation? Example { get; init; }
+
+    /// <summary>The step at which that path leaves the correct ones.</summary>
+    public Trail? Cause { get; init; }
+
+    public string? Reason { get; init; }
+
+    /// <summary>The variable that holds the copy.</summary>
+    public string? Variable { get; init; }
+
+    /// <summary>The report of an unannotated parameter.</summary>
+    public Site? Report { get; init; }
+
+    public bool IsSuggestion => Kind is FindingKind.HeldAcrossSuspension or FindingKind.NotReleasedOnException;
+
+    public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
+        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
+}
+
+/// <summary>Each kind belongs to one rule.</summary>
+internal enum FindingKind
+{
+    NeverReported,
+    NotReportedOnEveryPath,
+    PartlyReported,
+    ReportedTwice,
+    WrongAmount,
+    HeldAcrossSuspension,
+    NotReleasedOnEveryPath,
+    NotReleasedOnException,
+    ReleasedTwice,
+    ReleasedUnreported,
+    UsedAfterRelease,
+    UnmarkedHandOut,
+    ContractNotKept,
+    UnmentionedReport,
+    Undecided,
+}

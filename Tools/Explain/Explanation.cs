@@ -1,0 +1,73 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Explain;
+
+/// <summary>Prints the IR, the paths and the verdicts of one method.</summary>
+internal static class Explanation
+{
+    public static void Write(SemanticModel model, SyntaxNode declaration, TextWriter output)
+    {
+        var contracts = MemoryContracts.TryCreate(model.Compilation, [], default)!;
+        var context = new LoweringContext(model.Compilation, contracts, new(contracts), default);
+        var method = (IMethodSymbol)model.GetDeclaredSymbol(declaration)!;
+        output.WriteLine($"{method}, {SourceSite.Of(method)}\n");
+        if (context.Callees.Lower(method) is { } member)
+        {
+            output.WriteLine(IrText.Of(member.Body));
+
+            // Lowering a nested function adds the functions inside it to the list.
+            for (var i = 0; i < member.Nested.Count; i++)
+                output.WriteLine(IrText.Of(member.Nested[i].Callee.Body!));
+        }
+
+        if (new MemberChecks(context, allExceptions: false).Check(method) is { } check)
+        {
+            Section("Paths", check.Seen.Ends.Select(Describe));
+            Section("Violations", check.Seen.Violations.Select(Describe));
+            Section("Verdicts", check.Verdicts.Select(Describe));
+        }
+        else
+        {
+            output.WriteLine("The method has no copies, so it is not explored.\n");
+        }
+
+        var findings = FlowAnalysis.Analyze(FileGroup.Of(model, default), contracts, FlowOptions.Default, default);
+        Section(
+            "Findings, after callers and owners are checked",
+            findings.Where(finding => declaration.Span.Contains(finding.Location.SourceSpan)).Select(Describe)
+        );
+
+        void Section(string title, IEnumerable<string> lines) =>
+            output.WriteLine($"{title}:\n  {string.Join("\n  ", lines.Distinct().DefaultIfEmpty("none"))}\n");
+    }
+
+    private static string Describe(CopyEnd end) =>
+        $"{Describe(end.Copy)} ends {(end.IsClean ? "clean" : "open")}: {Describe(end.Trail)}";
+
+    private static string Describe(Violation violation) =>
+        $"{Describe(violation.Copy)} is {violation.Kind} at {violation.Site}: {Describe(violation.Trail)}";
+
+    private static string Describe(Verdict verdict) =>
+        $"{verdict.Kind} at {verdict.Site}"
+        + (verdict.Doubt is { } doubt ? $" (in doubt at {doubt.Site ?? verdict.Site}: {doubt.Reason})" : "");
+
+    private static string Describe(Finding finding) =>
+        $"{finding.Kind} at line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}"
+        + (finding.Reason.Length > 0 ? $": {finding.Reason}" : "");
+
+    private static string Describe(Obligation copy) => $"{copy.Origin.Source.Name} ({copy.Origin.Site})";
+
+    private static string Describe(Trail? trail) =>
+        string.Join(
+            ", ",
+            Trail.Between(null, trail).Select(step => $"{step.Site} {step.Step}").DefaultIfEmpty("no branches")
+        );
+}
