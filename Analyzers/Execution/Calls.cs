@@ -123,7 +123,7 @@ internal static class Calls
             {
                 if (receiver is not null)
                     Fields.Dereference(path, receiver);
-                if (isOptional && callee.Kind == CalleeKind.Private)
+                if (isOptional && callee.Kind == CalleeKind.Private && !EffectSummaries.OnlyAssigns(body))
                     Exceptions.MayThrow(path, callee);
                 Enter(path, body, arguments, isOptional);
                 return;

@@ -32,6 +32,13 @@ internal sealed class EffectSummaries
     public static bool Contains(Function function, Func<Instruction, bool> match, Func<Callee, bool> enter) =>
         Reachable(function, enter).Any(match);
 
+    /// <summary>Whether the function writes variables or fields and calls nothing. Like an assignment, it does not throw.</summary>
+    public static bool OnlyAssigns(Function function) =>
+        function.Code.Any(instruction => instruction.Op == OpCode.Store)
+        && !function.Code.Any(instruction =>
+            instruction.Op is OpCode.Call or OpCode.Invoke or OpCode.Await or OpCode.Throw
+        );
+
     /// <summary>Whether the function only reads a parameter. It does not store, return, measure, report or release it.</summary>
     public bool OnlyUses(Function function, int parameter, int depth = 0)
     {

@@ -718,3 +718,51 @@ namespace ReturnInsideTryStillPassesFinally.Faulty
         }
     }
 }
+
+namespace HelperThatOnlySetsAFlag.Correct
+{
+    class C
+    {
+        public void M(Cache cache, Trace trace, Sink sink)
+        {
+            var copy = cache.Take();
+            var done = false;
+            try
+            {
+                sink.Own(copy);
+                Set(out done);
+            }
+            finally
+            {
+                if (!done)
+                    trace.Report(copy);
+            }
+        }
+
+        private static void Set(out bool flag) => flag = true;
+    }
+}
+
+namespace HelperThatOnlySetsAFlag.Faulty
+{
+    class C
+    {
+        public void M(Cache cache, Trace trace, Sink sink)
+        {
+            var copy = cache.Take();
+            var done = false;
+            try
+            {
+                sink.Own(copy);
+                Set(out done);
+            }
+            finally
+            {
+                if (!done)
+                    trace.Report(copy); // MT1004
+            }
+        }
+
+        private static void Set(out bool flag) => flag = false;
+    }
+}
