@@ -39,11 +39,13 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
 
     /// <summary>The entries. They may be read until the copy is released.</summary>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
+    [LendsMemory]
     public ReadOnlySpan<LogEntry> Span => new(_records ?? throw Released(), 0, _count);
 
     /// <summary>The entry at a place in the copy, counted from zero.</summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such place.</exception>
     /// <exception cref="ObjectDisposedException">The copy is released.</exception>
+    [LendsMemory]
     public LogEntry this[int index]
     {
         get
@@ -103,6 +105,7 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
 
     /// <summary>Enumerates the entries. Prefer <see cref="Span"/> where it can be used: it costs nothing.</summary>
     /// <exception cref="ObjectDisposedException">The copy is released, now or during the enumeration.</exception>
+    [LendsMemory]
     public IEnumerator<LogEntry> GetEnumerator() => _records is null ? throw Released() : Enumerate();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

@@ -155,7 +155,7 @@ public sealed class EntryCache : IDisposable
     /// </summary>
     /// <returns>Whether the cache holds the entry.</returns>
     /// <exception cref="ObjectDisposedException">The cache is disposed.</exception>
-    public bool TryGetEntry(long index, out LogEntry entry)
+    public bool TryGetEntry(long index, [LendsMemory] out LogEntry entry)
     {
         using var inside = Enter();
         var found = _ledger.Entries.Contains(index);

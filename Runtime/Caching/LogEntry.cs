@@ -69,9 +69,11 @@ public readonly struct LogEntry
     public int Type { get; }
 
     /// <summary>The payload.</summary>
+    [LendsMemory]
     public ReadOnlyMemory<byte> Data => Join(DataBuffer, _dataStart, _dataLength);
 
     /// <summary>A second, usually empty, piece of payload.</summary>
+    [LendsMemory]
     public ReadOnlyMemory<byte> Context => Join(ContextBuffer, _contextStart, _contextLength);
 
     /// <summary>Whether it is what an array has where no entry was put.</summary>
