@@ -123,7 +123,7 @@ internal static class AnnotationParser
         }
         else if (hasPortion || !name.Equals("portion", AnyCase))
             error = $"The argument {Quote.Text(argument)} is not valid here. Write at most one portion and one 'When = true' or 'When = false'";
-        else if (mark.Kind is MemoryAttributeKind.Releases or MemoryAttributeKind.Shares or MemoryAttributeKind.Changes)
+        else if (mark.Kind is MemoryAttributeKind.Releases or MemoryAttributeKind.Shares or MemoryAttributeKind.Changes or MemoryAttributeKind.Lends or MemoryAttributeKind.Counts)
             error = $"'{attribute}' has no portion. Remove {Quote.Text(argument)}";
         else if (ParsePortion(value) is { } portion)
             mark = mark with { Portion = portion };
@@ -172,7 +172,7 @@ internal static class AnnotationParser
         if (annotation.OnReturn && kind != MemoryAttributeKind.Tracks)
             return $"'{name}' does not apply to a return value. Remove '#return', or name a parameter";
         if (annotation.Parameter >= 0 || annotation.ParameterName is not null)
-            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes ? $"'{name}' does not apply to a parameter. Remove the last part of the line" : null;
+            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes or MemoryAttributeKind.Counts ? $"'{name}' does not apply to a parameter. Remove the last part of the line" : null;
 
         // The result itself cannot tell whether it is one: only parameters and receivers depend on the return value.
         return annotation.Mark is { When: not null, Kind: not MemoryAttributeKind.Reports }

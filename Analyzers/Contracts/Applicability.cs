@@ -34,11 +34,13 @@ internal static class Applicability
         var method = parameter.ContainingSymbol as IMethodSymbol;
         switch (mark.Kind)
         {
-            case MemoryAttributeKind.Tracks when parameter.RefKind != RefKind.Out:
-                return "only an 'out' parameter can return a copy";
+            case MemoryAttributeKind.Tracks when parameter.RefKind is not (RefKind.Out or RefKind.Ref):
+                return "only an 'out' or 'ref' parameter can return a copy";
+            case MemoryAttributeKind.Lends:
+                return parameter.RefKind == RefKind.Out ? OfBorrow(parameter.Type) : "only an 'out' parameter can return a borrow";
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when ResultTypes.IsPlainValue(parameter.Type):
                 return "a number or a 'bool' cannot be a copy";
-            case MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes:
+            case MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes or MemoryAttributeKind.Counts:
                 return "it is not valid on a parameter";
             case not MemoryAttributeKind.Tracks when parameter.RefKind == RefKind.Out:
                 return "an 'out' parameter has no value when the call starts";
@@ -53,7 +55,8 @@ internal static class Applicability
     private static string? OfMethod(MemoryMark mark, IMethodSymbol method) => mark.Kind switch
     {
         MemoryAttributeKind.Tracks => OfResult(mark, method),
-        MemoryAttributeKind.Owns => "it is not valid on a method",
+        MemoryAttributeKind.Owns or MemoryAttributeKind.Counts => "it is not valid on a method",
+        MemoryAttributeKind.Lends => method.MethodKind == MethodKind.Constructor ? "it is not valid on a constructor" : OfBorrow(ResultTypes.Of(method)),
         MemoryAttributeKind.Bytes => OfBytesMethod(method),
         MemoryAttributeKind.Shares => NoReceiver(method) ?? NoResult(method),
         _ => NoReceiver(method) ?? OfWhen(mark, method),
@@ -79,8 +82,14 @@ internal static class Applicability
     {
         switch (mark.Kind)
         {
-            case MemoryAttributeKind.Tracks when property.GetMethod is null:
+            case MemoryAttributeKind.Tracks or MemoryAttributeKind.Lends or MemoryAttributeKind.Shares when property.GetMethod is null:
                 return "the property has no getter";
+            case MemoryAttributeKind.Lends:
+                return OfBorrow(property.Type);
+            case MemoryAttributeKind.Shares:
+                return property.IsStatic ? "a static property has no receiver" : NoResult(property.GetMethod!);
+            case MemoryAttributeKind.Counts:
+                return property.IsIndexer ? "it is not valid on an indexer" : property.SetMethod is null ? "the property has no setter" : OfCounter(property.Type);
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when mark.When is not null:
                 return "'When' is not valid on a property";
             case MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns when ResultTypes.IsPlainValue(property.Type):
@@ -101,8 +110,14 @@ internal static class Applicability
         MemoryAttributeKind.Owns when mark.When is not null => "'When' is not valid on a field",
         MemoryAttributeKind.Owns => ResultTypes.IsPlainValue(field.Type) ? "a number or a 'bool' cannot be a copy" : null,
         MemoryAttributeKind.Bytes => OfBytesMember(field, field.Type),
+        MemoryAttributeKind.Counts => OfCounter(field.Type),
         _ => "it is not valid on a field",
     };
+
+    private static string? OfBorrow(ITypeSymbol? type) =>
+        type is null ? "the method returns no value" : ResultTypes.IsPlainValue(type) ? "a number or a 'bool' cannot be a borrow" : null;
+
+    private static string? OfCounter(ITypeSymbol type) => NumericTypes.IsNumeric(type) ? null : "a counter must have a numeric type";
 
     private static string? OfBytesMember(ISymbol member, ITypeSymbol type)
     {
@@ -130,6 +145,10 @@ internal static class Applicability
     {
         if (left.Kind == right.Kind || left.Kind == MemoryAttributeKind.Shares || right.Kind == MemoryAttributeKind.Shares)
             return false;
+        // On a `ref` parameter, one attribute is about the value that goes in, and the other about the value that comes out.
+        if ((left.Kind, right.Kind) is (MemoryAttributeKind.Tracks, MemoryAttributeKind.Owns) or (MemoryAttributeKind.Owns, MemoryAttributeKind.Tracks))
+            return false;
+
         // Who releases neither keeps nor only now reports; reporting one portion and taking over another is a contract.
         return left.Kind == MemoryAttributeKind.Releases || right.Kind == MemoryAttributeKind.Releases || (left.Portion & right.Portion) != 0;
     }

@@ -55,7 +55,11 @@ internal sealed class ContractReader(AnnotationTable annotations)
             own.ChangesReceiver || inherited.ChangesReceiver,
             own.Bytes ?? inherited.Bytes,
             own.Owns ?? inherited.Owns,
-            parameters);
+            parameters)
+        {
+            Lends = own.Lends || inherited.Lends,
+            Counts = own.Counts || inherited.Counts,
+        };
     }
 
     private static ParameterContract Merge(ParameterContract own, ParameterContract inherited)
@@ -69,7 +73,10 @@ internal sealed class ContractReader(AnnotationTable annotations)
             own.Reports ?? inherited.Reports,
             own.Releases || inherited.Releases,
             own.Owns ?? inherited.Owns,
-            own.Shares || inherited.Shares);
+            own.Shares || inherited.Shares)
+        {
+            Lends = own.Lends || inherited.Lends,
+        };
     }
 
     /// <summary>The receiver of an extension method is its first parameter, also where the method came from an extension block.</summary>
@@ -179,7 +186,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var marks = AttributesOf(accessor);
         var indexes = ParametersOf(property.Parameters, property);
         if (accessor.MethodKind == MethodKind.PropertyGet)
-            return marks.Or(MarksOf(property) with { Owns = null }).ToMember(indexes);
+            return marks.Or(MarksOf(property) with { Owns = null, Counts = false }).ToMember(indexes);
 
         var value = MarksOf(accessor, accessor.Parameters[accessor.Parameters.Length - 1]);
         value = value.Or(MemoryMarks.None with { Owns = MarksOf(property).Owns });
@@ -208,7 +215,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
                 marks = marks.Or(annotations.For(invoke, parameter.Ordinal));
             if (owner is IPropertySymbol { GetMethod: { } getter })
                 marks = marks.Or(annotations.For(getter, parameter.Ordinal));
-            if (marks.Tracks is { When: null } tracks)
+            if (marks.Tracks is { When: null } tracks && parameter.RefKind != RefKind.Ref)
                 marks = marks with { Tracks = tracks with { When = ImpliedWhen(parameter) } };
             contracts.Add(marks.ToParameter());
         }
@@ -217,7 +224,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
     }
 
     /// <summary>The return value with which an <c>out</c> parameter brings out a copy, where the usual conventions tell it.</summary>
-    private static bool? ImpliedWhen(IParameterSymbol parameter)
+    public static bool? ImpliedWhen(IParameterSymbol parameter)
     {
         foreach (var attribute in parameter.GetAttributes())
         {

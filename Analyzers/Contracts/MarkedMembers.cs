@@ -47,8 +47,29 @@ internal static class MarkedMembers
         compilation, marked, static contract => contract.ReleasesReceiver, static parameter => parameter.Releases, static _ => false,
         type => IsSystem(type) && HeldIn(type) is { } element && reportable.Contains(element) ? [element] : []);
 
+    /// <summary>The types of copies and borrows. Any other type that lends is a cache.</summary>
+    public static ImmutableHashSet<ISymbol> Returned(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) =>
+        marked.SelectMany(static one => Borrows(one.Member, one.Contract)).Concat(Outputs(marked)).OfType<ITypeSymbol>()
+            .SelectMany(static type => (OnlyOwnIn(type) ?? type).SelfAndBases())
+            .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
+
+    /// <summary>The types of the borrows that a member returns.</summary>
+    public static IEnumerable<ITypeSymbol?> Borrows(ISymbol member, MemberContract contract) =>
+        ParametersOf(member).Where(parameter => contract.Parameter(parameter.Ordinal).Lends).Select(static parameter => (ITypeSymbol?)parameter.Type)
+            .Concat(contract.Lends ? [member is IMethodSymbol method ? ResultTypes.Of(method) : (member as IPropertySymbol)?.Type] : []);
+
+    /// <summary>The names of the members that give, take or count numbers of bytes.</summary>
+    public static ImmutableArray<string> AmountNames(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) =>
+        [.. marked.Where(static one => (RoleOf(one.Member, one.Contract) & (MentionRole.Bytes | MentionRole.TakesNumber)) != 0).Select(static one => one.Member.Name).Distinct()];
+
+    /// <summary>The disposables that are returned with nothing to report, such as <c>IMemoryOwner&lt;T&gt;</c>.</summary>
+    public static ImmutableHashSet<ISymbol> Rented(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) =>
+        Outputs([.. marked.Where(static one => one.Contract.Tracks is { Portion: MemoryPortion.None })]).OfType<ITypeSymbol>()
+            .Where(static type => type.AllInterfaces.Any(static face => face.SpecialType == SpecialType.System_IDisposable) && TypeShapes.ElementOf(type) is null)
+            .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
+
     /// <summary>The names that decide which bodies can matter.</summary>
-    public static NameRoles Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames)
+    public static NameRoles Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames, Func<ISymbol, bool> isOfCache)
     {
         var names = new NameRoles();
         foreach (var name in attributeNames)
@@ -65,6 +86,9 @@ internal static class MarkedMembers
             names.AddMember(name, RoleOf(member, contract), member is IMethodSymbol { MethodKind: MethodKind.Constructor });
             if (contract.Reports)
                 names.AddImplicitUses(name, RoleOf(member, contract));
+            if (Borrows(member, contract).Any() && isOfCache(member))
+                names.AddMember(name, MentionRole.Copy);
+
             AddPrimaryParameters(names, member, contract);
             if (contract.Tracks is not null && ImplicitUses.StandInFor(member) is { } standIn)
                 names.AddMember(standIn, MentionRole.Copy);
@@ -80,6 +104,12 @@ internal static class MarkedMembers
             role |= MentionRole.Copy;
         if (contract.Bytes is not null)
             role |= MentionRole.Bytes;
+        if (contract.Counts)
+            role |= MentionRole.TakesNumber;
+
+        // Any value may be released twice. A second disposal is wrong only for a copy, which has its own mention.
+        if (contract.ReleasesReceiver && MemberNames.LastPart(member.Name) is not ("Dispose" or "DisposeAsync"))
+            role |= MentionRole.Copy;
         if (contract.ReportsReceiver is not null)
             role |= MentionRole.TakesCopy;
         for (var ordinal = 0; ordinal < contract.Parameters.Length; ordinal++)
@@ -87,6 +117,8 @@ internal static class MarkedMembers
             var parameter = contract.Parameters[ordinal];
             if (parameter.Tracks is not null)
                 role |= MentionRole.Copy;
+            if (parameter.Releases)
+                role |= NumericTypes.IsNumeric(ParametersOf(member).ElementAtOrDefault(ordinal)?.Type) ? MentionRole.TakesNumber : MentionRole.Copy;
             if (parameter.Reports is null && parameter.Owns is null)
                 continue;
             role |= NumericTypes.IsNumeric(ParametersOf(member).ElementAtOrDefault(ordinal)?.Type) ? MentionRole.TakesNumber : MentionRole.TakesCopy;

@@ -16,6 +16,9 @@ internal sealed record ParameterContract(
     PortionContract? Tracks, PortionContract? Reports, bool Releases, PortionContract? Owns, bool Shares)
 {
     public static readonly ParameterContract None = new(null, null, false, null, false);
+
+    /// <summary>An <c>out</c> parameter returns a borrow.</summary>
+    public bool Lends { get; init; }
 }
 
 /// <summary>What the attributes on one method, property or field say; accessors take part in their property's contract.</summary>
@@ -39,6 +42,12 @@ internal sealed record MemberContract(
 {
     public static readonly MemberContract None =
         new(null, null, false, false, false, null, null, ImmutableArray<ParameterContract>.Empty);
+
+    /// <summary>The result is a borrow.</summary>
+    public bool Lends { get; init; }
+
+    /// <summary>The field or property is a counter of bytes.</summary>
+    public bool Counts { get; init; }
 
     /// <summary>The call reports its receiver, or an argument.</summary>
     public bool Reports => ReportsReceiver is not null || Parameters.Any(static parameter => parameter.Reports is not null);

@@ -10,4 +10,6 @@ internal enum MemoryAttributeKind
     Shares,
     Bytes,
     Changes,
+    Lends,
+    Counts,
 }

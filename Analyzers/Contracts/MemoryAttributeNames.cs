@@ -18,7 +18,7 @@ internal static class MemoryAttributeNames
     /// <summary>The names as written where they are applied, in the order of <see cref="MemoryAttributeKind"/>.</summary>
     public static readonly ImmutableArray<string> Short =
     [
-        "TracksMemory", "ReportsMemory", "ReleasesMemory", "OwnsMemory", "SharesMemory", "MemoryBytes", "ChangesMemory",
+        "TracksMemory", "ReportsMemory", "ReleasesMemory", "OwnsMemory", "SharesMemory", "MemoryBytes", "ChangesMemory", "LendsMemory", "CountsMemory",
     ];
 
     private static readonly ImmutableDictionary<string, MemoryAttributeKind> KindsByName = Short

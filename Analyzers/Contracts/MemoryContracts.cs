@@ -19,6 +19,8 @@ internal sealed class MemoryContracts
     private readonly AcceptedTypes _reportable;
     private readonly AcceptedTypes _releasable;
     private readonly ImmutableHashSet<ISymbol> _single;
+    private readonly ImmutableHashSet<ISymbol> _returned;
+    private readonly ImmutableHashSet<ISymbol> _rented;
     private readonly NameGate _gate;
 
     // Answers are kept, not changed: which thread computes one first makes no difference.
@@ -55,8 +57,12 @@ internal sealed class MemoryContracts
         _single = MarkedMembers.Single(marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
         HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
-        HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
-        _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names));
+        HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Counts || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
+        HasLenders = marked.Any(static one => MarkedMembers.Borrows(one.member, one.Item2).Any());
+        AmountNames = MarkedMembers.AmountNames(marked);
+        _returned = MarkedMembers.Returned(marked);
+        _rented = MarkedMembers.Rented(marked);
+        _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names, IsOfCache));
     }
 
     /// <summary>Where the compilation's own source applies the attributes.</summary>
@@ -67,6 +73,12 @@ internal sealed class MemoryContracts
 
     /// <summary>Some member reports, or takes over a report. Not so where only buffer pools are annotated.</summary>
     public bool HasReports { get; }
+
+    /// <summary>Some member returns a borrow.</summary>
+    public bool HasLenders { get; }
+
+    /// <inheritdoc cref="MarkedMembers.AmountNames"/>
+    public ImmutableArray<string> AmountNames { get; }
 
     /// <summary>How often a file's text was read to answer <see cref="MayMatter"/>.</summary>
     public int GateFilesRead => _gate.FilesRead;
@@ -96,8 +108,11 @@ internal sealed class MemoryContracts
         if (member is null)
             return MemberContract.None;
         var definition = ContractReader.DefinitionOf(member);
-        return MayBeMarked(definition) ? _contracts.GetOrAdd(definition, _reader.Read) : MemberContract.None;
+        return MayBeMarked(definition) ? _contracts.GetOrAdd(definition, key => RefParameters.Complete(key, _reader.Read(key))) : MemberContract.None;
     }
+
+    /// <summary>What the attributes of the member and its bases say, without what they imply for <c>ref</c> parameters.</summary>
+    public MemberContract Stated(ISymbol member) => For(member) == MemberContract.None ? MemberContract.None : _reader.Read(ContractReader.DefinitionOf(member));
 
     /// <summary>What the member says itself, without what it inherits.</summary>
     public MemberContract OwnContract(ISymbol member)
@@ -109,6 +124,18 @@ internal sealed class MemoryContracts
     /// <summary>The type has a [ReleasesMemory] member, or a non-numeric [ReleasesMemory] parameter accepts it.</summary>
     public bool HasReleaseHalf(ITypeSymbol? type) => _releasable.Contains(type);
 
+    /// <summary>Some member returns the type with nothing to report, and its disposal is the release.</summary>
+    public bool IsRented(ITypeSymbol type) => _rented.Contains(type.OriginalDefinition);
+
+    /// <summary>Whether a lending member always returns a borrow. A member of a copy or entry does so only if the origin of its receiver is known.</summary>
+    public bool IsOfCache(ISymbol member) =>
+        (member is IMethodSymbol { IsExtensionMethod: true, Parameters: [var receiver, ..] } ? receiver.Type : member.IsStatic ? null : member.ContainingType)?.OriginalDefinition is not { } type
+        || !(_returned.Contains(type) || _single.Contains(type));
+
+    /// <summary>Whether a trace has a method that reports copies of the type.</summary>
+    public bool Accepts(ITypeSymbol trace, ITypeSymbol copy) => trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).Any(method =>
+        method.Parameters.Any(parameter => copy.SelfAndBases().Contains(parameter.Type, SymbolEqualityComparer.Default) && For(method).Parameter(parameter.Ordinal).Reports is not null));
+
     /// <summary>
     /// The type accounts for numbers and for such copies, each by itself: <c>Add(long)</c> with <c>Subtract(long)</c>, and <c>Report(Copy)</c>, or the copy's own <c>CountIn(Trace)</c>. What was added is then to be subtracted.
     /// </summary>
@@ -116,7 +143,7 @@ internal sealed class MemoryContracts
     {
         var methods = pair.Trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).ToArray();
         return methods.Any(method => method.Parameters.Any(parameter => NumericTypes.IsNumeric(parameter.Type) && For(method).Parameter(parameter.Ordinal).Releases))
-            && (methods.Any(method => method.Parameters.Any(parameter => pair.Copy.SelfAndBases().Contains(parameter.Type, SymbolEqualityComparer.Default) && For(method).Parameter(parameter.Ordinal).Reports is not null))
+            && (Accepts(pair.Trace, pair.Copy)
                || pair.Copy.SelfAndBases().SelectMany(type => type.GetMembers().OfType<IMethodSymbol>()).Any(method =>
                    For(method).ReportsReceiver is not null && method.Parameters.Any(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, pair.Trace))));
     });

@@ -15,6 +15,10 @@ internal sealed record MemoryMarks(
 {
     public static readonly MemoryMarks None = new(null, null, false, null, false, null, false);
 
+    public bool Lends { get; init; }
+
+    public bool Counts { get; init; }
+
     public static MemoryMarks Read(ImmutableArray<AttributeData> attributes)
     {
         var marks = None;
@@ -37,6 +41,8 @@ internal sealed record MemoryMarks(
         MemoryAttributeKind.Shares => this with { Shares = true },
         MemoryAttributeKind.Bytes when Bytes is null => this with { Bytes = mark.Portion },
         MemoryAttributeKind.Changes => this with { Changes = true },
+        MemoryAttributeKind.Lends => this with { Lends = true },
+        MemoryAttributeKind.Counts => this with { Counts = true },
         _ => this,
     };
 
@@ -54,14 +60,18 @@ internal sealed record MemoryMarks(
             Owns ?? other.Owns,
             Shares || other.Shares,
             Bytes ?? other.Bytes,
-            Changes || other.Changes);
+            Changes || other.Changes)
+        {
+            Lends = Lends || other.Lends,
+            Counts = Counts || other.Counts,
+        };
     }
 
     public ParameterContract ToParameter() =>
-        Equals(None) ? ParameterContract.None : new ParameterContract(Tracks, Reports, Releases, Owns, Shares);
+        Equals(None) ? ParameterContract.None : new ParameterContract(Tracks, Reports, Releases, Owns, Shares) { Lends = Lends };
 
     public MemberContract ToMember(ImmutableArray<ParameterContract> parameters) =>
         Equals(None) && parameters.All(static parameter => ReferenceEquals(parameter, ParameterContract.None))
             ? MemberContract.None
-            : new MemberContract(Tracks, Reports, Releases, Shares, Changes, Bytes, Owns, parameters);
+            : new MemberContract(Tracks, Reports, Releases, Shares, Changes, Bytes, Owns, parameters) { Lends = Lends, Counts = Counts };
 }

@@ -167,7 +167,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
             return new Shape(ShapeKind.Copy, type, null, []);
         if (depth > MaximumDepth || type.TypeKind is TypeKind.Error or TypeKind.Dynamic || type.SpecialType is SpecialType.System_String or SpecialType.System_Object)
             return Empty(type);
-        if (contracts.IsReportable(type) || (isReleased && contracts.HasReleaseHalf(type)))
+        if (contracts.IsReportable(type) || (isReleased && (contracts.HasReleaseHalf(type) || contracts.IsRented(type))))
             return OnlyCarries(type) && Inside(type, depth) is var inside && HasSingleCopies(inside) ? inside : new Shape(ShapeKind.Copy, type, null, ImmutableArray<(string, Shape)>.Empty);
         return Inside(type, depth);
     }

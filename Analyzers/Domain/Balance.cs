@@ -78,7 +78,8 @@ internal static class Balance
     public static bool AwaitsRelease(this State state, Symbol copy)
     {
         if (
-            state.ObligationOf(copy) is not { Layout.NeedsRelease: true, KeptPortion: null } obligation
+            state.ObligationOf(copy) is not { KeptPortion: null } obligation
+            || !(obligation.Layout.NeedsRelease || state.OwesNumber(obligation))
             || obligation.Has(CopyFlags.Transferred)
         )
             return false;
@@ -90,9 +91,23 @@ internal static class Balance
                 : (whole & due) == due && (obligation.Has(CopyFlags.AsNumber) || (state.Partly(copy) & due) != 0)
         )
             return false;
-        return (obligation.Has(CopyFlags.NeedsNumber) && (whole & Progress.Subtracted) == 0)
-            || (whole & Progress.Released) == 0;
+        return (state.OwesNumber(obligation) && (whole & Progress.Subtracted) == 0) || (whole & Progress.Released) == 0;
     }
+
+    /// <summary>Whether this call is responsible for releasing the copy's byte count.</summary>
+    public static bool OwesNumber(this State state, Obligation copy) =>
+        copy.Has(CopyFlags.NeedsNumber)
+        && !copy.Has(CopyFlags.SizeStored)
+        && !state.Totals.HasFlag(TotalFlags.SwitchedOff)
+        && !state.IsWrittenOff(copy);
+
+    public static bool OwesOnlyNumber(this State state, Symbol copy) =>
+        state.AwaitsRelease(copy)
+        && !state[copy].Obligation!.Layout.NeedsRelease
+        && state.Unreported(copy) == Portion.None;
+
+    public static bool IsWrittenOff(this State state, Obligation copy) =>
+        state.Totals.HasFlag(TotalFlags.WrittenOff) && (copy.IsContent || copy.RemovedAt is not null);
 
     public static bool IsOpen(this State state, Symbol copy) =>
         state.Unreported(copy) != Portion.None || state.AwaitsRelease(copy);

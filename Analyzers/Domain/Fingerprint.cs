@@ -65,6 +65,7 @@ internal sealed class Fingerprint
 
         if (_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
             Essence++;
+        Essence += 2 * (ulong)_state.Totals;
         CompleteHeap();
         CompleteFacts();
         Whole = Essence;
@@ -221,6 +222,7 @@ internal sealed class Fingerprint
             && (
                 symbol.Source is SymbolSource.Copy or SymbolSource.Size
                 || (symbol.Field is null && symbol.Type?.Has(TypeTraits.HoldsCopies) == true)
+                || symbol.IsLent
             );
         if (symbol.Source == SymbolSource.Created)
             name = Mix(name, Id(symbol.Type));
@@ -309,6 +311,12 @@ internal sealed class Fingerprint
                 Mix(status + (copy.LaterUse is null ? 0u : 1), Id(copy.WrongAmount)),
                 Id(copy.RemovedAt) * 16 + (ulong)(copy.KeptPortion + 1 ?? 0)
             );
+            status = Mix(
+                Mix(status, Id(copy.Kept)),
+                Id(copy.Resize?.Site) * 8 + (ulong)Math.Min(copy.Resize?.Charged.Terms.Length ?? 0, 7)
+            );
+            if (copy is { NeedsRelease: true, Trace: { } trace })
+                status = Mix(status, Id((object?)trace.Field ?? trace.Holder.Site));
         }
 
         if (content.Behavior is Iterator { Frame: { } frame })

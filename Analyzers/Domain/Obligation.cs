@@ -10,6 +10,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>The portion that an owned field takes over, if one still held the copy when it was last seen.</summary>
     public Portion? KeptPortion { get; init; }
 
+    /// <summary>That field.</summary>
+    public Acquisition? KeptBy { get; init; }
+
     /// <summary>What need not happen, because tests showed that there are no such bytes. It outlives those facts.</summary>
     public Progress Waived { get; init; }
 
@@ -31,12 +34,30 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>The path up to the acquisition.</summary>
     public Trail? Start { get; init; }
 
+    /// <summary>Where and how a borrow from it is kept.</summary>
+    public Doubt? Kept { get; init; }
+
+    /// <summary>A field that holds it and does not own it.</summary>
+    public Field? StoredIn { get; init; }
+
+    /// <summary>What it was reported to, if that is known.</summary>
+    public TraceId? Trace { get; init; }
+
+    /// <summary>Set while the trace does not have its current size.</summary>
+    public Resize? Resize { get; init; }
+
+    public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
+    public bool IsPayload => Origin.Source.Loan == Loan.Payload;
+    public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
     public bool IsContent => Origin.Source.Kind == AcquisitionKind.Field;
 
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
 
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
 }
+
+/// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>
+internal sealed record Resize(Site Site, Value Charged);
 
 /// <summary>Where a copy comes from.</summary>
 /// <param name="Source">The acquisition.</param>
@@ -53,7 +74,7 @@ internal enum CopyFlags
     Exempt = 1,
     Transferred = 2,
 
-    /// <summary>Reported as a number to a trace that needs the number back.</summary>
+    /// <summary>It must be released as a number.</summary>
     NeedsNumber = 4,
     Used = 8,
 
@@ -80,6 +101,15 @@ internal enum CopyFlags
 
     /// <summary>It is exempt because it is undecided.</summary>
     Abandoned = 2048,
+
+    /// <summary>Its report was refused, and it was not used since.</summary>
+    Refused = 4096,
+
+    /// <summary>Its size was stored in a field or collection, which transfers the release of that number.</summary>
+    SizeStored = 8192,
+
+    /// <summary>Its borrows need no more checks.</summary>
+    BorrowsCounted = 16384,
 }
 
 /// <summary>What has happened to some bytes.</summary>

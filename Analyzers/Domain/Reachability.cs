@@ -84,11 +84,14 @@ internal static class Reachability
             [
                 .. state
                     .Reach(values, entersOwner)
-                    .Where(CarriesBytes)
+                    .Where(LeadsToCopy)
                     .Select(symbol => symbol.Copy!)
                     .Distinct()
                     .Where(copy => state.ObligationOf(copy) is not null),
             ];
+
+    /// <summary>Whether what happens to the symbol can change the verdict of a copy.</summary>
+    public static bool LeadsToCopy(this Symbol symbol) => symbol.CarriesBytes() || symbol.IsLent;
 
     /// <summary>Whether the symbol is a copy, an entry of one, or a size of these.</summary>
     public static bool CarriesBytes(this Symbol symbol) =>

@@ -26,6 +26,8 @@ internal sealed class State(Frame frame)
     /// <summary>The path wrote a field of the analyzed object that is not owned, such as a flag.</summary>
     public bool HasChangedOwner { get; set; }
 
+    public TotalFlags Totals { get; set; }
+
     public HeapObject this[Value value]
     {
         get => value is Symbol symbol && Heap.TryGetValue(symbol, out var known) ? known : HeapObject.Empty;
@@ -64,4 +66,20 @@ internal sealed class State(Frame frame)
         (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), new(Heap), Facts.Clone());
         return clone;
     }
+}
+
+/// <summary>What a path has done to its traces that cannot be tied to one copy.</summary>
+[Flags]
+internal enum TotalFlags
+{
+    None = 0,
+
+    /// <summary>It reported or released a number that is not a size.</summary>
+    Adjusted = 1,
+
+    /// <summary>It reset a counter or released a stored number. That covers the copies in owned fields.</summary>
+    WrittenOff = 2,
+
+    /// <summary>It found that a trace is null.</summary>
+    SwitchedOff = 4,
 }

@@ -41,6 +41,20 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
     /// <summary>The copy that this is, or is part of.</summary>
     public Symbol? Copy => Source == SymbolSource.Copy ? this : Parent?.Copy;
 
+    /// <summary>Whether it is a borrow from <see cref="Copy"/>.</summary>
+    public bool IsLent =>
+        Source != SymbolSource.Size
+        && Parent?.Copy is not null
+        && (Field?.Lends ?? Parent.LendsItems)
+        && Type?.Has(TypeTraits.Scalar) != true;
+
+    public bool LendsItems =>
+        Copy is not null
+        && (Type?.Has(TypeTraits.LendsItems) == true || (IsLent && Type?.Element?.Has(TypeTraits.Scalar) == false));
+
+    /// <summary>The nearest field of the program's own through which the value was reached.</summary>
+    public Field? DeclaredField => Field?.Member is null ? Parent?.DeclaredField : Field;
+
     /// <summary>How many reads lead from the root to the value.</summary>
     public int Depth => Parent is null ? 0 : Parent.Depth + 1;
 

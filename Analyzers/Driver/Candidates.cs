@@ -12,20 +12,20 @@ internal static class Candidates
     public static IEnumerable<IMethodSymbol> Members(FileGroup.File file, LoweringContext context)
     {
         var contracts = context.Contracts;
-        if (!contracts.MayMatter(file.Root))
+        if (!context.MayMatter(file.Root))
             yield break;
         if (file.Model.GetDeclaredSymbol(file.Root, context.Cancellation) is IMethodSymbol main)
             yield return main;
-        foreach (var type in file.Types.Where(contracts.MayMatter))
+        foreach (var type in file.Types.Where(context.MayMatter))
         {
             var isInitialized = new SyntaxNode?[]
             {
                 type.ParameterList,
                 type.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax,
-            }.Any(part => part is not null && contracts.MayMatter(part));
+            }.Any(part => part is not null && context.MayMatter(part));
             foreach (
                 var member in type.Members.Where(member =>
-                    member is not BaseTypeDeclarationSyntax && contracts.MayMatter(member)
+                    member is not BaseTypeDeclarationSyntax && context.MayMatter(member)
                 )
             )
             {
@@ -35,17 +35,10 @@ internal static class Candidates
                         member is BaseFieldDeclarationSyntax fields
                         && fields.Declaration.Variables.Any(variable => variable.Initializer is not null)
                     );
-                IMethodSymbol?[] methods = file.Model.GetDeclaredSymbol(member, context.Cancellation) switch
-                {
-                    IPropertySymbol property => [property.GetMethod, property.SetMethod],
-                    IEventSymbol @event => [@event.AddMethod, @event.RemoveMethod],
-                    var other => [other as IMethodSymbol],
-                };
                 foreach (
-                    var method in methods
-                        .OfType<IMethodSymbol>()
+                    var method in MethodsOf(member, context)
                         .Where(method =>
-                            contracts.MayAcquire(member)
+                            context.MayAcquire(member)
                             || contracts.For(method) != MemberContract.None
                             || (contracts.HasReports && !method.IsPrivateCode())
                         )
@@ -71,13 +64,25 @@ internal static class Candidates
         }
     }
 
+    public static IEnumerable<IMethodSymbol> MethodsOf(MemberDeclarationSyntax member, LoweringContext context)
+    {
+        IMethodSymbol?[] methods = context
+            .ModelOf(member.SyntaxTree)
+            .GetDeclaredSymbol(member, context.Cancellation) switch
+        {
+            IPropertySymbol property => [property.GetMethod, property.SetMethod],
+            IEventSymbol @event => [@event.AddMethod, @event.RemoveMethod],
+            var other => [other as IMethodSymbol],
+        };
+        return methods.OfType<IMethodSymbol>();
+    }
+
     /// <summary>The types with owned fields. A derived type need not mention what it inherits.</summary>
     public static IEnumerable<INamedTypeSymbol> Owners(FileGroup group, LoweringContext context) =>
         group
             .Files.SelectMany(file =>
                 file.Types.Where(type =>
-                        context.Contracts.MayAcquire(type)
-                        || (type.BaseList is not null && context.Contracts.HasOwningBases)
+                        context.MayAcquire(type) || (type.BaseList is not null && context.Contracts.HasOwningBases)
                     )
                     .Select(type => file.Model.GetDeclaredSymbol(type, context.Cancellation))
             )

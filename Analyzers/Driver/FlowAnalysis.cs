@@ -14,6 +14,9 @@ namespace MemTrace.Analyzers.Driver;
 /// <summary>The way in: from a group of files to its findings.</summary>
 internal static class FlowAnalysis
 {
+    /// <summary>The content of an inferred field may move on to another field, which the next pass finds.</summary>
+    private const int InferencePasses = 3;
+
     private static readonly ConditionalWeakTable<MemoryContracts, TypeShapes> s_shapes = new();
 
     public static ImmutableArray<Finding> Analyze(
@@ -33,49 +36,22 @@ internal static class FlowAnalysis
         );
         foreach (var file in group.Files)
             context.Use(file.Model);
-        var members = new MemberChecks(context, options.AllExceptions);
-        foreach (var method in group.Files.SelectMany(file => Candidates.Members(file, context)))
-            members.Check(method);
-        var verdicts = members
-            .Finish()
-            .ConvertAll(found =>
-                (found.Verdict, Type: found.Check.Method.ContainingType, Check: (MemberCheck?)found.Check)
-            );
-        foreach (var type in Candidates.Owners(group, context))
-        {
-            if (
-                Failures.Catch(SourceSite.Of(type)!, () =>
-                    verdicts.AddRange(
-                        new OwnerCheck(context, type, members.Options)
-                            .Check()
-                            .Select(verdict => (verdict, type, (MemberCheck?)null))
-                    )
-                ) is
-                { } failure
-            )
-                verdicts.Add((failure, type, null));
-        }
-
-        var findings = new List<(Verdict Verdict, MemberCheck? Check)>();
-        foreach (
-            var ofType in verdicts.GroupBy(
-                found => found.Type,
-                (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
-            )
+        var findings = GroupCheck.Run(group, context, options);
+        for (
+            var pass = 0;
+            pass < InferencePasses && FieldInference.Find(context, findings) is { Count: > 0 } owned;
+            pass++
         )
-        {
-            var history = new OwnerHistory(context, ofType.Key, members.Options);
-            foreach (var (verdict, type, check) in ofType)
+            findings = GroupCheck.Run(group, context = context.Owning(owned), options);
+
+        // All copies that are lost to one field or parameter have one cause.
+        var keepers = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
+        findings = findings.ConvertAll(found =>
+            found with
             {
-                var settled = verdict;
-                if (verdict.NeedsHistory && context.Fields.OwnedBy(type).Count > 0)
-                    Failures.Catch(verdict.Site, () =>
-                        settled = history.Settle(verdict) ?? (check?.Nested is null ? null : verdict)
-                    );
-                if (settled is not null)
-                    findings.Add((settled, check));
+                Verdict = Keepers.Explain(found.Verdict, found.Check, context),
             }
-        }
+        );
 
         // A copy with a fault needs no note that something else about it is undecided.
         var faulty = new HashSet<Site?>(
@@ -103,7 +79,9 @@ internal static class FlowAnalysis
                     )
                 )
                 .Select(same => same.First())
-                .Where(finding => !HasErrors(finding.Location)),
+                .Where(finding =>
+                    !HasErrors(finding.Location) && (finding.Keeper is null || keepers.Add(finding.Keeper))
+                ),
         ];
 
         bool HasErrors(Location location)

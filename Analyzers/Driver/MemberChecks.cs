@@ -20,6 +20,7 @@ internal sealed class MemberChecks
     private const int ConfirmingLevels = 2;
 
     private readonly LoweringContext _context;
+    private readonly ExecutionOptions _options;
     private readonly Dictionary<ISymbol, MemberCheck?> _members = new(SymbolEqualityComparer.Default);
     private readonly HashSet<ISymbol> _running = new(SymbolEqualityComparer.Default);
     private readonly List<MemberCheck> _checks = [];
@@ -28,7 +29,7 @@ internal sealed class MemberChecks
     public MemberChecks(LoweringContext context, bool allExceptions)
     {
         _context = context;
-        Options = new()
+        _options = new()
         {
             AllExceptions = allExceptions,
             AffectsCaller = AffectsCaller,
@@ -36,7 +37,13 @@ internal sealed class MemberChecks
         };
     }
 
-    public ExecutionOptions Options { get; }
+    public IReadOnlyList<MemberCheck> All => _checks;
+
+    public ExecutionOptions OptionsFor(INamedTypeSymbol type) =>
+        _options with
+        {
+            SizeUses = _context.SizeFlowsOf(type).Of,
+        };
 
     /// <summary>Null if the member has nothing to do with copies.</summary>
     public MemberCheck? Check(IMethodSymbol method)
@@ -102,12 +109,12 @@ internal sealed class MemberChecks
         var (verdicts, seen) = Outcome.Of(
             entry,
             site,
-            hasBorrowed && !_context.Contracts.MayAcquire(member.Declaration)
-                ? Options with
+            hasBorrowed && !_context.MayAcquire(member.Declaration)
+                ? OptionsFor(method.ContainingType) with
                 {
                     StatesPerJoin = 8,
                 }
-                : Options
+                : OptionsFor(method.ContainingType)
         );
         if (nested is not null)
             verdicts.AddRange(
@@ -175,7 +182,21 @@ internal sealed class MemberChecks
         || (verdict.Kind == FindingKind.ReleasedUnreported && _context.Contracts.IsReportable(method.ContainingType))
         || (
             verdict.Example is { StaysInOwner: true }
-            && seen.Coverage.Keys.Any(function => function.Name is "Dispose" or "DisposeAsync")
+            && (
+                seen.Coverage.Keys.Any(function => function.Name is "Dispose" or "DisposeAsync")
+                || MayEndOwner(method, verdict.Origin!.Source)
+            )
+        );
+
+    /// <summary>In an owner without a disposal, a member such as <c>Stop()</c> may be the last one that is called.</summary>
+    private bool MayEndOwner(IMethodSymbol method, Acquisition field) =>
+        !method.IsStatic
+        && (
+            field.Layout is CopyLayout
+            || method.Parameters.All(parameter => parameter.Type.Name == nameof(CancellationToken))
+        )
+        && !new OwnerCheck(_context, method.ContainingType, this).Methods.Exists(other =>
+            EntryBuilder.EndsOwner(_context, other)
         );
 
     /// <summary>A disposal that drops a field, and deals with it on no path, is wrong in any state of the owner.</summary>
@@ -186,7 +207,7 @@ internal sealed class MemberChecks
                 Example.Kind: ViolationKind.Unreported or ViolationKind.Unreleased,
                 Origin.Source: { Layout: CopyLayout { IsWrapper: false } } source
             }
-        && !seen.Settled.Contains(source)
+        && !seen.Settled.ContainsKey(source)
         && seen.Abandoned.Count == 0
         && (
             verdict.Example.Kind == ViolationKind.Unreleased
@@ -197,9 +218,11 @@ internal sealed class MemberChecks
         instruction switch
         {
             { Op: OpCode.Acquire } or { Data: Field { Owned: not null } } => true,
+            { Op: OpCode.Release, Data: Accounting { MayRepeat: false } how } => how.Form != ArgumentForm.Number
+                || hasBorrowed,
             { Op: OpCode.Report or OpCode.Transfer } => hasBorrowed,
             { Data: MethodCallee { Kind: CalleeKind.Private } callee } => AffectsCaller(callee)
-                || (hasBorrowed && callee.Declaration is { } declaration && _context.Contracts.MayMatter(declaration)),
+                || (hasBorrowed && callee.Declaration is { } declaration && _context.MayMatter(declaration)),
             _ => false,
         };
 
@@ -221,7 +244,7 @@ internal sealed class MemberChecks
                         ) || callee.MayAccess(_context.Fields.Of(field))
                     );
         if (
-            !_context.Contracts.MayAcquire(
+            !_context.MayAcquire(
                 method.MethodKind == MethodKind.Constructor
                     ? declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!
                     : declaration
@@ -232,6 +255,7 @@ internal sealed class MemberChecks
             || Check(method) is { } check
                 && (
                     check.Seen.LeavesCopies
+                    || check.Seen.ReleasesArguments
                     || check.Seen.TouchesOwnedFields
                     || (check.Body?.IsIterator ?? false)
                     || (
@@ -276,7 +300,7 @@ internal sealed class MemberChecks
             && isVisible
             && (
                 nested.CaptureCount > 0
-                || _checks.Exists(other => other != check && other.Seen.Settled.Contains(verdict.Origin!.Source))
+                || _checks.Exists(other => other != check && other.Seen.Settled.ContainsKey(verdict.Origin!.Source))
             )
         )
             return verdict with { Doubt = new(verdict.Site, "a delegate leaves it for other code") };

@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Checks that the disposal of a type meets the obligations of its owned fields.</summary>
-internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type, ExecutionOptions options)
+internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type, MemberChecks members)
 {
     /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
     public List<IMethodSymbol> Methods =>
@@ -29,11 +29,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
     public List<IMethodSymbol> Disposals =>
         field ??= [
             .. Methods
-                .Where(method =>
-                    method.IsDisposal()
-                    || method is { Name: "Close" or "ReleaseHandle", IsOverride: true }
-                        && method.OverriddenMethod!.IsLibrary()
-                )
+                .Where(method => method.IsDisposal() || method.IsCloseOverride())
                 .OrderBy(method => method.Parameters.Length + (method.Name is "DisposeAsyncCore" or "Close" ? 1 : 0))
                 .GroupBy(method => method.Name.Contains("Async"))
                 .Select(kind => kind.First()),
@@ -60,7 +56,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
                 Check(field) is { } verdict
                 && !(
                     isInherited
-                    && new OwnerCheck(context, type.BaseType!.OriginalDefinition, options).Check(field) is not null
+                    && new OwnerCheck(context, type.BaseType!.OriginalDefinition, members).Check(field) is not null
                 )
             )
                 yield return verdict;
@@ -102,13 +98,15 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
         if (annotated.Concat(Disposals).Any(method => context.Callees.Lower(method) is null))
             return null;
         var source = field.Owned!;
+        if (Disposals.Count + annotated.Count == 0 && members.All.Any(check => check.Seen.Emptied.Contains(source)))
+            return null;
         var duty =
             source.Portion == Portion.None ? "released"
             : NeedsRelease(source.Layout) ? "reported and released"
             : "reported";
         var nowhere = new Verdict(FindingKind.ContractNotKept, source.Site, new(source, source.Site, 0))
         {
-            Reason = $"it is not {duty} by a 'Dispose' or '[ReportsMemory]' member of its type",
+            Reason = $"it is not {duty} by any member of its type",
         };
         if (type.IsPrivateCode())
             nowhere = nowhere with
@@ -116,6 +114,13 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
                 Kind = FindingKind.Undecided,
                 Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
             };
+        else if (
+            members
+                .All.SelectMany(check => check.Verdicts)
+                .FirstOrDefault(verdict => verdict.Kind == FindingKind.Undecided && verdict.Origin?.Source == source) is
+            { } undecided
+        )
+            nowhere = undecided;
         var failures = Disposals
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()
@@ -153,7 +158,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
         var (verdicts, seen) = Outcome.Of(
             code.Build(),
             EntryBuilder.SiteOf(methods[0]),
-            options with
+            members.OptionsFor(type) with
             {
                 AllExceptions = false,
             }

@@ -10,10 +10,12 @@ namespace MemTrace.Analyzers.Driver;
 /// Settles the faults that depend on the state of an owner. It runs whole lives of the object: a constructor, up to three
 /// members, and the disposal. Flags, counters and rings then need no code of their own.
 /// </summary>
-internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol type, ExecutionOptions options)
+internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol type, MemberChecks checks)
 {
     private const int MaxCalls = 3;
     private const int MaxMembers = 16;
+
+    private readonly ExecutionOptions _options = checks.OptionsFor(type);
 
     private readonly Dictionary<int, Outcome?> _lives = [];
 
@@ -22,7 +24,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
     {
         for (var calls = 1; calls <= MaxCalls; calls++)
         {
-            if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > options.Steps)
+            if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > _options.Steps)
                 return suspect;
             if ((_lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls)) is not { } life)
                 return suspect;
@@ -80,7 +82,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
 
     private Outcome? Run(int calls)
     {
-        var owner = new OwnerCheck(context, type, options);
+        var owner = new OwnerCheck(context, type, checks);
         var members = owner.Methods.FindAll(method =>
             (method.DeclaredAccessibility >= Accessibility.Internal || !method.ExplicitInterfaceImplementations.IsEmpty)
             && !method.IsImplicitlyDeclared
@@ -127,7 +129,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
         return Outcome.Explore(
             code.Build(),
             SourceSite.Of(type)!,
-            options with
+            _options with
             {
                 AllExceptions = false,
                 IsHistory = true,

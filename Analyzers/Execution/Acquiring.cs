@@ -80,7 +80,13 @@ internal static class Acquiring
                 state.Copies = state.Copies.Add(symbol);
                 state.Heap[symbol] = new()
                 {
-                    Obligation = new(origin, copy) { Start = path.Trail },
+                    Obligation = new(origin, copy)
+                    {
+                        Start = path.Trail,
+                        Flags = origin.Source is { Portion: Portion.None, Loan: Loan.None }
+                            ? FlagsOfReported(path, copy)
+                            : CopyFlags.None,
+                    },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper
                         ? new(origin.Site, $"it is not known when a '{copy.Type}' holds a copy")
@@ -98,6 +104,18 @@ internal static class Acquiring
         }
 
         return symbol;
+    }
+
+    /// <summary>A copy that arrives reported is presumed to be counted in the way that its class counts such copies.</summary>
+    private static CopyFlags FlagsOfReported(PathRun path, CopyLayout copy)
+    {
+        var uses =
+            copy.Type!.Has(TypeTraits.Reportable) && !copy.Type.Has(TypeTraits.Library)
+                ? path.Explorer.Options.SizeUses(copy.Type)
+                : SizeUses.None;
+        if (uses == SizeUses.None || (copy.NeedsRelease && !uses.HasFlag(SizeUses.Reports)))
+            return CopyFlags.None;
+        return CopyFlags.AsNumber | (uses.HasFlag(SizeUses.ReleasesCurrent) ? CopyFlags.NeedsNumber : CopyFlags.None);
     }
 
     /// <summary>Remembers the first variable that holds a copy, for messages and code fixes.</summary>

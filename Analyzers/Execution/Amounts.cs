@@ -40,14 +40,17 @@ internal static class Amounts
         return total;
     }
 
-    public static void Change(State state, Value value)
+    /// <summary>An assignment that does not build on a counter's old value resets it, and reports the new value.</summary>
+    public static Value Recount(PathRun path, Value old, Value value)
     {
-        if (state.Unwrap(value) is Symbol { Copy: { } copy })
-        {
-            if (state[copy].Items is null)
-                state.Set(copy, Field.Count, null);
-            state.Update(copy, obligation => obligation with { Version = new Symbol(SymbolSource.Input) });
-        }
+        var difference = value.Minus(old);
+        if (
+            !value.Equals(Value.Zero)
+            && difference.Terms.All(term => term.Symbol.Source == SymbolSource.Size || value.Terms.Contains(term))
+        )
+            return difference;
+        path.State.Totals |= TotalFlags.WrittenOff;
+        return value;
     }
 
     /// <summary>Reports or releases the copies that a number was computed from.</summary>
@@ -77,12 +80,14 @@ internal static class Amounts
                 state.CopiesBehind([amount]),
                 path.DoubtHere("the amount is a running total that may include earlier copies")
             );
+        NoteOtherNumbers(path, amount, isRelease);
         var counted = new List<Symbol>();
         var isRepeat = false;
         foreach (
             var sizes in amount
                 .Terms.Where(term =>
-                    term.Symbol.Source == SymbolSource.Size && state.ObligationOf(term.Symbol.Copy) is not null
+                    term.Symbol.Source == SymbolSource.Size
+                    && state.ObligationOf(term.Symbol.Copy) is { IsBorrow: false }
                 )
                 .GroupBy(term => term.Symbol.Parent!)
         )
@@ -92,12 +97,28 @@ internal static class Amounts
             AccountSizes(path, sizes.Key, [.. sizes], how);
         }
 
-        foreach (var (symbol, _) in amount.Terms)
+        foreach (var (symbol, factor) in amount.Terms)
         {
             if (symbol.Source == SymbolSource.Size && symbol.Copy is null)
-                Escapes.AccountForOther(path, symbol.Parent!, symbol.Parent!.Type);
+                Escapes.AccountForOther(path, symbol.Parent!, symbol.Parent!.Type, isNegated: factor < 0);
             else if (symbol.Source != SymbolSource.Size)
-                AccountEstimate(path, symbol, counted, how);
+                AccountEstimate(path, symbol, counted, how, isNegated: factor < 0);
+        }
+        if (
+            amount.Terms is [({ Source: SymbolSource.Size, Parent: { } whole }, var sign), _]
+            && amount.Equals(Measure(path, whole, Portion.All).Times(sign))
+        )
+        {
+            if (whole.Copy is null)
+                ForeignValues.Count(path, whole, isRelease != sign < 0, how);
+            else if (
+                !isRelease
+                && sign == 1
+                && !path.IsOver
+                && state.ObligationOf(whole) is { } copy
+                && how.AcceptsCopy?.Invoke(copy.Layout.Type!) == true
+            )
+                path.Seen.NumberReports[how.Argument!] = copy.Origin;
         }
 
         if (isRelease || !amount.Terms.Any(term => term.Symbol.Source == SymbolSource.Size))
@@ -118,11 +139,41 @@ internal static class Amounts
         }
     }
 
+    private static void NoteOtherNumbers(PathRun path, Value amount, bool isRelease)
+    {
+        var state = path.State;
+        if (amount is { IsConstant: true, Offset: not 0 })
+            state.Totals |= TotalFlags.Adjusted;
+        foreach (var (symbol, factor) in amount.Terms)
+        {
+            var isSubtracted = isRelease != factor < 0;
+            foreach (var input in isSubtracted ? [] : symbol.Inputs)
+                Borrows.CountByHand(state, input);
+            if (symbol is not { Source: SymbolSource.Size, Parent.Source: SymbolSource.Copy })
+                state.Totals |= TotalFlags.Adjusted;
+            if (
+                isSubtracted
+                && symbol.Source != SymbolSource.Size
+                && symbol.Field is not { Kind: FieldKind.Preset }
+                && symbol.Field != Field.Count
+                && symbol.Inputs.All(input => input.Source != SymbolSource.Size)
+            )
+                state.Totals |= TotalFlags.WrittenOff;
+        }
+    }
+
     private static void AccountSizes(PathRun path, Symbol part, (Symbol Symbol, double Factor)[] sizes, Accounting how)
     {
         var state = path.State;
         var copy = state[part.Copy!].Obligation!;
         var isReported = (state.Partly(part) & Progress.Reported) != 0;
+
+        if (copy.Resize is { } resize && part == part.Copy)
+        {
+            var sum = sizes.Aggregate(Value.Zero, (all, size) => all.Plus(size.Symbol, size.Factor));
+            Resizing.Add(path, part, resize, path.Instruction.Op == OpCode.Release ? sum.Times(-1) : sum);
+            return;
+        }
 
         // The difference between two versions of a size brings an earlier report up to date.
         if (isReported && sizes.Any(size => state.IsStale(size.Symbol)) && sizes.Sum(size => size.Factor) == 0)
@@ -166,7 +217,9 @@ internal static class Amounts
         }
 
         // Bytes that were subtracted may be added again, for example to another trace.
-        var undone = state[part].Progress & Balance.Subtracted(portion & (Portion)state[part].Progress);
+        var undone =
+            (state.Totals.HasFlag(TotalFlags.WrittenOff) ? Progress.Subtracted : state[part].Progress)
+            & Balance.Subtracted(portion & (Portion)state[part].Progress);
         state.Heap[part] = state[part] with
         {
             Progress = state[part].Progress & ~undone & ~(Progress)((int)undone >> 2),
@@ -174,12 +227,10 @@ internal static class Amounts
         Ledger.Report(path, part, portion & how.Portion);
         if (overlap is not null)
             Ledger.Report(path, part, (Portion)overlap.Formula!.Function & how.Portion);
-        if (copy.Layout.NeedsRelease)
-            state.Flag(
-                part.Copy!,
-                CopyFlags.AsNumber
-                    | (how.NeedsNumberBack?.Invoke(copy.Layout.Type!) == true ? CopyFlags.NeedsNumber : CopyFlags.None)
-            );
+        var needsNumber =
+            (copy.Layout.NeedsRelease && how.NeedsNumberBack?.Invoke(copy.Layout.Type!) == true)
+            || (part.Type is { } type && path.Explorer.Options.SizeUses(type).HasFlag(SizeUses.Releases));
+        state.Flag(part.Copy!, CopyFlags.AsNumber | (needsNumber ? CopyFlags.NeedsNumber : CopyFlags.None));
     }
 
     /// <summary>Whether the amount is a field that has grown by a size, and that the running code never resets.</summary>
@@ -206,7 +257,13 @@ internal static class Amounts
         );
 
     /// <summary>Handles a summand that is not a size.</summary>
-    private static void AccountEstimate(PathRun path, Symbol summand, List<Symbol> counted, Accounting how)
+    private static void AccountEstimate(
+        PathRun path,
+        Symbol summand,
+        List<Symbol> counted,
+        Accounting how,
+        bool isNegated
+    )
     {
         var state = path.State;
         if (
@@ -217,7 +274,7 @@ internal static class Amounts
                 && summand.Field != Field.Count
             )
         )
-            Escapes.AccountForOther(path, summand, null);
+            Escapes.AccountForOther(path, summand, null, isNegated);
         foreach (var input in summand.Inputs)
         {
             var reason =

@@ -12,17 +12,34 @@ internal static class Boundaries
         Lifetimes.ExemptEmptyCopies(state);
         switch (boundary)
         {
-            case Boundary.Exposed:
+            case Boundary.Awaited:
+                Borrows.Hold(path, values);
+                break;
+            case Boundary.Exposed or Boundary.Lent:
                 KeepForOwners(state);
+                Borrows.Return(path, values[0], mayLend: boundary == Boundary.Lent);
+                path.Abandon(
+                    state
+                        .CopiesIn(values[0])
+                        .Where(copy =>
+                            state.OwesOnlyNumber(copy) && state[copy].Obligation is { IsContent: false, StoredIn: null }
+                        ),
+                    new(path.Trail?.Site, "the caller may have its bytes released")
+                );
                 Escapes.EscapeBehaviors(
                     path,
                     values,
                     new(path.Trail?.Site, "it is left to a delegate or sequence that runs later")
                 );
-                Settle(path, state.CopiesIn(values[0]).Where(state.IsOpen), ViolationKind.Exposed);
+                Settle(
+                    path,
+                    state.CopiesIn(values[0]).Where(copy => state.IsOpen(copy) && !state.OwesOnlyNumber(copy)),
+                    ViolationKind.Exposed
+                );
                 break;
             case Boundary.Returned:
                 KeepForOwners(state);
+                Borrows.Return(path, values[0], mayLend: true);
                 var returned = state.CopiesBehind(values, entersOwner: false);
                 path.Seen.LeavesCopies |=
                     returned.Exists(copy => state[copy].Obligation!.KeptPortion is null || state.IsOpen(copy))
@@ -110,6 +127,7 @@ internal static class Boundaries
         {
             if (!frame.Registers.TryGetValue(register, out var value) || state[value][Field.Result] is not null)
                 continue;
+            Borrows.Hold(path, [value]);
             foreach (var (symbol, _) in state.Unwrap(state[value][Field.Value] ?? value).Terms)
             {
                 if (
@@ -174,6 +192,7 @@ internal static class Boundaries
                     || obligation.Has(CopyFlags.Transferred)
                     || (state[copy].Progress & Progress.Released) != 0
                 );
+            isReleased |= state.OwesNumber(obligation) && state[copy].Progress.HasFlag(Progress.Subtracted);
             // A task that is returned and kept may be completed for the caller only later.
             if (
                 (reported == Portion.None && !isReleased)

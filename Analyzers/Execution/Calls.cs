@@ -230,7 +230,11 @@ internal static class Calls
         var (state, options) = (path.State, path.Explorer.Options);
         var isOwn = receiver?.Role == InputRole.This;
         if (callee.Kind == CalleeKind.Public && !callee.Has(CalleeTraits.Constructor))
-            return isOwn && options.AffectsCaller(callee);
+            return isOwn
+                && (
+                    options.AffectsCaller(callee)
+                    || state.CopiesBehind(arguments, entersOwner: false).Exists(state.OwesOnlyNumber)
+                );
         if (
             (callee.Kind == CalleeKind.Private || isOwn)
             && (options.AffectsCaller(callee) || (isOwn && callee.Has(CalleeTraits.Constructor)))
@@ -267,7 +271,7 @@ internal static class Calls
                 .Exists(symbol =>
                     state[symbol].Behavior is not null
                     || symbol.Role == InputRole.Borrowed
-                    || (symbol.CarriesBytes() && state.ObligationOf(symbol.Copy) is not null)
+                    || (symbol.LeadsToCopy() && state.ObligationOf(symbol.Copy) is not null)
                 );
     }
 }

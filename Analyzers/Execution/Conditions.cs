@@ -20,6 +20,13 @@ internal static class Conditions
             path.Instruction.Op == OpCode.Equal
                 ? path.AreEqual(left, right)
                 : path.Test(left.Minus(right), Interval.AtMost(-1), Interval.AtLeast(0));
+        if (
+            result
+            && right.Equals(Value.Null)
+            && left is Symbol { Copy: null, Type: { } type }
+            && type.Has(TypeTraits.Trace)
+        )
+            path.State.Totals |= TotalFlags.SwitchedOff;
         return result
             != (
                 path.Instruction.Data is double limit

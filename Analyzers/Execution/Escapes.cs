@@ -106,9 +106,9 @@ internal static class Escapes
     }
 
     /// <summary>Handles a report or release of a value that is not known to be a copy. It may be one under another name.</summary>
-    public static void AccountForOther(PathRun path, Symbol value, IrType? type)
+    public static void AccountForOther(PathRun path, Symbol value, IrType? type, bool isNegated = false)
     {
-        var (state, op) = (path.State, path.Instruction.Op);
+        var (state, op) = (path.State, isNegated ? OpCode.Release : path.Instruction.Op);
         if (
             state.Facts.Is(value, Constants.Null)
             || (value.Source == SymbolSource.Created && state[value].Doubt is null && type is not null)
@@ -150,7 +150,7 @@ internal static class Escapes
         foreach (var copy in state.Copies)
         {
             if (
-                state.ObligationOf(copy) is not { } obligation
+                state.ObligationOf(copy) is not { IsBorrow: false } obligation
                 || (op == OpCode.Dispose && obligation.Layout.Disposal == Disposal.None)
             )
                 continue;

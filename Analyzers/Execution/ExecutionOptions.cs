@@ -32,6 +32,9 @@ internal sealed record ExecutionOptions
     /// <summary>Whether a callee must be followed even if it gets no copy, for example because it returns one.</summary>
     public Func<Callee, bool> AffectsCaller { get; init; } = _ => false;
 
+    /// <summary>What the analyzed class does with the byte counts of a type of copy.</summary>
+    public Func<IrType, SizeUses> SizeUses { get; init; } = _ => Ir.SizeUses.None;
+
     public EffectSummaries Summaries { get; init; } = new();
 
     public CancellationToken Cancellation { get; init; }

@@ -109,20 +109,21 @@ internal static class Fields
         if (!value.Equals(old))
         {
             state.HasChangedOwner |= field.Owned is null && symbol.Root.Role == InputRole.This;
-            Replace(path, symbol, old, value, field.Owned is not null);
+            Replace(path, symbol, old, value, field);
         }
-
         if (field.Kind == FieldKind.Computed && state.CopiesBehind([value]).Count == 0)
             OpaqueCalls.Invalidate(path, symbol, path.DoubtHere($"the setter of '{field.Name}' is not followed"), _ =>
                 true
             );
         state.Set(symbol, field, value);
+        Borrows.Moved(path, old);
+        Borrows.Moved(path, value);
     }
 
     /// <summary>Notes that a value takes the place of another in a field or collection. Either may be null.</summary>
-    public static void Replace(PathRun path, Symbol holder, Value? old, Value? value, bool isOwned = false)
+    public static void Replace(PathRun path, Symbol holder, Value? old, Value? value, Field? field = null)
     {
-        var state = path.State;
+        var (state, isOwned) = (path.State, field?.Owned is not null);
         if (
             value is not null
             && (
@@ -142,7 +143,11 @@ internal static class Fields
             && owner.Has(TypeTraits.Owner)
             && (state[holder].Items is null || holder.Parent!.Role != InputRole.This)
         )
-            path.Abandon(state.CopiesIn(value), path.DoubtHere("an owned field may lead to the same object"));
+            path.Abandon(
+                state.CopiesIn(value).Where(copy => !state[copy].Obligation!.IsBorrow),
+                path.DoubtHere("an owned field may lead to the same object")
+            );
+        NoteKeeper(state, holder, field?.Member is null ? holder.DeclaredField : field, old, value);
         foreach (var copy in old is null ? [] : state.CopiesIn(old))
             state.Update(copy, obligation =>
                 isOwned
@@ -165,6 +170,40 @@ internal static class Fields
                     LastEvent = Ledger.SiteFor(path, obligation),
                 }
             );
+    }
+
+    /// <summary>Remembers the field that holds a copy without owning it, and the sizes that outlive the call.</summary>
+    private static void NoteKeeper(State state, Symbol holder, Field? field, Value? old, Value? value)
+    {
+        var isLocal = holder.Source == SymbolSource.Created;
+        foreach (var copy in old is null || field is null ? [] : state.CopiesIn(old))
+            state.Update(copy, obligation =>
+                obligation.StoredIn == field ? obligation with { StoredIn = null } : obligation
+            );
+        if (
+            value is null
+            || (
+                isLocal
+                && (
+                    field is null
+                    || holder.Type?.Has(TypeTraits.ValueEquality) == true && !holder.Type.Has(TypeTraits.Disposable)
+                )
+            )
+        )
+            return;
+        foreach (var copy in field is { Owned: null } && holder.OwnerField?.Owned is null ? state.CopiesIn(value) : [])
+            state.Update(copy, obligation =>
+                obligation.StoredIn is { IsInDisposable: true } ? obligation : obligation with { StoredIn = field }
+            );
+        foreach (var size in field?.IsCounter == true ? [] : state.Reach([value], entersOwner: false))
+        {
+            if (
+                size is { Source: SymbolSource.Size, Copy: { } copy }
+                && !value.Terms.Any(term => term.Symbol == size && term.Factor < 0)
+                && state[copy].Obligation is { IsContent: false }
+            )
+                state.Flag(copy, CopyFlags.SizeStored);
+        }
     }
 
     public static Value Clone(PathRun path, Value value, bool isWith)

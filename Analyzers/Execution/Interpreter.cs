@@ -109,6 +109,9 @@ internal static class Interpreter
             OpCode.Acquire => Acquiring.Acquire(path, instruction.Get<Acquisition>()),
             OpCode.Measure => Amounts.Measure(path, first, instruction.Get<Portion>()),
             OpCode.Share => Fields.Share(path, first),
+            OpCode.Lend => Borrows.Lend(path, first),
+            OpCode.CopyPayload => Borrows.CopyPayload(path, first, second),
+            OpCode.Recount => Amounts.Recount(path, first, second),
             _ => throw new InvalidOperationException($"{instruction.Op} has no result"),
         };
     }
@@ -134,10 +137,13 @@ internal static class Interpreter
                 Ledger.Account(path, first, instruction.Get<Accounting>());
                 break;
             case OpCode.Change:
-                Amounts.Change(path.State, first);
+                Resizing.Change(path, first);
+                break;
+            case OpCode.Refuse:
+                Ledger.Refuse(path.State, first);
                 break;
             case OpCode.Use:
-                Ledger.Use(path, first);
+                Ledger.Use(path, first, instruction.Get<UseKind>());
                 break;
             case OpCode.Suspend:
                 Boundaries.Suspend(path);

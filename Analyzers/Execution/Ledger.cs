@@ -29,18 +29,17 @@ internal static class Ledger
         {
             if (state[symbol].Behavior is Iterator or CopySource { Layout.IsLazy: true } && op != OpCode.Dispose)
                 Escapes.Escape(path, [symbol], path.DoubtHere("a lazy sequence is passed inside another value"));
-            if (op == OpCode.Release && Unchecked(state, symbol) is { } known)
+            if (
+                op == OpCode.Release
+                && state.ObligationOf(symbol.Copy) is null
+                && (symbol == value || symbol.Source == SymbolSource.Copy)
+                && state.CopiesIn(symbol).Count == 0
+            )
+                ForeignValues.Release(path, symbol, how);
+            if (state.ObligationOf(symbol.Copy) is { IsBorrow: true })
             {
-                if ((state[symbol].Progress & Progress.Released) != 0)
-                    path.Record(
-                        path.Violation(ViolationKind.ReleasedTwice, known, SiteFor(path, known)) with
-                        {
-                            IsSelfContained = true,
-                        }
-                    );
-                else
-                    path.Seen.Releases.Add((SiteFor(path, known), path.Node));
-                state.Heap[symbol] = state[symbol] with { Progress = Progress.Released };
+                // Whoever takes a borrow as a copy has to count it.
+                state.Flag(symbol.Copy!, CopyFlags.Exempt);
             }
             else if (symbol.Copy is null)
             {
@@ -67,6 +66,8 @@ internal static class Ledger
         var copy = state[part.Copy!].Obligation!;
         if (copy.Origin.Source.Portion != Portion.None)
             portion &= copy.Origin.Source.Portion;
+        if (path.Instruction.Op == OpCode.Report)
+            Traces.Report(path, part.Copy!);
         if (Repeated(state, part, Balance.Reported(portion)) is not Progress.None and var twice)
             Fail(path, ViolationKind.ReportedTwice, part, (Portion)twice);
         Mark(path, part, Balance.Reported(portion));
@@ -75,10 +76,11 @@ internal static class Ledger
     public static void Subtract(PathRun path, Symbol part, Portion portion)
     {
         var state = path.State;
+        var copy = state[part.Copy!].Obligation!;
+        Traces.Release(path, copy);
         if (
             Repeated(state, part, Balance.Subtracted(portion)) != Progress.None
-            || state[part.Copy!].Obligation!.Has(CopyFlags.Transferred)
-                && state[part.Copy!].Obligation!.Layout.NeedsRelease
+            || (copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease)
         )
             Fail(path, ViolationKind.ReleasedTwice, part);
         else if (((Done(state, part) | state.Whole(part)) & Balance.Reported(portion)) != Balance.Reported(portion))
@@ -86,9 +88,30 @@ internal static class Ledger
         Mark(path, part, Balance.Subtracted(portion));
     }
 
-    public static void Use(PathRun path, Value value)
+    /// <summary>After a refused report, a copy may be dropped or released.</summary>
+    public static void Refuse(State state, Value value)
+    {
+        foreach (var copy in state.CopiesBehind([value]))
+            state.Update(copy, obligation =>
+                obligation with
+                {
+                    Flags = (obligation.Flags | CopyFlags.Refused) & ~CopyFlags.Stored,
+                }
+            );
+    }
+
+    public static void Use(PathRun path, Value value, UseKind kind)
     {
         var state = path.State;
+        if (kind != UseKind.Scalar && state.Unwrap(value) is Symbol used)
+        {
+            ForeignValues.Use(path, used);
+            foreach (var lender in kind == UseKind.Whole || used.IsLent ? Borrows.LendersIn(state, used) : [])
+            {
+                if (Borrows.IsReleased(state, lender))
+                    Fail(path, ViolationKind.UsedAfterRelease, lender);
+            }
+        }
         if (
             value is Symbol { Copy: { } viewed, Type: { } type }
             && (
@@ -97,13 +120,13 @@ internal static class Ledger
                     type.Element?.Range.Max == byte.MaxValue
                     && state[viewed].Obligation?.Layout.Disposal == Disposal.Releases
                     && ((Symbol)value).Parent == viewed
-                    && path.Instruction.Data is true
+                    && kind == UseKind.Whole
                 )
             )
         )
             value = viewed;
         foreach (
-            var copy in path.Instruction.Data is true ? state.CopiesIn(value)
+            var copy in kind == UseKind.Whole ? state.CopiesIn(value)
             : state.Unwrap(value) is Symbol one && state.ObligationOf(one) is not null ? [one]
             : []
         )
@@ -134,6 +157,8 @@ internal static class Ledger
                     or { Kind: AcquisitionKind.Field, Portion: Portion.None, Layout: CopyLayout }
             )
                 state.Flag(copy, CopyFlags.Used);
+            if (kind != UseKind.Scalar && state[copy].Obligation!.Has(CopyFlags.Refused))
+                state.Update(copy, obligation => obligation with { Flags = obligation.Flags & ~CopyFlags.Refused });
         }
     }
 
@@ -196,7 +221,14 @@ internal static class Ledger
                 else
                     Report(path, part, how.Portion);
                 Mark(path, part, Balance.Reported(how.Portion) | (isWhole ? Progress.None : Progress.Released));
-                state.Flag(part, CopyFlags.Transferred);
+                state.Update(part, obligation =>
+                    how.MayLeaveOpen
+                        ? obligation with
+                        {
+                            KeptPortion = how.Portion,
+                        }
+                        : obligation.With(CopyFlags.Transferred)
+                );
                 break;
             case OpCode.Dispose when isWhole && copy.Layout.Disposal == Disposal.Completes:
                 Mark(path, part, Progress.Reported | Progress.Released);
@@ -208,24 +240,18 @@ internal static class Ledger
                 else if (
                     how.Form == ArgumentForm.Argument
                     && isWhole
+                    && !copy.Has(CopyFlags.Refused)
                     && ((state.Partly(part) | state.Whole(part)) & Progress.Reported) == 0
                 )
                     Fail(path, ViolationKind.ReleasedUnreported, part);
                 if (!isReleased)
                     path.Seen.Releases.Add((SiteFor(path, copy), path.Node));
                 BackgroundUses.CheckRelease(path, part);
+                Traces.Release(path, copy);
                 Mark(path, part, Progress.Released);
                 break;
         }
     }
-
-    /// <summary>A copy that is undecided, or in an owner whose state is not known. Only a second release is surely wrong.</summary>
-    private static Obligation? Unchecked(State state, Symbol symbol) =>
-        state.Facts.Is(symbol, Constants.Null) ? null
-        : symbol is { Copy: null, Role: not InputRole.OtherCopy, Field.Owned: { Layout: CopyLayout layout } source }
-            ? new(new(source, source.Site, 0), layout)
-        : state[symbol].Obligation is { Origin.Source.Layout: CopyLayout } copy && copy.Has(CopyFlags.Abandoned) ? copy
-        : null;
 
     /// <summary>What has happened to some bytes of a part, also through the objects around it.</summary>
     private static Progress Done(State state, Symbol part)
@@ -250,7 +276,7 @@ internal static class Ledger
                 Flags = copy.Flags & ~CopyFlags.Stored,
             }
         );
-        path.Seen.Settled.Add(state[part.Copy!].Obligation!.Origin.Source);
+        path.Seen.Settle(state[part.Copy!].Obligation!.Origin.Source, progress);
         foreach (var frame in state.Frame.Stack)
         {
             if (frame.Instruction.Region.Finally is { } block)

@@ -56,6 +56,7 @@ internal static class Lifetimes
                 obligation with
                 {
                     KeptPortion = (obligation.KeptPortion ?? Portion.None) | field.Owned!.Portion,
+                    KeptBy = field.Owned,
                 }
             );
         return copies.Count > 0;
@@ -105,7 +106,17 @@ internal static class Lifetimes
         state.Copies = state.Copies.Remove(copy);
         if (state.ObligationOf(copy) is not { } obligation || path.IsOver)
             return;
+        if (exception is not { IsExplicit: false })
+        {
+            Borrows.Judge(path, copy, obligation);
+            if (Resizing.Judge(path, copy, obligation))
+                return;
+        }
+        if (obligation.IsBorrow || IsExcused(path, copy, obligation))
+            return;
         var progress = state.Partly(copy) & ~Balance.Reported(Portion.All & ~obligation.Origin.Source.Portion);
+        if (obligation.IsContent && IsMet(state, copy, obligation))
+            path.Seen.Emptied.Add(obligation.Origin.Source);
         if (obligation.KeptPortion is not null || obligation.Has(CopyFlags.Transferred))
             progress |= Progress.Released | Balance.Reported(obligation.KeptPortion ?? Portion.None);
 
@@ -159,6 +170,44 @@ internal static class Lifetimes
             );
         }
     }
+
+    private static bool IsExcused(PathRun path, Symbol copy, Obligation obligation)
+    {
+        var state = path.State;
+        if (
+            obligation.Has(CopyFlags.Refused)
+            && !obligation.Has(CopyFlags.Stored | CopyFlags.Transferred)
+            && obligation.KeptPortion is null
+            && (state.Partly(copy) & Progress.Reported) == 0
+        )
+            return true;
+        // An array has no byte count that would tie a later release to the field.
+        if (state.OwesOnlyNumber(copy) && obligation is { IsPayload: true, StoredIn: not null })
+            return true;
+        if (
+            state.OwesOnlyNumber(copy)
+            && path.LoanOf(copy) is { } loan
+            && path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesForCallers)
+        )
+        {
+            path.Abandon([copy], loan);
+            return true;
+        }
+        return false;
+    }
+
+    /// <summary>Whether this call did what the copy needs, even if a field still holds it.</summary>
+    private static bool IsMet(State state, Symbol copy, Obligation obligation) =>
+        obligation.KeptPortion is null
+            ? !state.IsOpen(copy)
+            : obligation.RemovedAt is not null
+                || obligation.Has(CopyFlags.Transferred)
+                || (
+                    state.Whole(copy) is var done
+                    && done.HasFlag(Progress.Reported)
+                    && (!obligation.NeedsRelease || done != Progress.Reported)
+                    && obligation.LastEvent is not null
+                );
 
     private static bool IsAbsent(State state, Symbol copy)
     {

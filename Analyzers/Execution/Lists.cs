@@ -7,6 +7,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>The one shape of all collections: a list. A dictionary is a list of pairs.</summary>
 internal static class Lists
 {
+    /// <summary>A borrow at an index that is not tracked.</summary>
+    private static readonly Field s_someItem = new("[?]");
+
     public static Value Length(PathRun path, Value value)
     {
         if (Fields.Dereference(path, value) is not { } list)
@@ -49,6 +52,19 @@ internal static class Lists
             )
                 path.Facts.Assume(length, Interval.AtLeast(index.Offset + 1));
             var content = path.State[value];
+            if (
+                path.State.Unwrap(value) is Symbol { LendsItems: true } lender
+                && new Formula("[]", [value, path.Facts.Simplify(index)]) is var formula
+            )
+                return path.Explorer.Intern(formula, () => new(
+                        SymbolSource.Computed,
+                        path.Instruction.Type ?? lender.Type?.Element
+                    )
+                    {
+                        Formula = formula,
+                        Parent = lender,
+                        Doubt = content.Doubt,
+                    });
             if (content.Doubt is { } doubt)
                 return Symbol.Unknown(doubt, path.Instruction.Type);
             var type = path.Instruction.Type;
@@ -80,10 +96,14 @@ internal static class Lists
         )
         {
             var doubt = path.DoubtHere("the element at this index is not tracked");
-            Escapes.Escape(path, [value], doubt);
+            var isBorrow = Borrows.LendersIn(state, value).Count > 0;
+            if (!isBorrow)
+                Escapes.Escape(path, [value], doubt);
             state.Heap[list] = (state[list].WithoutItems(doubt) with { Fields = [] })
                 .With(Field.Count, Length(path, list))
-                .With(HeapObject.Target, state[list][HeapObject.Target]);
+                .With(HeapObject.Target, state[list][HeapObject.Target])
+                .With(s_someItem, isBorrow ? value : null);
+            Borrows.Moved(path, value);
             state.HasChangedOwner |= list.OwnerField is not null;
             return;
         }
@@ -294,5 +314,7 @@ internal static class Lists
             state.Heap[list] = state[list].With(Field.Count, length) with { Items = items };
         else
             state.Heap[list] = state[list] with { Items = items };
+        Borrows.Moved(path, removed);
+        Borrows.Moved(path, added);
     }
 }

@@ -49,6 +49,20 @@ internal sealed class Observations
     /// <summary>The copies that private code returns with open obligations.</summary>
     public HashSet<Origin> Returned { get; } = [];
 
+    /// <summary>The byte counts that went to a trace which accepts their copy.</summary>
+    public Dictionary<Site, Origin> NumberReports { get; } = [];
+
+    /// <summary>The releases of copies that another member reported. Each is a fault if that member used another trace.</summary>
+    public List<(Violation Release, TraceId Trace)> ContentReleases { get; } = [];
+
+    /// <summary>The parameters of members that were not followed and got a copy.</summary>
+    public HashSet<(Acquisition Source, Callee Callee, int Argument)> Passes { get; } = [];
+
+    /// <summary>The owned fields whose content had all its obligations met on some path.</summary>
+    public HashSet<Acquisition> Emptied { get; } = [];
+
+    public bool ReleasesArguments { get; set; }
+
     /// <summary>A copy or its size is left to the callers.</summary>
     public bool LeavesCopies { get; set; }
 
@@ -67,7 +81,7 @@ internal sealed class Observations
     public bool HasEnded { get; set; }
 
     /// <summary>The sources of which some copy was reported, released or transferred.</summary>
-    public HashSet<Acquisition> Settled { get; } = [];
+    public Dictionary<Acquisition, Progress> Settled { get; } = [];
 
     /// <summary>Some path was ended early, because the rest of it has nothing to do with copies.</summary>
     public bool WasShortened { get; set; }
@@ -86,12 +100,22 @@ internal sealed class Observations
 
     public int Steps { get; set; }
 
+    public string? NameOf(Origin? origin) =>
+        origin is not null && Names.TryGetValue(origin.Site, out var name) ? name : null;
+
+    public void Settle(Acquisition source, Progress progress) =>
+        Settled[source] = Settled.TryGetValue(source, out var earlier) ? earlier | progress : progress;
+
     /// <summary>Adds what another exploration of the same function means for its callers.</summary>
     public void Include(Observations other)
     {
         LeavesCopies |= other.LeavesCopies;
         TouchesOwnedFields |= other.TouchesOwnedFields;
         Skipped.UnionWith(other.Skipped);
+        foreach (var work in other.Settled)
+            Settle(work.Key, work.Value);
+        Emptied.UnionWith(other.Emptied);
+        Passes.UnionWith(other.Passes);
         Closures.UnionWith(other.Closures);
         Returned.UnionWith(other.Returned);
         foreach (var covered in other.Coverage)

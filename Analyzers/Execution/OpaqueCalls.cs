@@ -75,6 +75,11 @@ internal static class OpaqueCalls
         foreach (var copy in canKeep ? copies : [])
             path.Seen.Loans[state[copy].Obligation!.Origin.Source] = doubt;
 
+        for (var i = 0; i < arguments.Length && callee.Kind == CalleeKind.Public; i++)
+        {
+            if (state.ObligationOf(arguments[i] as Symbol) is { } passed)
+                path.Seen.Passes.Add((passed.Origin.Source, callee, i));
+        }
         var sizes =
             copies.Count == 0
                 ? []
@@ -119,6 +124,8 @@ internal static class OpaqueCalls
             );
         if (!callee.Has(CalleeTraits.Pure))
         {
+            if (!callee.Has(CalleeTraits.Annotated))
+                ForeignValues.ForgetStored(state);
             var changed = path.DoubtHere($"'{callee.Name}' may change a value that is tested later");
             var passed = arguments
                 .OfType<Symbol>()
@@ -147,6 +154,7 @@ internal static class OpaqueCalls
     public static void Interleave(PathRun path)
     {
         var state = path.State;
+        ForeignValues.ForgetStored(state);
         if (
             path.Explorer.Options.IsHistory
             || state.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) is not { } owner

@@ -161,7 +161,20 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
 
     public void Record(Violation violation)
     {
-        if (!IsOver)
+        // Without a trace, only what has its own release is still owed.
+        var isExcused =
+            State.Totals.HasFlag(TotalFlags.SwitchedOff)
+            && (
+                violation.Kind
+                    is ViolationKind.Unreported
+                        or ViolationKind.ReleasedUnreported
+                        or ViolationKind.BorrowKept
+                || (
+                    violation.Kind is ViolationKind.NotDisposed or ViolationKind.Exposed
+                    && violation.Portion != Portion.None
+                )
+            );
+        if (!IsOver && !isExcused)
             Seen.Violations.Add(violation);
     }
 

@@ -93,7 +93,7 @@ internal static class Sampling
             { Unread: Unread.Default } when list.Type?.Element is { } element => Fields.Default(path.State, element),
             var content => new Symbol(SymbolSource.Input, list.Type?.Element)
             {
-                Parent = list,
+                Parent = path.State.Unwrap(list) is Symbol { LendsItems: true } lender ? lender : list,
                 Doubt = list.Doubt ?? content.Doubt,
             },
         };

@@ -16,7 +16,7 @@ internal sealed class Slice(ExecutionOptions options)
             state
                 .Reach(arguments, entersOwner: false)
                 .Exists(symbol =>
-                    symbol.CarriesBytes()
+                    symbol.LeadsToCopy()
                     || symbol.Root.Role == InputRole.Borrowed
                     || symbol.OwnerField?.Owned is not null
                     || (
@@ -83,7 +83,10 @@ internal sealed class Slice(ExecutionOptions options)
                 return true;
         }
 
-        return state.Heap.Values.Any(content => content.Behavior is Closure or Iterator or CopySource);
+        return state.Heap.Values.Any(content =>
+            content.Behavior is Closure or Iterator or CopySource
+            || content is { Obligation: null, Progress: Progress.Released }
+        );
     }
 
     private bool[] Of(Function function)
@@ -118,7 +121,8 @@ internal sealed class Slice(ExecutionOptions options)
     private bool IsSeed(Instruction instruction) =>
         instruction.Data switch
         {
-            Acquisition or Field { Owned: not null } => true,
+            Acquisition { Loan: not Loan.Payload } or Field { Owned: not null } => true,
+            Accounting { MayRepeat: false } => instruction.Op == OpCode.Release,
             Callee { Kind: CalleeKind.Inline } callee => instruction.Op == OpCode.Closure
                 || callee.Body!.Kind != FunctionKind.Synthetic,
             Callee callee => options.AffectsCaller(callee)

@@ -37,6 +37,11 @@ internal enum ViolationKind
     ReleasedUnreported,
     UsedAfterRelease,
     HeldAcrossSuspension,
+    BorrowKept,
+    WrongTrace,
+
+    /// <summary>Its size changed after the report, and the difference is not reported.</summary>
+    Resized,
 
     /// <summary>Returned without <c>[TracksMemory]</c>.</summary>
     Exposed,

@@ -13,6 +13,18 @@ internal sealed record Accounting(Portion Portion, ArgumentForm Form, IrType? Ty
     /// <summary>The call disposes its receiver. That does nothing to the elements of a collection.</summary>
     public bool IsDisposal { get; init; }
 
+    /// <summary>Whether the trace could take a copy of a type itself, in place of this number.</summary>
+    public Func<IrType, bool>? AcceptsCopy { get; init; }
+
+    /// <summary>A second call is harmless unless the value is a copy, as for <c>Dispose</c>.</summary>
+    public bool MayRepeat { get; init; }
+
+    /// <summary>A flag such as <c>leaveOpen</c> may leave the release to the caller.</summary>
+    public bool MayLeaveOpen { get; init; }
+
+    /// <summary>The counter that the number is added to.</summary>
+    public Field? Counter { get; init; }
+
     public override string ToString() => $"{Portion} {Form}";
 }
 

@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Ir;
 /// <param name="Layout">Where the copies are in the value.</param>
 internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name, Portion Portion, Layout Layout)
 {
+    public Loan Loan { get; init; }
+
     public bool Equals(Acquisition? other) => other is not null && Site == other.Site && Name == other.Name;
 
     public override int GetHashCode() => Site.GetHashCode();
@@ -22,6 +24,18 @@ internal enum AcquisitionKind
     Call,
     Parameter,
     Field,
+}
+
+/// <summary>What an acquisition has to do with <c>[LendsMemory]</c>.</summary>
+internal enum Loan
+{
+    None,
+
+    /// <summary>A borrow from a cache. It owes nothing, and must not be kept.</summary>
+    Borrow,
+
+    /// <summary>An array with the bytes of a borrow.</summary>
+    Payload,
 }
 
 [Flags]

@@ -39,6 +39,35 @@ internal sealed class EffectSummaries
             instruction.Op is OpCode.Call or OpCode.Invoke or OpCode.Await or OpCode.Throw
         );
 
+    /// <summary>Whether the function stores, releases or transfers a parameter, itself or through its callees.</summary>
+    public static bool Takes(Function function, int parameter, int depth = 0)
+    {
+        var aliases = new HashSet<int> { parameter };
+        foreach (var instruction in function.Code)
+        {
+            var argument = Array.FindLastIndex(instruction.Args, aliases.Contains);
+            if (argument < 0)
+                continue;
+            if (instruction.Op is OpCode.Move or OpCode.Clone)
+                aliases.Add(instruction.Result);
+            else if (
+                instruction switch
+                {
+                    { Op: OpCode.Release or OpCode.Dispose or OpCode.Transfer } => argument == 0,
+                    { Op: OpCode.Append or OpCode.Insert or OpCode.SetItem } => argument > 0,
+                    { Op: OpCode.Store, Data: Field field } => argument > 0
+                        && (field.Member is not null || function.Kind == FunctionKind.Synthetic),
+                    { Op: OpCode.Call, Data: Callee callee } => depth < MaxDepth / 2
+                        && callee.Body is { } body
+                        && Takes(body, argument, depth + 1),
+                    _ => false,
+                }
+            )
+                return true;
+        }
+        return false;
+    }
+
     /// <summary>Whether the function only reads a parameter. It does not store, return, measure, report or release it.</summary>
     public bool OnlyUses(Function function, int parameter, int depth = 0)
     {

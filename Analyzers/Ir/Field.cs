@@ -12,7 +12,21 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>The length of a list.</summary>
     public static readonly Field Count = new("<count>");
 
+    /// <summary>The source of a borrow that a method returned.</summary>
+    public static readonly Field Lent = new("<lent>") { Lends = true };
+
     public string Name { get; } = name;
+
+    /// <summary>The compiler's symbol. Null for a field of a model or of the .NET libraries.</summary>
+    public object? Member { get; init; }
+
+    public bool IsCounter { get; init; }
+
+    /// <summary>Its type has a disposal, so it is likely meant to own what it holds.</summary>
+    public bool IsInDisposable { get; init; }
+
+    /// <summary>Its value is a borrow.</summary>
+    public bool Lends { get; init; }
 
     public ulong Id { get; } = Constants.Hash(name);
 

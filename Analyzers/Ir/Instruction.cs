@@ -75,6 +75,18 @@ internal enum InputRole
     Result,
 }
 
+/// <summary>How much of a value is read.</summary>
+internal enum UseKind
+{
+    Object,
+
+    /// <summary>Only a number, flag or string that describes it.</summary>
+    Scalar,
+
+    /// <summary>The value and everything in it.</summary>
+    Whole,
+}
+
 /// <summary>How values leave the analyzed member.</summary>
 internal enum Boundary
 {
@@ -83,6 +95,12 @@ internal enum Boundary
 
     /// <summary>Returned by private code, whose callers are responsible.</summary>
     Returned,
+
+    /// <summary>Returned by a member that has <c>[LendsMemory]</c>.</summary>
+    Lent,
+
+    /// <summary>Passed to a call that is awaited.</summary>
+    Awaited,
 
     /// <summary>Reachable by the callers of private code.</summary>
     Visible,

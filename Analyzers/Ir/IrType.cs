@@ -66,4 +66,14 @@ internal enum TypeTraits
 
     /// <summary>A collection that can grow and shrink.</summary>
     Resizable = 131072,
+
+    /// <summary>Its elements are borrows.</summary>
+    LendsItems = 262144,
+
+    /// <summary>Bytes can be reported to it.</summary>
+    Trace = 524288,
+    Disposable = 1048576,
+
+    /// <summary>It has a byte count, or a report accepts it.</summary>
+    Reportable = 2097152,
 }

@@ -118,7 +118,19 @@ internal enum OpCode
     /// <summary>Data: <see cref="Acquisition"/>.</summary>
     Acquire,
 
-    /// <summary>(value). Data: <see cref="Accounting"/>.</summary>
+    /// <summary>(lender). Gives a borrow, if the lender is a copy or a borrow.</summary>
+    Lend,
+
+    /// <summary>(source, array). Gives a copy if the source is borrowed, else the array. Data: <see cref="Acquisition"/>.</summary>
+    CopyPayload,
+
+    /// <summary>(old value, new value) of a counter. Gives the amount that the assignment reports.</summary>
+    Recount,
+
+    /// <summary>(value). A conditional report did not happen.</summary>
+    Refuse,
+
+    /// <summary>(value, trace). The trace is optional. Data: <see cref="Accounting"/>.</summary>
     Report,
 
     /// <inheritdoc cref="Report"/>
@@ -136,7 +148,7 @@ internal enum OpCode
     /// <summary>(copy). Sizes that were measured earlier become stale.</summary>
     Change,
 
-    /// <summary>(value). Reads the value, which is a fault after its release.</summary>
+    /// <summary>(value). Reads the value, which is a fault after its release. Data: <see cref="UseKind"/>.</summary>
     Use,
 
     /// <summary>(value). Gives a slice or wrapper that stands for the same bytes.</summary>

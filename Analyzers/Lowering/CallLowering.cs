@@ -15,7 +15,7 @@ internal sealed class CallLowering(BodyBuilder code)
     public int Invocation(IInvocationOperation call) =>
         CompiledOut.Is(call)
             ? code.Null()
-            : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false);
+            : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false, IsAwaited(call));
 
     public int Creation(IMethodSymbol constructor, ImmutableArray<IArgumentOperation> arguments) =>
         constructor is { IsImplicitlyDeclared: true, ContainingType.IsValueType: true }
@@ -102,8 +102,29 @@ internal sealed class CallLowering(BodyBuilder code)
     {
         var (method, context) = (call.Method, code.Context);
         var contract = context.Contracts.For(method);
+        var result = Dispatch(call, contract);
         if (contract.ChangesReceiver && call.Operands is [var changed, ..])
             code.Do(OpCode.Change, [changed]);
+        if (
+            context.Contracts.HasLenders
+            && method.IsLibrary()
+            && ModelTable.Shipped.HasTag("copies", method.ContainingType.Name, method.Name)
+            && call.Operands is [var source]
+            && TypeShapes.ElementOf(method.ReturnType)?.SpecialType == SpecialType.System_Byte
+        )
+            return code.Emit(
+                OpCode.CopyPayload,
+                [source, result],
+                ContractLowering.Loaned(code, method, method.ReturnType, Loan.Payload)
+            );
+        return result;
+    }
+
+    private int Dispatch(CallSite call, MemberContract contract)
+    {
+        var (method, context) = (call.Method, code.Context);
+        if (method is { Name: "Child", ContainingType.Name: "MemoryTrace" } && !method.IsInSource())
+            return code.Emit(OpCode.Apply, call.Operands, Domain.TraceId.Child, code.TypeOf(method.ReturnType));
         if (
             (contract.ChangesReceiver || !context.Contracts.IsAnnotated(method.OriginalDefinition))
             && LibraryCalls.Lower(code, call) is { } modeled
@@ -163,6 +184,18 @@ internal sealed class CallLowering(BodyBuilder code)
             return code.Emit(OpCode.Call, call.Operands, callee, code.TypeOf(method.ReturnType));
         var created = code.Emit(OpCode.New, [], type: code.TypeOf(method.ContainingType));
         code.Emit(OpCode.Call, [created, .. call.Operands], callee);
+        if (!isAnnotated && !method.IsInSource() && code.TypeOf(method.ContainingType)!.Has(TypeTraits.Disposable))
+            code.Do(
+                OpCode.Abandon,
+                [
+                    .. method
+                        .Parameters.Where(parameter =>
+                            code.TypeOf(parameter.OriginalDefinition.Type)!.Has(TypeTraits.Disposable)
+                        )
+                        .Select(call.OperandFor),
+                ],
+                $"'{method.ContainingType.Name}' may dispose it"
+            );
         return created;
     }
 
@@ -177,11 +210,17 @@ internal sealed class CallLowering(BodyBuilder code)
         && code.Context.Fields.OwnedBy(call.Method.ContainingType)
             .Exists(field => code.Context.Callees.Of(call.Method).MayAccess(code.Context.Fields.Of(field)));
 
+    /// <summary>Also through calls on its task, such as <c>ConfigureAwait</c>.</summary>
+    private static bool IsAwaited(IOperation call) =>
+        call.Parent is IAwaitOperation
+        || (call.Type.IsTask() && call.Parent is IInvocationOperation outer && IsAwaited(outer));
+
     private int WithArguments(
         IMethodSymbol method,
         IOperation? instance,
         ImmutableArray<IArgumentOperation> arguments,
-        bool isCreation
+        bool isCreation,
+        bool isAwaited = false
     )
     {
         var copyBack = new List<Action>();
@@ -192,6 +231,19 @@ internal sealed class CallLowering(BodyBuilder code)
             Arguments = arguments,
             IsCreation = isCreation,
         };
+        if (isAwaited && code.Context.Contracts.HasLenders)
+            code.Do(
+                OpCode.Check,
+                [
+                    .. call.Operands.Take(instance is null ? 0 : 1),
+                    .. method
+                        .Parameters.Where(parameter =>
+                            !parameter.Type.IsRefLikeType && !PlainTypes.IsPlain(parameter.Type)
+                        )
+                        .Select(call.OperandFor),
+                ],
+                Boundary.Awaited
+            );
         var result = 0;
         if (copyBack.Count > 0 && method.IsPrivateCode())
         {

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -20,6 +21,29 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 () => value
             )
             : value;
+
+    /// <summary>The source of a borrow from a cache, or of a copy of borrowed payload.</summary>
+    public static Acquisition Loaned(BodyBuilder code, IMethodSymbol method, ITypeSymbol type, Loan loan)
+    {
+        return new(
+            AcquisitionKind.Call,
+            code.Site!,
+            MemberWords.Of(method),
+            loan == Loan.Payload ? Portion.All : Portion.None,
+            LayoutOf(type)
+        )
+        {
+            Loan = loan,
+        };
+
+        Layout LayoutOf(ITypeSymbol part) =>
+            IsSystem(part) && TypeShapes.ElementOf(part) is { } element && !PlainTypes.IsScalar(element)
+                ? new ListLayout(code.TypeOf(part)!, LayoutOf(element), TypeShapes.IsLazy(part))
+                : new CopyLayout(code.TypeOf(part)!, NeedsRelease: false, Disposal.None, IsWrapper: false)
+                {
+                    MayBeNull = part.NullableAnnotation == NullableAnnotation.Annotated,
+                };
+    }
 
     public int Lower()
     {
@@ -85,6 +109,8 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         var type = call.IsCreation ? _method.ContainingType : _method.ReturnType;
         if (contract.Tracks is { } tracks && type.SpecialType != SpecialType.System_Void)
             return Acquire(type, _method.OriginalDefinition.ReturnType, tracks, isCertain: call.IsCreation) ?? _result;
+        if (contract.Lends && ResultTypes.Of(_method) is { } lent && !PlainTypes.IsScalar(lent))
+            return AsResult(Lend(lent));
         if (_method.MethodKind == MethodKind.Constructor && !call.IsCreation)
             return code.Unsupported("a chained constructor that wraps a copy", [.. shared.Select(one => one.Value)]);
         return shared switch
@@ -98,6 +124,15 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             ),
         };
     }
+
+    private int Lend(ITypeSymbol type) =>
+        code.Context.Contracts.IsOfCache(_method)
+            ? code.Emit(OpCode.Acquire, [], Loaned(code, _method, type, Loan.Borrow))
+            : code.Emit(
+                TypeShapes.IsEnumerator(type) ? OpCode.Enumerate : OpCode.Lend,
+                [call.Operands[0]],
+                type: code.TypeOf(type)
+            );
 
     private int AsResult(int value) => _method.ReturnType.IsTask() ? code.Box(Field.Result, value) : value;
 
@@ -129,6 +164,15 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 call.OperandFor(parameter),
                 Field.Value,
                 code.Emit(OpCode.Input, [], type: code.TypeOf(parameter.Type))
+            );
+        if (
+            part.Lends
+            && parameter.RefKind == RefKind.Out
+            && argument?.Value is not IDiscardOperation
+            && !PlainTypes.IsScalar(parameter.Type)
+        )
+            When(ContractReader.ImpliedWhen(parameter), () =>
+                code.Store(call.OperandFor(parameter), Field.Value, Lend(parameter.Type))
             );
         if (part.Tracks is not { } tracks || parameter.RefKind is not (RefKind.Out or RefKind.Ref))
             return;
@@ -168,17 +212,40 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         )
         {
             IsDisposal = _method.IsDisposal() && _method.IsLibrary(),
+            MayRepeat = _method.IsDisposal() || contracts.For(code.Member.Method).Releases,
+            AcceptsCopy = copy => contracts.Accepts(_method.ContainingType, ((SourceType)copy).Symbol),
             NeedsNumberBack = copy => contracts.TakesBack(_method.ContainingType, ((SourceType)copy).Symbol),
         };
+        int[] operands =
+            parameter is null || call.Operands.Length == _method.Parameters.Length
+                ? [value]
+                : [value, call.Operands[0]];
         if (part.Reports is { } reports)
-            When(reports.When, () => code.Do(OpCode.Report, [value], how with { Portion = (Portion)reports.Portion }));
+            When(
+                reports.When,
+                () => code.Do(OpCode.Report, operands, how with { Portion = (Portion)reports.Portion }),
+                () => code.Do(OpCode.Refuse, [value])
+            );
         if (part.Owns is { } owns)
-            When(owns.When, () => code.Do(OpCode.Transfer, [value], how with { Portion = (Portion)owns.Portion }));
+            When(owns.When, () =>
+                code.Do(
+                    OpCode.Transfer,
+                    [value],
+                    how with
+                    {
+                        Portion = (Portion)owns.Portion,
+                        MayLeaveOpen =
+                            call.IsCreation
+                            && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Disposable)
+                            && _method.Parameters.Any(flag => flag.Type.SpecialType == SpecialType.System_Boolean),
+                    }
+                )
+            );
         else if (part.Releases)
-            code.Do(OpCode.Release, [value], how);
+            code.Do(OpCode.Release, operands, how);
     }
 
-    private void When(bool? expected, Action effect)
+    private void When(bool? expected, Action effect, Action? otherwise = null)
     {
         if (expected is null || !ResultTypes.IsBoolean(_method))
         {
@@ -187,7 +254,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         }
 
         var answer = _method.ReturnType.IsTask() ? code.Load(_result, Field.Result) : _result;
-        code.If(expected.Value ? answer : code.Not(answer), effect);
+        code.If(expected.Value ? answer : code.Not(answer), effect, otherwise);
     }
 
     private int? Acquire(ITypeSymbol type, ITypeSymbol declared, PortionContract tracks, bool isCertain)

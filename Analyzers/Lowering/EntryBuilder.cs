@@ -65,7 +65,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     /// <summary>Whether the member is meant to meet the obligations of its object's fields.</summary>
     public static bool EndsOwner(LoweringContext context, IMethodSymbol method) =>
         method.IsDisposal()
-        || method is { MethodKind: MethodKind.Destructor } or { Name: "Close" or "ReleaseHandle", IsOverride: true }
+        || method.IsCloseOverride()
+        || method.MethodKind == MethodKind.Destructor
         || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true };
 
     public int Owner(ITypeSymbol type, bool isNew) =>
@@ -76,6 +77,15 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     public int Call(IMethodSymbol method, int self)
     {
         Site = SiteOf(method);
+
+        // A counter ends with its object.
+        if (
+            method.IsDisposal()
+            && method
+                .ContainingType.GetMembers()
+                .Any(member => !member.IsStatic && context.Contracts.For(member).Counts)
+        )
+            Emit(OpCode.Recount, [Const(0), Const(0)]);
         var receiver =
             ExtensionBlocks.Receiver(method) is { } extended && !method.IsStatic
                 ? Parameter(
@@ -136,7 +146,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 Move(result, Emit(OpCode.Call, [.. environment, .. arguments], callee));
                 if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
                     Move(result, Emit(OpCode.Await, [result], true));
-                Deliver(result, ResultTypes.Of(method), contract.Tracks, isPrivate);
+                Deliver(result, ResultTypes.Of(method), contract.Tracks, BoundaryOf(contract.Lends));
             },
             exception =>
             {
@@ -153,10 +163,22 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             var part = contract.Parameter(parameter.Ordinal);
             if (
                 parameter.RefKind == RefKind.Out
-                || (parameter.RefKind == RefKind.Ref && (isPrivate || part.Tracks is not null || part.Owns is not null))
+                || (
+                    parameter.RefKind == RefKind.Ref
+                    && (
+                        isPrivate
+                        || part.Tracks is not null
+                        || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies)
+                    )
+                )
             )
                 When(part.Tracks?.When, () =>
-                    Deliver(Load(arguments[parameter.Ordinal], Field.Value), parameter.Type, part.Tracks, isPrivate)
+                    Deliver(
+                        Load(arguments[parameter.Ordinal], Field.Value),
+                        parameter.Type,
+                        part.Tracks,
+                        BoundaryOf(part.Lends)
+                    )
                 );
             if (part.Owns?.When is { } accepted && ResultTypes.IsBoolean(method))
                 When(!accepted, () => Do(OpCode.Check, [values[parameter.Ordinal]], Boundary.Declined));
@@ -165,6 +187,11 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         if (isPrivate)
             Do(OpCode.Check, visible, Boundary.Visible);
         return result;
+
+        Boundary BoundaryOf(bool lends) =>
+            isPrivate ? Boundary.Returned
+            : lends ? Boundary.Lent
+            : Boundary.Exposed;
 
         void When(bool? expected, Action check) =>
             If(
@@ -210,7 +237,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     }
 
     /// <summary>Gives a result to the caller. A lazy sequence is enumerated, as the caller will do.</summary>
-    private void Deliver(int value, ITypeSymbol? type, PortionContract? tracks, bool isPrivate)
+    private void Deliver(int value, ITypeSymbol? type, PortionContract? tracks, Boundary boundary)
     {
         if (
             type is not null
@@ -236,7 +263,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                     new Accounting((Portion)promised.Portion, ArgumentForm.Result, context.TypeOf(type), Site)
                 );
             else
-                Do(OpCode.Check, [given], isPrivate ? Boundary.Returned : Boundary.Exposed);
+                Do(OpCode.Check, [given], boundary);
         }
     }
 }

@@ -135,7 +135,17 @@ internal sealed class ExpressionLowering(BodyBuilder code)
             && code.TypeOf(operation.WithoutConversions().Type)?.Has(TypeTraits.Scalar) == false
             && operation.Type?.TypeKind != TypeKind.Delegate
         )
-            code.At(operation.Syntax, () => code.Do(OpCode.Use, [value], isWhole ? true : null));
+            code.At(operation.Syntax, () => code.Do(
+                    OpCode.Use,
+                    [value],
+                    isWhole ? UseKind.Whole
+                        : operation.Parent
+                            is IMemberReferenceOperation { Type: { } read }
+                                and not IPropertyReferenceOperation { Property.IsIndexer: true }
+                        && code.TypeOf(read)!.Has(TypeTraits.Scalar)
+                            ? UseKind.Scalar
+                        : UseKind.Object
+                ));
         return value;
     }
 

@@ -34,7 +34,7 @@ internal sealed class FieldTable(LoweringContext context)
         : _owned[type] = [
             .. type.GetMembers()
                 .OfType<IFieldSymbol>()
-                .Where(field => !field.IsStatic && context.Contracts.For(field).Owns is not null),
+                .Where(field => !field.IsStatic && context.OwnershipOf(field) is not null),
             .. OwnedBy(type.BaseType),
         ];
 
@@ -51,9 +51,16 @@ internal sealed class FieldTable(LoweringContext context)
         return new(member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name, context.TypeOf(type))
         {
             Kind = kind,
+            Member =
+                member.IsLibrary() || member.ContainingType.IsTupleType || member.ContainingType.IsAnonymousType
+                    ? null
+                    : member.OriginalDefinition,
+            Lends = context.Contracts.For(member).Lends,
+            IsCounter = context.Contracts.For(member).Counts,
+            IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
             Owned =
-                context.Contracts.For(member).Owns is { } owns && kind != FieldKind.Computed && site is not null
+                context.OwnershipOf(member) is { } owns && kind != FieldKind.Computed && site is not null
                     ? new(
                         AcquisitionKind.Field,
                         site,
@@ -74,7 +81,7 @@ internal sealed class FieldTable(LoweringContext context)
             || member.IsLibrary() && ModelTable.Shipped.HasTag("volatile", member.ContainingType.Name, member.Name)
         )
             return FieldKind.Volatile;
-        if (member is IPropertySymbol computed && !computed.IsAutomatic())
+        if (member is IPropertySymbol computed && !computed.IsAutomatic() && !context.Contracts.For(member).Counts)
             return FieldKind.Computed;
         var isReadOnly =
             member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null or { IsInitOnly: true } };

@@ -100,12 +100,11 @@ internal sealed class Layouts(LoweringContext context)
             : disposals.Count == 0 ? Disposal.None
             : disposals.Exists(method => contracts.For(method).ReleasesReceiver) ? Disposal.Releases
             : context.Fields.OwnedBy(copy).Count > 0 ? Disposal.Completes
-            : portion == Portion.None && !hasRelease && copy.Name is nameof(IDisposable) or "IAsyncDisposable"
-                ? Disposal.Releases
+            : portion == Portion.None && !hasRelease ? Disposal.Releases
             : Disposal.None;
         return new(
             declared,
-            hasRelease || disposal == Disposal.Releases,
+            hasRelease || disposal == Disposal.Releases || (disposal == Disposal.Completes && portion == Portion.None),
             disposal,
             IsWrapper: !SymbolFacts.Same(copy, declared.Symbol) || (!isKnown && disposal == Disposal.None)
         );

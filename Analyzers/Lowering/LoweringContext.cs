@@ -1,6 +1,8 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -15,6 +17,8 @@ internal sealed class LoweringContext(
     private readonly Dictionary<ITypeSymbol, SourceType> _types = new(SymbolEqualityComparer.IncludeNullability);
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly Dictionary<ISymbol, NameIndex> _names = new(SymbolEqualityComparer.Default);
+
+    private readonly Dictionary<ISymbol, SizeFlows> _sizeFlows = new(SymbolEqualityComparer.Default);
 
     public Compilation Compilation => compilation;
 
@@ -35,6 +39,46 @@ internal sealed class LoweringContext(
         type is null ? null
         : _types.TryGetValue(type, out var known) ? known
         : _types[type] = new(type, this);
+
+    /// <summary>The private fields that are treated as owned although they have no attribute.</summary>
+    public Dictionary<ISymbol, MemoryPortion> Inferred { get; private init; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>A new context in which more fields are owned.</summary>
+    public LoweringContext Owning(IEnumerable<KeyValuePair<ISymbol, MemoryPortion>> fields)
+    {
+        var next = new LoweringContext(compilation, contracts, shapes, cancellation)
+        {
+            Inferred = Inferred.Concat(fields).ToDictionary(pair => pair.Key, pair => pair.Value, Inferred.Comparer),
+        };
+        foreach (var model in _models.Values)
+            next.Use(model);
+        return next;
+    }
+
+    public PortionContract? OwnershipOf(ISymbol member) =>
+        contracts.For(member).Owns
+        ?? (
+            Inferred.TryGetValue(
+                ((member as IFieldSymbol)?.AssociatedSymbol ?? member).OriginalDefinition,
+                out var portion
+            )
+                ? new(portion)
+                : null
+        );
+
+    public bool MayMatter(SyntaxNode node) => contracts.MayMatter(node) || UsesInferred(node);
+
+    public bool MayAcquire(SyntaxNode node) => contracts.MayAcquire(node) || UsesInferred(node);
+
+    private bool UsesInferred(SyntaxNode node) =>
+        Inferred.Keys.Any(field =>
+            node is CompilationUnitSyntax || NamesAround(field).Reaches(node, CapturedParameters.NameOf(field))
+        );
+
+    public SizeFlows SizeFlowsOf(INamedTypeSymbol type) =>
+        type.ContainingType is { } outer ? SizeFlowsOf(outer)
+        : _sizeFlows.TryGetValue(type, out var flows) ? flows
+        : _sizeFlows[type] = new(this, type);
 
     /// <summary>Reuses a model of the host, which may have bound some bodies already.</summary>
     public void Use(SemanticModel model) => _models[model.SyntaxTree] = model;

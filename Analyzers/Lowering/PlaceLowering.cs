@@ -70,6 +70,15 @@ internal sealed class PlaceLowering(BodyBuilder code)
     {
         var contract = code.Context.Contracts.For(property);
         var type = instance?.Type ?? property.ContainingType;
+        if (contract.Counts && !property.IsIndexer)
+            return Member(property, property.IsStatic ? code.Emit(OpCode.Statics, []) : operands[0]);
+        if (contract.Lends && !code.Context.Contracts.IsOfCache(property))
+        {
+            if (property.Parameters.IsEmpty)
+                return Member(property, operands[0]);
+            if (property.Parameters is [{ Type.SpecialType: SpecialType.System_Int32 }])
+                return Element(operands[0], operands[1], property.Type);
+        }
         var isPlain = code.Context.Contracts.For(property.GetMethod) == MemberContract.None;
         if (
             isPlain
@@ -263,6 +272,8 @@ internal sealed class PlaceLowering(BodyBuilder code)
         )
             return Length(target);
         var field = code.Context.Fields.Of(member, code.Site);
+        if (field.IsCounter && (IsOwn(member) || code.Context.Contracts.For(member).Bytes is null))
+            return Counter(field, target);
         return new(
             () =>
                 code.Context.Contracts.For(member).Bytes is { } portion
@@ -273,13 +284,30 @@ internal sealed class PlaceLowering(BodyBuilder code)
         );
     }
 
+    private Place Counter(Field counter, int holder) =>
+        new(
+            () => code.Load(holder, counter),
+            value =>
+            {
+                var amount = code.Emit(OpCode.Recount, [code.Load(holder, counter), value]);
+                code.Store(holder, counter, value);
+                code.Do(
+                    OpCode.Report,
+                    [amount, holder],
+                    new Accounting(Portion.All, ArgumentForm.Number, counter.Type, code.Site) { Counter = counter }
+                );
+            }
+        );
+
     private Place Length(int list) =>
         new(() => code.Emit(OpCode.Length, [list]), value => code.Store(list, Field.Count, value));
 
     private Place Indexer(IImplicitIndexerReferenceOperation element) =>
         (element.IndexerSymbol as IMethodSymbol ?? ((IPropertySymbol)element.IndexerSymbol).GetMethod) is { } method
         && !method.IsLibrary()
-        && code.Context.Contracts.For(method) != MemberContract.None
+        && code.Context.Contracts.For(method) is var contract
+        && contract != MemberContract.None
+        && !(contract.Lends && !code.Context.Contracts.IsOfCache(method))
             ? Unknown(
                 code.Calls.Call(
                     new(

@@ -82,6 +82,24 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Task => Symbol.IsTask(),
             TypeTraits.Set => Symbol.Name.EndsWith("Set", StringComparison.Ordinal),
             TypeTraits.Resizable => !Symbol.GetMembers("Clear").IsEmpty && !Has(TypeTraits.View),
+            TypeTraits.LendsItems => context.Contracts.HasLenders
+                && Symbol
+                    .SelfAndBases()
+                    .SelectMany(part => part.GetMembers("this[]").Concat(part.GetMembers("GetEnumerator")))
+                    .Any(member => context.Contracts.For(member).Lends),
+            TypeTraits.Trace => context.Contracts.HasReports
+                && !Has(TypeTraits.Library | TypeTraits.Reportable | TypeTraits.Owner)
+                && Symbol
+                    .SelfAndBases()
+                    .SelectMany(part => part.GetMembers())
+                    .Any(member =>
+                        member.DeclaredAccessibility != Accessibility.Private
+                        && context.Contracts.For(member) is { Reports: true } or { Counts: true }
+                    ),
+            TypeTraits.Disposable => Symbol
+                .SelfAndBases()
+                .Any(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")).Any()),
+            TypeTraits.Reportable => context.Contracts.IsReportable(Symbol),
             TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
             _ => context.Fields.OwnedBy(Symbol).Count > 0,
         };

@@ -31,6 +31,11 @@ internal static class SymbolFacts
     public static bool IsDisposal(this IMethodSymbol method) =>
         !method.IsStatic && MemberNames.LastPart(method.Name) is "Dispose" or "DisposeAsync" or "DisposeAsyncCore";
 
+    /// <summary>An override that the disposal of a stream or handle calls.</summary>
+    public static bool IsCloseOverride(this IMethodSymbol method) =>
+        method is { Name: "Close" or "ReleaseHandle", OverriddenMethod: { } overridden }
+        && (overridden.IsLibrary() || overridden.IsCloseOverride());
+
     public static bool IsNested(this IMethodSymbol method) =>
         method.MethodKind is MethodKind.LocalFunction or MethodKind.AnonymousFunction;
 

@@ -4,19 +4,19 @@ namespace MemTrace.Analyzers.Rules;
 
 /// <summary>What every rule is called, how severe it is by default, and how its message reads.</summary>
 /// <remarks>
-/// In the messages of the flow rules <c>{0}</c> is the copy with its verb ("'batch' (from 'Cache.Take') is") and the last argument
-/// the reason, with the space in front of it, or nothing.
+/// In the messages of the flow rules <c>{0}</c> is the copy with its verb ("'batch' (from 'Cache.Take') is") and the next argument is usually
+/// the reason, with the space in front of it, or nothing. <see cref="FindingMessage"/> has the advice that depends on the finding.
 /// </remarks>
 internal static class Descriptors
 {
     public static readonly DiagnosticDescriptor MT1001NeverReported = Create(
         "MT1001", RuleCategory.Reporting, "Copied bytes are never reported",
-        "{0} never reported{1}. Report the copy to the memory trace, or transfer its ownership.",
+        "{0} never reported{1}. {2}.",
         "A copy from a [TracksMemory] member uses memory that the cache does not count. Until the copy is reported, the trace shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT1002NotReportedOnEveryPath = Create(
         "MT1002", RuleCategory.Reporting, "Copied bytes are not reported on every path",
-        "{0} not reported{1}. Report the copy on every path, for example right after it is made.",
+        "{0} not reported{1}. {2}.",
         "Some paths report the copy, but at least one does not. The trace shows too little memory whenever the program takes that path.");
 
     public static readonly DiagnosticDescriptor MT1003PartlyReported = Create(
@@ -31,7 +31,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1005WrongAmount = Create(
         "MT1005", RuleCategory.Reporting, "Reported amount is not the copy's bytes",
-        "The amount is not the {0}{1}. Use the copy itself or its current byte count.",
+        "The amount is not the {0}{1}. {2}.",
         "The number that is reported or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
 
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
@@ -40,14 +40,31 @@ internal static class Descriptors
         "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never reports it.",
         DiagnosticSeverity.Info);
 
+    public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
+        "MT1007", RuleCategory.Reporting, "Cached bytes are kept without being reported",
+        "{0} kept without being reported{1}. {2}.",
+        "A borrowed entry keeps its payload alive after the cache drops it or its copy is released. The trace then shows less memory than the process uses.");
+
+    public static readonly DiagnosticDescriptor MT1008PayloadCopied = Create(
+        "MT1008", RuleCategory.Reporting, "Cached payload is copied without being reported",
+        "{0} a copy of cached payload that is not reported{1}. Read the payload in place, or report the length of the copy.",
+        "The copy is not kept, but the trace misses its bytes while the method runs. That matters for large entries and for many concurrent calls.",
+        DiagnosticSeverity.Info);
+
+    public static readonly DiagnosticDescriptor MT1009ReportedAsNumber = Create(
+        "MT1009", RuleCategory.Reporting, "Report the copy instead of its byte count",
+        "{0} reported by its byte count{1}. Report the copy itself, so that shared payload is counted once.",
+        "The byte count of a copy includes payload that the cache counts too. A trace that gets the copy itself counts that payload once.",
+        DiagnosticSeverity.Info);
+
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
         "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
-        "{0} reported but not released{1}. Release the copy on every path, or transfer its ownership.",
+        "{0} not released{1}. {2}.",
         "Reported bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path.");
 
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
-        "{0} not released when an exception is thrown{1}. Release the copy with 'using' or in a 'finally' block.",
+        "{0} not released when an exception is thrown{1}. Release the {2} with 'using' or in a 'finally' block.",
         "An exception between the report and the release leaves the bytes in the trace. This rule applies when the option memtrace.exceptions is 'all'.",
         DiagnosticSeverity.Info);
 
@@ -66,9 +83,14 @@ internal static class Descriptors
         "{0} used after its release{1}. Move the release after the last use.",
         "A released copy is no longer counted, and its buffers may already hold other entries.");
 
+    public static readonly DiagnosticDescriptor MT2006WrongTrace = Create(
+        "MT2006", RuleCategory.Releasing, "Bytes are released from a different trace than they were reported to",
+        "{0} released from a different trace than it was reported to{1}. Use the same trace for both.",
+        "One trace keeps bytes that no longer exist, and the other loses bytes that it never had.");
+
     public static readonly DiagnosticDescriptor MT3001UnmarkedHandOut = Create(
         "MT3001", RuleCategory.Contracts, "Member returns a copy but lacks [TracksMemory]",
-        "{0} returns a copy{1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked.",
+        "{0} returns a {1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked.",
         "Callers of a member without [TracksMemory] are not told that they must report and release its result.");
 
     public static readonly DiagnosticDescriptor MT3002ContractChanged = Create(

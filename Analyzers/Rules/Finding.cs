@@ -27,6 +27,25 @@ internal sealed record Finding(
 {
     /// <summary>The subject is a field, and the finding is about the copy in it.</summary>
     public bool IsContent { get; init; }
+
+    /// <summary>The field, property or parameter that gets the copy and lacks <c>[OwnsMemory]</c>.</summary>
+    public ISymbol? Keeper { get; init; }
+
+    public SubjectKind SubjectKind { get; init; }
+}
+
+/// <summary>Decides the words of a message.</summary>
+internal enum SubjectKind
+{
+    Copy,
+
+    /// <summary>It needs only a release, like an array from a pool.</summary>
+    Buffer,
+    Borrow,
+    Payload,
+
+    /// <summary>A copy whose size changed after its report.</summary>
+    Resized,
 }
 
 internal readonly record struct PathStep(PathStepKind Kind, Location Location);

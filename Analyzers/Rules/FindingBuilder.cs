@@ -30,6 +30,16 @@ internal static class FindingBuilder
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add(FindingProperties.Portion, portion.ToString())
             .Add(FindingProperties.HasReleaseHalf, example?.Copy.Layout.NeedsRelease == true ? "true" : "false");
+        properties = properties.Add(FindingProperties.Subject, KindOf(example).ToString());
+        var keeper = (verdict.Keeper is IFieldSymbol field ? CapturedParameters.In(field) : null)
+            ?? verdict.Keeper as ISymbol;
+        if (keeper is not null)
+            properties = properties
+                .Add(
+                    FindingProperties.Keeper,
+                    (keeper is IParameterSymbol ? keeper.ContainingSymbol : keeper).GetDocumentationCommentId()
+                )
+                .Add(FindingProperties.KeeperParameter, (keeper as IParameterSymbol)?.Name);
         var location = FindingLocation.Of(verdict, method);
         var finding = new Finding(
             verdict.Kind,
@@ -42,9 +52,19 @@ internal static class FindingBuilder
             variable is null ? properties : properties.Add(FindingProperties.Local, variable)
         )
         {
+            Keeper = keeper,
+            SubjectKind = KindOf(example),
             IsContent =
                 source?.Kind == AcquisitionKind.Field
-                && (verdict.Doubt is not null || example?.Kind is ViolationKind.Unreported or ViolationKind.Unreleased),
+                && (
+                    verdict.Doubt is not null
+                    || example?.Kind
+                        is ViolationKind.Unreported
+                            or ViolationKind.Unreleased
+                            or ViolationKind.Resized
+                            or ViolationKind.WrongTrace
+                            or ViolationKind.BorrowKept
+                ),
         };
         return verdict switch
         {
@@ -71,6 +91,17 @@ internal static class FindingBuilder
             _ => finding,
         };
     }
+
+    private static SubjectKind KindOf(Violation? example) =>
+        example switch
+        {
+            { Kind: ViolationKind.Resized } => SubjectKind.Resized,
+            { Copy.IsBorrow: true } => SubjectKind.Borrow,
+            { Copy.IsPayload: true } => SubjectKind.Payload,
+            { Copy: { Origin.Source.Portion: Portion.None } copy }
+                when copy.Layout.Type?.Has(TypeTraits.Reportable) != true => SubjectKind.Buffer,
+            _ => SubjectKind.Copy,
+        };
 
     private static string MemberName(SourceSite site, IMethodSymbol? method) =>
         method is not null && MemberWords.Of(method) is { Length: > 0 } name

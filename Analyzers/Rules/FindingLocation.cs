@@ -16,7 +16,7 @@ internal static class FindingLocation
         var site = (SourceSite)verdict.Site;
         var shown = site.Node switch
         {
-            _ when verdict.Kind == FindingKind.WrongAmount => null,
+            _ when verdict.Kind is FindingKind.WrongAmount or FindingKind.ReportedAsNumber => null,
             var copy when verdict.Kind == FindingKind.UsedAfterRelease => AccessTo(copy),
             ReturnStatementSyntax exit => exit.Expression,
             ConditionalAccessExpressionSyntax { WhenNotNull: InvocationExpressionSyntax call } => call,

@@ -1,5 +1,7 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
 using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules;
 
@@ -10,14 +12,46 @@ internal static class FindingMessage
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Missing(finding), Reason(finding)],
-        FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding)],
-        FindingKind.NotReleasedOnEveryPath or FindingKind.NotReleasedOnException or FindingKind.ReleasedTwice
+        FindingKind.WrongAmount when finding.SubjectKind == SubjectKind.Resized =>
+            ["number of bytes in " + Copy(finding), ": its size changes here, after it was reported", "Report the difference, or report the copy after the change"],
+        FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding), "Use the copy itself or its current byte count"],
+        FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), "Report the copy to the memory trace, or transfer its ownership"),
+        FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), "Report the copy on every path, for example right after it is made"),
+        FindingKind.NotReleasedOnEveryPath => Loss(
+            finding,
+            Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is reported but"),
+            $"Release the {Noun(finding)} on every path, or transfer its ownership"),
+        FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), Noun(finding)],
+        FindingKind.BorrowKept => finding.SubjectKind switch
+        {
+            SubjectKind.Borrow => [Copy(finding) + " is", Reason(finding), "Take a copy and report it, or keep only the numbers that you need"],
+            SubjectKind.Payload => [Copy(finding) + " is", Reason(finding), "Report its length, and release it after its last use"],
+            _ => ["A borrow from " + Copy(finding, inSentence: true) + " is", Reason(finding) + ", and the copy is released", "Keep the copy itself for as long as its entries are used"],
+        },
+        FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
         FindingKind.Undecided => [Copy(finding), Reason(finding)],
-        FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), From(finding), Reason(finding)],
+        FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding)],
         FindingKind.ContractNotKept or FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding)],
         _ => [CopyWithVerb(finding), Reason(finding)],
     };
+
+    private static object[] Loss(Finding finding, string subject, string advice)
+    {
+        var (portion, verb) = finding.Kind == FindingKind.NotReleasedOnEveryPath ? (MemoryPortion.None, "release") : (finding.Portion, "report");
+        var attribute = portion == MemoryPortion.All ? "[OwnsMemory]" : $"[OwnsMemory(MemoryPortion.{portion})]";
+        var place = finding.Keeper switch
+        {
+            null => null,
+            IParameterSymbol parameter => $"passed to {Quoted(parameter.Name)} of {Quoted(MemberWords.Of(parameter.ContainingSymbol))}",
+            var member => "stored in " + Quoted(MemberWords.Of(member)),
+        };
+        return place is null
+            ? [subject, Reason(finding), advice]
+            : [subject, $": it is {place}, which does not own it", $"Add {attribute} to {Quoted(finding.Keeper!.Name)}, or {verb} the {Noun(finding)} here"];
+    }
+
+    private static string Noun(Finding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
 
     private static string CopyWithVerb(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
         ? "The " + Bytes(finding.Portion) + " of " + Copy(finding, inSentence: true) + " are"
@@ -27,7 +61,7 @@ internal static class FindingMessage
     {
         var article = inSentence || finding.Kind == FindingKind.WrongAmount ? "the" : "The";
         if (finding.IsContent)
-            return article + " copy in " + Quoted(finding.Subject);
+            return article + " " + Noun(finding) + " in " + Quoted(finding.Subject);
         if (finding.Subject.Length != 0)
             return Quoted(finding.Subject) + From(finding);
         return article + " copy" + (finding.Origin.Length == 0 ? "" : " from " + Quoted(finding.Origin));

@@ -15,6 +15,15 @@ internal static class FindingProperties
     /// <summary>Names of the <c>PathStepKind</c> of each additional location, separated by commas.</summary>
     public const string PathKinds = "path";
 
+    /// <summary>The documentation ID of the field or property that should own the copy, or of the member that has <see cref="KeeperParameter"/>.</summary>
+    public const string Keeper = "keeper";
+
+    /// <summary>The name of the parameter that should own the copy.</summary>
+    public const string KeeperParameter = "keeperParameter";
+
+    /// <summary>The name of a <c>SubjectKind</c>.</summary>
+    public const string Subject = "subject";
+
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }

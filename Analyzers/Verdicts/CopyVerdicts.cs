@@ -27,10 +27,15 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
 
     private IEnumerable<Verdict> Decide(ILookup<ViolationKind, Violation> found)
     {
+        List<Violation> unreported = [.. found[ViolationKind.Unreported].Where(loss => allExceptions || Counts(loss))];
         var report = Best(
             Judge(FindingKind.WrongAmount, found[ViolationKind.WrongAmount]),
+            Judge(FindingKind.WrongAmount, found[ViolationKind.Resized]),
+            Judge(FindingKind.BorrowKept, KeptPayload(found[ViolationKind.Exposed].Concat(unreported))),
             Judge(FindingKind.UnmarkedHandOut, found[ViolationKind.Exposed]),
-            Unreported([.. found[ViolationKind.Unreported].Where(loss => allExceptions || Counts(loss))])
+            unreported is [{ Copy.IsPayload: true }, ..]
+                ? Judge(FindingKind.PayloadCopied, unreported)
+                : Unreported(unreported)
         );
         var unreleased = found[ViolationKind.Unreleased].ToLookup(Counts);
         var release = Best(
@@ -58,11 +63,26 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
                     Site = held.Origin!.Site,
                 }
                 : null,
+            release?.Kind == FindingKind.UsedAfterRelease
+                ? null
+                : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept]),
+            Judge(FindingKind.WrongTrace, found[ViolationKind.WrongTrace]),
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDeclined]),
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDisposed]),
         ];
         return verdicts.OfType<Verdict>().Where(verdict => verdict.Doubt is null || !verdict.IsSuggestion);
     }
+
+    private static IEnumerable<Violation> KeptPayload(IEnumerable<Violation> losses) =>
+        losses
+            .Where(loss => loss.Copy.IsPayload && (loss.Kind == ViolationKind.Exposed || loss.Copy.Kept is not null))
+            .Select(loss =>
+                loss with
+                {
+                    Site = loss.Copy.Origin.Site,
+                    Reason = "it is " + (loss.Copy.Kept?.Reason ?? "returned from a member without [TracksMemory]"),
+                }
+            );
 
     private static Verdict? Best(params Verdict?[] candidates) =>
         candidates
@@ -200,7 +220,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
         {
             Example = example,
             Reason = example.Reason,
-            Variable = seen.Names.TryGetValue(origin.Site, out var name) ? name : null,
+            Variable = seen.NameOf(origin),
         };
         HashSet<PathNode> acquisitions =
             example.Kind == ViolationKind.NotDisposed

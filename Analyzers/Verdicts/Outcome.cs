@@ -89,10 +89,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, Observations Seen)
                 .Select(lost =>
                     Verdict.Undecided(lost.Origin, lost.Doubt, member) with
                     {
-                        Variable =
-                            lost.Origin is { } origin && seen.Names.TryGetValue(origin.Site, out var name)
-                                ? name
-                                : null,
+                        Variable = seen.NameOf(lost.Origin),
                     }
                 )
         );
@@ -111,7 +108,8 @@ internal sealed record Outcome(List<Verdict> Verdicts, Observations Seen)
             && !seen.HasEnded
             && seen
                 .Acquisitions.Find(made =>
-                    made.Source.Kind != AcquisitionKind.Field && !seen.Settled.Contains(made.Source)
+                    made.Source is { Kind: not AcquisitionKind.Field, Loan: not Loan.Borrow }
+                    && !seen.Settled.ContainsKey(made.Source)
                 )
                 .Source
                 is { } held

@@ -30,7 +30,15 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>The report of an unannotated parameter.</summary>
     public Site? Report { get; init; }
 
-    public bool IsSuggestion => Kind is FindingKind.HeldAcrossSuspension or FindingKind.NotReleasedOnException;
+    /// <summary>The compiler's symbol for the field or parameter that gets the copy and does not own it.</summary>
+    public object? Keeper { get; init; }
+
+    public bool IsSuggestion =>
+        Kind
+            is FindingKind.HeldAcrossSuspension
+                or FindingKind.NotReleasedOnException
+                or FindingKind.PayloadCopied
+                or FindingKind.ReportedAsNumber;
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
         new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
@@ -45,6 +53,10 @@ internal enum FindingKind
     ReportedTwice,
     WrongAmount,
     HeldAcrossSuspension,
+    BorrowKept,
+    PayloadCopied,
+    ReportedAsNumber,
+    WrongTrace,
     NotReleasedOnEveryPath,
     NotReleasedOnException,
     ReleasedTwice,

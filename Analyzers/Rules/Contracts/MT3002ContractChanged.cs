@@ -50,7 +50,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
                 var member = type.FindImplementationForInterfaceMember(declared)?.OriginalDefinition;
                 if (member is null || SymbolEqualityComparer.Default.Equals(member.ContainingType, type.OriginalDefinition) || member.ContainingType.TypeKind == TypeKind.Interface)
                     continue;
-                if (Compare(contracts, contracts.For(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
+                if (Compare(contracts, contracts.Stated(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
                     yield return diagnostic;
             }
         }
@@ -78,7 +78,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         // What the shipped annotations say of the base class library is known of every implementation too.
         if (!canBeMarked && !contracts.IsAnnotated(inherited))
             return null;
-        var changes = ContractChanges.Between(own, contracts.For(inherited), member, mayOmit: IsExplicit(member, inherited) || IsOfForeignReceiver(contracts, inherited), mayAdd: !canBeMarked);
+        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, mayOmit: IsExplicit(member, inherited) || IsOfForeignReceiver(contracts, inherited), mayAdd: !canBeMarked);
         if (changes.IsEmpty)
             return null;
 

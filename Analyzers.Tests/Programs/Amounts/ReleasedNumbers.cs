@@ -1,0 +1,214 @@
+namespace StoredNumberTransfersRelease.Correct
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace trace)
+    {
+        private readonly Dictionary<int, long> _sizes = [];
+
+        public void Send(int id)
+        {
+            long size = new Item().Size;
+            trace.Add(size);
+            _sizes.Add(id, size);
+        }
+
+        public void Acknowledge(int id)
+        {
+            if (_sizes.Remove(id, out long size))
+                trace.Subtract(size);
+        }
+    }
+}
+
+namespace StoredNumberTransfersRelease.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace trace)
+    {
+        private readonly Dictionary<int, long> _sizes = [];
+
+        public void Send(int id, bool isClosed)
+        {
+            long size = new Item().Size; // MT2001
+            trace.Add(size);
+            if (isClosed)
+                return;
+            _sizes.Add(id, size);
+        }
+
+        public void Acknowledge(int id)
+        {
+            if (_sizes.Remove(id, out long size))
+                trace.Subtract(size);
+        }
+    }
+}
+
+namespace CatchSkipsRelease.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace trace)
+    {
+        public async Task SendAsync(Func<Item, Task> send)
+        {
+            var item = new Item(); // MT2001
+            trace.Add(item.Size);
+            try
+            {
+                await send(item);
+                trace.Subtract(item.Size);
+            }
+            catch (IOException) { }
+        }
+    }
+}
+
+namespace CallbackReleases.Correct
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace trace, Action<Item> post)
+    {
+        public void Send()
+        {
+            var item = new Item();
+            trace.Add(item.Size);
+            post(item); // MT5001
+        }
+
+        public void Sent(Item item) => trace.Subtract(item.Size);
+    }
+}
+
+namespace ParameterSubtractedTwice.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace trace)
+    {
+        public void Sent(Item item, bool hasFailed)
+        {
+            if (hasFailed)
+                trace.Subtract(item.Size);
+            trace.Subtract(item.Size); // MT2003
+        }
+    }
+}
+
+namespace OptionalTrace.Correct
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Store(MemoryTrace? trace) : IDisposable
+    {
+        private readonly Queue<Item> _items = [];
+
+        public void Put()
+        {
+            var item = new Item();
+            if (trace is not null)
+                trace.Add(item.Size);
+            _items.Enqueue(item);
+        }
+
+        public void Dispose()
+        {
+            while (_items.TryDequeue(out var item))
+                trace?.Subtract(item.Size);
+        }
+    }
+}
+
+namespace OptionalTrace.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Sender(MemoryTrace? trace)
+    {
+        public void Send(bool isLarge)
+        {
+            var item = new Item(); // MT1002
+            if (isLarge)
+                trace?.Add(item.Size);
+        }
+    }
+}
+
+namespace RefusedCopyIsDropped.Correct
+{
+    public sealed class Sender(Cache cache, Trace trace)
+    {
+        public void Send(Sink sink)
+        {
+            var batch = cache.Take();
+            if (!trace.TryReport(batch))
+                throw new IOException($"No room for {batch.TotalBytes} bytes.");
+            sink.Look(batch);
+        }
+    }
+}
+
+namespace RefusedCopyIsUsed.Faulty
+{
+    public sealed class Sender(Cache cache, Trace trace)
+    {
+        public void Send(Sink sink)
+        {
+            var batch = cache.Take(); // MT1002
+            trace.TryReport(batch);
+            sink.Look(batch);
+        }
+    }
+}

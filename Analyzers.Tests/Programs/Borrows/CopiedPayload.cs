@@ -1,0 +1,73 @@
+namespace ShortLived.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public void Read(long index, Action<byte[]> parse)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                parse(entry.Data.ToArray()); // MT1008
+        }
+    }
+}
+
+namespace Returned.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public byte[]? Read(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return null;
+            return entry.Data.Span.ToArray(); // MT1007
+        }
+    }
+}
+
+namespace StoredByHelper.Faulty
+{
+    public sealed class Applier(EntryCache cache, MemoryTrace trace, Dictionary<long, byte[]> values)
+    {
+        public void Apply()
+        {
+            using var batch = cache.CopyRange(1, 9);
+            trace.Report(batch);
+            foreach (var entry in batch)
+                Put(entry);
+        }
+
+        private void Put(LogEntry entry) => values[entry.Index] = entry.Data.ToArray(); // MT1007
+    }
+}
+
+namespace StoredAndReported.Correct
+{
+    public sealed class Applier(EntryCache cache, MemoryTrace trace, Queue<byte[]> values)
+    {
+        public void Apply(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            byte[] value = entry.Data.ToArray();
+            values.Enqueue(value);
+            trace.Add(value.Length);
+        }
+
+        public void Drop() => trace.Subtract(values.Dequeue().Length);
+    }
+}
+
+namespace ReleaseSkipped.Faulty
+{
+    public sealed class Shipper(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ShipAsync(long index, Func<byte[], Task<bool>> upload)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            byte[] value = entry.Data.ToArray(); // MT2001
+            trace.Add(value.Length);
+            if (await upload(value))
+                trace.Subtract(value.Length);
+        }
+    }
+}

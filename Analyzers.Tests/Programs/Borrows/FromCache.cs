@@ -1,0 +1,297 @@
+namespace ReadAndPassed.Correct
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public async Task<long> WriteAsync(long index, Stream target)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return 0;
+            long term = entry.Term;
+            target.Write(entry.Data.Span);
+            await target.FlushAsync();
+            return term;
+        }
+    }
+}
+
+namespace ReadInEachIteration.Correct
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public async Task WriteAsync(long index, Stream target)
+        {
+            while (cache.TryGetEntry(index++, out var entry))
+            {
+                target.Write(entry.Data.Span);
+                await target.FlushAsync();
+            }
+        }
+    }
+}
+
+namespace ReadAfterAwait.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public async Task WriteAsync(long index, Stream target)
+        {
+            cache.TryGetEntry(index, out var entry);
+            await target.FlushAsync(); // MT1007
+            target.Write(entry.Data.Span);
+        }
+    }
+}
+
+namespace SliceInAwaitedCall.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public async Task WriteAsync(long index, Stream target)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                await target.WriteAsync(entry.Data[4..]).ConfigureAwait(false); // MT1007
+        }
+    }
+}
+
+namespace WrittenToChannel.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public void Post(long index, ChannelWriter<LogEntry> output)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                output.TryWrite(entry); // MT1007
+        }
+    }
+}
+
+namespace TupleInDictionary.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private readonly Dictionary<long, (long Term, ReadOnlyMemory<byte> Data)> _seen = [];
+
+        public void Note(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _seen[index] = (entry.Term, entry.Data.Slice(1)); // MT1007
+        }
+    }
+}
+
+namespace NumbersInDictionary.Correct
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private readonly Dictionary<long, (long Term, int Length)> _seen = [];
+
+        public void Note(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _seen[index] = (entry.Term, entry.Data.Length);
+        }
+    }
+}
+
+namespace ListInDictionary.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private readonly Dictionary<int, List<LogEntry>> _byPeer = [];
+
+        public void Note(int peer, long index)
+        {
+            if (!_byPeer.TryGetValue(peer, out var list))
+                _byPeer[peer] = list = [];
+            if (cache.TryGetEntry(index, out var entry))
+                list.Add(entry); // MT1007
+        }
+    }
+}
+
+namespace StoredInRing.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private readonly LogEntry[] _recent = new LogEntry[64];
+
+        public void Note(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _recent[index % 64] = entry; // MT1007
+        }
+    }
+}
+
+namespace OutArgumentIsField.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private static LogEntry s_last;
+
+        public void Note(long index) => cache.TryGetEntry(index, out s_last); // MT1007
+    }
+}
+
+namespace ScratchListIsCleared.Correct
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        private readonly List<LogEntry> _scratch = [];
+
+        public void Send(long index, Action<IReadOnlyList<LogEntry>> send)
+        {
+            while (cache.TryGetEntry(index++, out var entry))
+                _scratch.Add(entry);
+            send(_scratch);
+            _scratch.Clear();
+        }
+    }
+}
+
+namespace ReturnedWithoutAttribute.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public ReadOnlyMemory<byte> Read(long index) => Find(index)?.Data ?? default; // MT1007
+
+        private LogEntry? Find(long index) => cache.TryGetEntry(index, out var entry) ? entry : null;
+    }
+}
+
+namespace ReturnedArray.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public LogEntry[] Read(long first, int count)
+        {
+            var entries = new LogEntry[count];
+            for (int i = 0; i < count; i++)
+                cache.TryGetEntry(first + i, out entries[i]);
+            return entries; // MT1007
+        }
+    }
+}
+
+namespace ReturnedQuery.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public List<LogEntry> Read(long[] indexes) => indexes.Select(Find).ToList(); // MT1007
+
+        private LogEntry Find(long index) => cache.TryGetEntry(index, out var entry) ? entry : default;
+    }
+}
+
+namespace Yielded.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public IEnumerable<LogEntry> Read(long index)
+        {
+            while (cache.TryGetEntry(index++, out var entry))
+                yield return entry; // MT1007
+        }
+    }
+}
+
+namespace CallerOfLendingMemberKeepsIt.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public LogEntry Last { get; private set; }
+
+        [LendsMemory]
+        public LogEntry Find(long index) => cache.TryGetEntry(index, out var entry) ? entry : default;
+
+        public void Note(long index) => Last = Find(index); // MT1007
+    }
+}
+
+namespace HelperFillsLocalList.Correct
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public long Sum(long index)
+        {
+            var entries = new List<LogEntry>();
+            Fill(entries, index);
+            return entries.Sum(entry => entry.Term);
+        }
+
+        private void Fill(List<LogEntry> entries, long index)
+        {
+            while (cache.TryGetEntry(index++, out var entry))
+                entries.Add(entry);
+        }
+    }
+}
+
+namespace MessageInQueue.Faulty
+{
+    public sealed class Reader(EntryCache cache, ConcurrentQueue<Message> outbox)
+    {
+        public void Send(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                outbox.Enqueue(new Message(entry.Term, entry.Data)); // MT1007
+        }
+    }
+
+    public sealed record Message(long Term, ReadOnlyMemory<byte> Body);
+}
+
+namespace CapturedByStoredDelegate.Faulty
+{
+    public sealed class Reader(EntryCache cache, List<Action> retries)
+    {
+        public void Send(long index, Stream target)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                retries.Add(() => target.Write(entry.Data.Span)); // MT1007
+        }
+    }
+}
+
+namespace CountedByHand.Correct
+{
+    public sealed class Reader(EntryCache cache, MemoryTrace trace, Queue<LogEntry> pending)
+    {
+        public void Note(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            pending.Enqueue(entry);
+            trace.Add(entry.Data.Length);
+        }
+    }
+}
+
+namespace EntryOfUnknownOrigin.Correct
+{
+    public sealed class Proposer(List<LogEntry> proposed)
+    {
+        public byte[] Propose(LogEntry entry)
+        {
+            proposed.Add(entry);
+            return entry.Data.ToArray();
+        }
+    }
+}
+
+namespace OwnCacheType.Faulty
+{
+    public sealed class Reader(IPages pages)
+    {
+        private ReadOnlyMemory<byte> _header;
+
+        public void Open() => _header = pages[0][..16]; // MT1007
+    }
+
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> this[int page] { get; }
+    }
+}

@@ -1,0 +1,137 @@
+namespace PrivateFieldIsOwned.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Writer : IDisposable
+    {
+        private byte[] _buffer = ArrayPool<byte>.Shared.Rent(16);
+
+        public void Grow()
+        {
+            var old = _buffer;
+            _buffer = ArrayPool<byte>.Shared.Rent(old.Length * 2);
+            ArrayPool<byte>.Shared.Return(old);
+        }
+
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_buffer);
+    }
+}
+
+namespace PrivateFieldIsOwned.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Writer : IDisposable
+    {
+        private byte[] _buffer = ArrayPool<byte>.Shared.Rent(16);
+
+        public void Grow() => _buffer = ArrayPool<byte>.Shared.Rent(_buffer.Length * 2); // MT2001
+
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_buffer);
+    }
+}
+
+namespace OneFindingForOneField.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Request
+    {
+        public byte[]? Body;
+
+        public void Small() => Keep(ArrayPool<byte>.Shared.Rent(16)); // MT2001
+
+        public void Large() => Keep(ArrayPool<byte>.Shared.Rent(4096));
+
+        private void Keep(byte[] body) => Body = body;
+    }
+}
+
+namespace OneFindingForOneParameter.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Sender
+    {
+        public void Small() => Send(ArrayPool<byte>.Shared.Rent(16)); // MT2001
+
+        public void Large() => Send(ArrayPool<byte>.Shared.Rent(4096));
+
+        public void Send(byte[] body) => ArrayPool<byte>.Shared.Return(body);
+    }
+}
+
+namespace OwnerEndsWithStop.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Job
+    {
+        private readonly byte[] _buffer = ArrayPool<byte>.Shared.Rent(16);
+
+        public void Stop() => ArrayPool<byte>.Shared.Return(_buffer);
+    }
+}
+
+namespace WrapperWithLeaveOpen.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Reader
+    {
+        public void Shared()
+        {
+            using var owner = MemoryPool<byte>.Shared.Rent(16);
+            using var view = new View(owner, leaveOpen: true);
+        }
+
+        public void Alone()
+        {
+            using var view = new View(MemoryPool<byte>.Shared.Rent(16), leaveOpen: false);
+        }
+    }
+
+    public sealed class View(IMemoryOwner<byte> owner, bool leaveOpen) : IDisposable
+    {
+        public void Dispose()
+        {
+            if (!leaveOpen)
+                owner.Dispose();
+        }
+    }
+}
+
+namespace AnnotatedWrapperWithLeaveOpen.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Reader
+    {
+        public void Shared()
+        {
+            using var owner = MemoryPool<byte>.Shared.Rent(16);
+            using var view = new View(owner, leaveOpen: true);
+        }
+    }
+
+    public sealed class View([OwnsMemory(MemoryPortion.None)] IMemoryOwner<byte> owner, bool leaveOpen) : IDisposable
+    {
+        public void Dispose()
+        {
+            if (!leaveOpen)
+                owner.Dispose();
+        }
+    }
+}

@@ -1,0 +1,170 @@
+namespace OwnerEndsByAnotherMethod.Correct
+{
+    // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
+    // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
+    // annotation: OwnsMemory(None) ; F:OwnerEndsByAnotherMethod.Correct.Job.scratch
+    using System.Buffers;
+
+    public sealed class Job
+    {
+        byte[]? scratch = ArrayPool<byte>.Shared.Rent(64);
+        int users = 1;
+
+        public void Join() => Interlocked.Increment(ref users);
+
+        public void Leave()
+        {
+            if (Interlocked.Decrement(ref users) == 0 && scratch is not null)
+            {
+                ArrayPool<byte>.Shared.Return(scratch);
+                scratch = null;
+            }
+        }
+    }
+}
+
+namespace ParameterReturnedTwice.Faulty
+{
+    // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
+    // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
+    using System.Buffers;
+
+    public static class Cleanup
+    {
+        public static void Drop(byte[] block)
+        {
+            ArrayPool<byte>.Shared.Return(block);
+            ArrayPool<byte>.Shared.Return(block); // MT2003
+        }
+    }
+}
+
+namespace RefParameterIsRegrown.Correct
+{
+    // annotation: TracksMemory(None) ; M:System.Buffers.ArrayPool`1.Rent(System.Int32)
+    // annotation: ReleasesMemory ; M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean) ; #0
+    // annotation: OwnsMemory(None) ; M:RefParameterIsRegrown.Correct.Scratch.Widen(System.Byte[]@,System.Int32) ; #0
+    // annotation: TracksMemory(None) ; M:RefParameterIsRegrown.Correct.Scratch.Widen(System.Byte[]@,System.Int32) ; #0
+    using System.Buffers;
+
+    public static class Scratch
+    {
+        public static void Widen(ref byte[] space, int least)
+        {
+            if (space.Length >= least)
+                return;
+            var wider = ArrayPool<byte>.Shared.Rent(least);
+            ArrayPool<byte>.Shared.Return(space);
+            space = wider;
+        }
+
+        public static void Use(int least)
+        {
+            var space = ArrayPool<byte>.Shared.Rent(16);
+            Widen(ref space, least);
+            ArrayPool<byte>.Shared.Return(space);
+        }
+    }
+}
+
+namespace ParameterReadAfterReturn.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Writer
+    {
+        public void Write(byte[] block, Stream target)
+        {
+            Return(block);
+            target.Write(block); // MT2005
+        }
+
+        private static void Return(byte[] block) => ArrayPool<byte>.Shared.Return(block);
+    }
+}
+
+namespace EachElementReturnedOnce.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Cleanup
+    {
+        public void Drop(List<byte[]> blocks, byte[][] spare)
+        {
+            foreach (var block in blocks)
+                ArrayPool<byte>.Shared.Return(block);
+            for (int i = 0; i < spare.Length; i++)
+                ArrayPool<byte>.Shared.Return(spare[i]);
+        }
+    }
+}
+
+namespace RefParameterLosesOldArray.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Scratch
+    {
+        public static void Grow([OwnsMemory(MemoryPortion.None)] ref byte[] space) // MT2001
+        {
+            space = ArrayPool<byte>.Shared.Rent(space.Length * 2);
+        }
+    }
+}
+
+namespace CallerOwnsGrownArray.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Scratch(IGrower grower)
+    {
+        public void Write()
+        {
+            var space = ArrayPool<byte>.Shared.Rent(16);
+            grower.Grow(ref space); // MT2001
+        }
+    }
+
+    public interface IGrower
+    {
+        void Grow([TracksMemory(MemoryPortion.None)] ref byte[] space);
+    }
+}
+
+namespace MemoryOwnerNeedsDisposal.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Reader
+    {
+        public int Read(Stream source)
+        {
+            var owner = MemoryPool<byte>.Shared.Rent(16); // MT2001
+            return source.Read(owner.Memory.Span);
+        }
+    }
+}
+
+namespace MemoryOwnerNeedsDisposal.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Reader
+    {
+        public int Read(Stream source)
+        {
+            using var owner = MemoryPool<byte>.Shared.Rent(16);
+            return source.Read(owner.Memory.Span);
+        }
+    }
+}

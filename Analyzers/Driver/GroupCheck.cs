@@ -1,0 +1,103 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>Checks the members and owners of a group of files.</summary>
+internal static class GroupCheck
+{
+    public static List<(Verdict Verdict, MemberCheck? Check)> Run(
+        FileGroup group,
+        LoweringContext context,
+        FlowOptions options
+    )
+    {
+        var members = new MemberChecks(context, options.AllExceptions);
+        foreach (var method in group.Files.SelectMany(file => Candidates.Members(file, context)))
+            members.Check(method);
+        var verdicts = members
+            .Finish()
+            .ConvertAll(found =>
+                (found.Verdict, Type: found.Check.Method.ContainingType, Check: (MemberCheck?)found.Check)
+            );
+        foreach (var type in Candidates.Owners(group, context))
+        {
+            if (
+                Failures.Catch(SourceSite.Of(type)!, () =>
+                    verdicts.AddRange(
+                        new OwnerCheck(context, type, members)
+                            .Check()
+                            .Select(verdict => (verdict, type, (MemberCheck?)null))
+                    )
+                ) is
+                { } failure
+            )
+                verdicts.Add((failure, type, null));
+        }
+
+        var findings = new List<(Verdict Verdict, MemberCheck? Check)>();
+        foreach (
+            var ofType in verdicts.GroupBy(
+                found => found.Type,
+                (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
+            )
+        )
+        {
+            var history = new OwnerHistory(context, ofType.Key, members);
+            foreach (var (verdict, type, check) in ofType)
+            {
+                var settled = verdict;
+                if (verdict.NeedsHistory && context.Fields.OwnedBy(type).Count > 0)
+                    Failures.Catch(verdict.Site, () =>
+                        settled = history.Settle(verdict) ?? (check?.Nested is null ? null : verdict)
+                    );
+                if (settled is not null)
+                    findings.Add((settled, check));
+            }
+        }
+        foreach (var check in members.All)
+            findings.AddRange(
+                WrongTraces(check.Seen, members)
+                    .Concat(NumberReports(check.Seen))
+                    .Select(verdict => (verdict, (MemberCheck?)check))
+            );
+        return findings;
+    }
+
+    /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
+    private static IEnumerable<Verdict> WrongTraces(Observations seen, MemberChecks members)
+    {
+        foreach (
+            var (release, trace) in seen
+                .ContentReleases.GroupBy(found => (found.Release.Site, found.Trace.Field))
+                .Select(same => same.First())
+        )
+        {
+            var reports = members
+                .All.SelectMany(check => check.Seen.Ends)
+                .Select(end => end.Copy)
+                .Where(copy =>
+                    copy.KeptBy == release.Copy.Origin.Source
+                    && (copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
+                )
+                .Select(copy => copy.Trace)
+                .ToList();
+            if (reports.Count > 0 && reports.TrueForAll(other => other?.Field is not null && other.DiffersFrom(trace)))
+                yield return new(FindingKind.WrongTrace, release.Site, release.Copy.Origin)
+                {
+                    Example = release,
+                    Reason = Traces.Contrast(reports[0]!, trace),
+                };
+        }
+    }
+
+    private static IEnumerable<Verdict> NumberReports(Observations seen) =>
+        seen.NumberReports.Select(report => new Verdict(FindingKind.ReportedAsNumber, report.Key, report.Value)
+        {
+            Variable = seen.NameOf(report.Value),
+        });
+}

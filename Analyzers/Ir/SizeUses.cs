@@ -1,0 +1,18 @@
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>What the members of a class do with the byte counts of one type of copy.</summary>
+[Flags]
+internal enum SizeUses
+{
+    None = 0,
+    Reports = 1,
+
+    /// <summary>It releases a count, perhaps one that it stored earlier.</summary>
+    Releases = 2,
+
+    /// <summary>It releases a count that it reads from the copy at that time.</summary>
+    ReleasesCurrent = 4,
+
+    /// <summary>It releases the count of a copy that other code passes to it.</summary>
+    ReleasesForCallers = 8,
+}

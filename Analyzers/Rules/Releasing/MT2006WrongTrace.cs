@@ -1,0 +1,9 @@
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Rules.Releasing;
+
+/// <summary>Bytes that are added to one trace and subtracted from another.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class MT2006WrongTrace() : FlowRule(Descriptors.MT2006WrongTrace, FindingKind.WrongTrace);
