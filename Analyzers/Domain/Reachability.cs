@@ -50,8 +50,12 @@ internal static class Reachability
         for (var next = 0; next < found.Count; next++)
         {
             var content = state[found[next]];
-            foreach (var (_, inner) in content.Fields)
-                Add(inner);
+            foreach (var (field, inner) in content.Fields)
+            {
+                // The length of copied payload is its size. Passing the array is not passing that number.
+                if (field != Field.Count || content.Obligation is null)
+                    Add(inner);
+            }
             foreach (var item in content.Items ?? [])
                 Add(item);
             foreach (var saved in (content.Behavior as Iterator)?.Frame?.Registers.Values.AsEnumerable() ?? [])

@@ -37,7 +37,11 @@ internal static class Keepers
                 }
         )
             return verdict;
-        var keeper = StoredLosses(verdict, check).FirstOrDefault()?.Copy.StoredIn!.Member;
+        // If a correct path leaves the copy in the same field, the field is not the cause.
+        var keeper = StoredLosses(verdict, check)
+            .Select(loss => loss.Copy.StoredIn!)
+            .FirstOrDefault(field => !check.Seen.Ends.Exists(end => end.IsClean && end.Copy.StoredIn == field))
+            ?.Member;
         Failures.Catch(verdict.Site, () =>
             keeper ??= check
                 .Seen.Passes.Where(pass => pass.Source == verdict.Origin!.Source)
@@ -51,8 +55,12 @@ internal static class Keepers
         callee is MethodCallee { Method: var method }
         && method.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1) is { } parameter
         && context.Contracts.For(method).Parameter(parameter.Ordinal) == ParameterContract.None
-        && callee.Body is { } body
-        && EffectSummaries.Takes(body, argument)
+        && (
+            callee.Body is { } body
+                ? EffectSummaries.Takes(body, argument)
+                : callee.Has(CalleeTraits.Constructor)
+                    && context.TypeOf(method.ContainingType).Has(TypeTraits.Disposable)
+        )
             ? parameter.OriginalDefinition
             : null;
 }

@@ -33,7 +33,13 @@ internal static class Boundaries
                 );
                 Settle(
                     path,
-                    state.CopiesIn(values[0]).Where(copy => state.IsOpen(copy) && !state.OwesOnlyNumber(copy)),
+                    state
+                        .CopiesIn(values[0])
+                        .Where(copy =>
+                            state.IsOpen(copy)
+                            && !state.OwesOnlyNumber(copy)
+                            && !IsInCallersObject(state, copy, values[0])
+                        ),
                     ViolationKind.Exposed
                 );
                 break;
@@ -149,6 +155,10 @@ internal static class Boundaries
             }
         }
     }
+
+    /// <summary>A field of a <c>ref</c> argument is like any other field, and not a result.</summary>
+    private static bool IsInCallersObject(State state, Symbol copy, Value result) =>
+        result is Symbol { Source: SymbolSource.Input } && state[copy].Obligation!.StoredIn is not null;
 
     private static void KeepForOwners(State state) => Lifetimes.KeepForDeadOwners(state, _ => false);
 

@@ -122,7 +122,7 @@ internal static class Enumerators
         else
         {
             if (enumerator is Symbol finished && path.State[finished] is { Behavior: CopySource or ListCursor } content)
-                path.State.Heap[finished] = content with { Behavior = new Iterator(null, null) };
+                path.State.Heap[finished] = content with { Items = null, Behavior = new Iterator(null, null) };
             path.Advance();
         }
     }

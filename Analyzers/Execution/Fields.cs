@@ -108,7 +108,7 @@ internal static class Fields
             );
         if (!value.Equals(old))
         {
-            state.HasChangedOwner |= field.Owned is null && symbol.Root.Role == InputRole.This;
+            state.HasChangedOwner |= field is { Owned: null, IsCounter: false } && symbol.Root.Role == InputRole.This;
             Replace(path, symbol, old, value, field);
         }
         if (field.Kind == FieldKind.Computed && state.CopiesBehind([value]).Count == 0)
@@ -237,7 +237,9 @@ internal static class Fields
         }
 
         var view = new Symbol(SymbolSource.Created, path.Instruction.Type);
-        var isBuffer = view.Type?.Element?.Has(TypeTraits.Scalar) == true && target is Symbol { Copy: not null };
+        var isBuffer =
+            view.Type?.Element?.Has(TypeTraits.Scalar) == true && target is Symbol { Copy: not null }
+            || target is Symbol { LendsItems: true, IsLent: true };
         state.Heap[view] = HeapObject.Empty.With(HeapObject.Target, target) with
         {
             Unread = Unread.Input,

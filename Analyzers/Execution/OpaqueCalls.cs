@@ -334,11 +334,12 @@ internal static class OpaqueCalls
             && cell.Kind == FieldKind.Reference
         )
         {
-            // A ref or out argument.
+            // A ref or out argument. A struct is usually passed that way only to avoid copying it.
+            var isBorrowed =
+                callee.Has(CalleeTraits.Annotated)
+                || (callee.Kind == CalleeKind.Public && cell.Type?.Has(TypeTraits.Nullable) == false);
             if (
-                state.Unwrap(held) is Symbol { Source: SymbolSource.Copy } passed
-                    && passed == held
-                    && !callee.Has(CalleeTraits.Annotated)
+                (held is Symbol { Source: SymbolSource.Copy } && !isBorrowed)
                 || state[held].Items is not null
                 || held.Terms.Any(term => term.Symbol.Source == SymbolSource.Size)
             )

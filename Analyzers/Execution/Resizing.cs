@@ -13,7 +13,7 @@ internal static class Resizing
             return;
         if (
             state.ObligationOf(copy) is { Resize: null } counted
-            && counted.Has(CopyFlags.AsNumber)
+            && (counted.Has(CopyFlags.AsNumber) || counted.Trace is not null)
             && state[copy].Progress == Progress.Reported
         )
             state.Update(copy, obligation =>

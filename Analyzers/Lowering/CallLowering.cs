@@ -184,7 +184,11 @@ internal sealed class CallLowering(BodyBuilder code)
             return code.Emit(OpCode.Call, call.Operands, callee, code.TypeOf(method.ReturnType));
         var created = code.Emit(OpCode.New, [], type: code.TypeOf(method.ContainingType));
         code.Emit(OpCode.Call, [created, .. call.Operands], callee);
-        if (!isAnnotated && !method.IsInSource() && code.TypeOf(method.ContainingType)!.Has(TypeTraits.Disposable))
+        if (
+            !isAnnotated
+            && !code.Context.Contracts.TakesPart(method.ContainingAssembly)
+            && code.TypeOf(method.ContainingType)!.Has(TypeTraits.Disposable)
+        )
             code.Do(
                 OpCode.Abandon,
                 [

@@ -53,6 +53,7 @@ internal sealed class CalleeTable(LoweringContext context)
                 method.MethodKind == MethodKind.Constructor
                 && (
                     method.IsImplicitlyDeclared
+                    || method.ContainingType.SpecialType == SpecialType.System_Object
                     || method.ContainingType.Name.EndsWith("Exception", StringComparison.Ordinal)
                 )
             );

@@ -159,7 +159,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
     {
         var (part, argument) = (contract.Parameter(parameter.Ordinal), call.ArgumentFor(parameter));
         Account(part, value, argument?.Value, parameter);
-        if (parameter.RefKind == RefKind.Ref && (part.Owns is not null || part.Releases))
+        if (parameter.RefKind == RefKind.Ref && (part.Owns is not null || part.Releases) && part.Tracks is null)
             code.Store(
                 call.OperandFor(parameter),
                 Field.Value,
@@ -176,7 +176,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             );
         if (part.Tracks is not { } tracks || parameter.RefKind is not (RefKind.Out or RefKind.Ref))
             return;
-        if (tracks.When is not null)
+        if (tracks.When is not null && parameter.RefKind == RefKind.Out)
             code.Store(call.OperandFor(parameter), Field.Value, code.Default(parameter.Type));
         When(tracks.When, () =>
         {

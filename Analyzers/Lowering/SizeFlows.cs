@@ -12,16 +12,16 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
 {
     private readonly Dictionary<ISymbol, List<IOperation>> _assigned = new(SymbolEqualityComparer.Default);
     private readonly List<(IOperation Amount, bool IsRelease)> _amounts = [];
-    private List<(IrType Measured, SizeUses Uses)>? _uses;
+    private List<SizeUse>? _uses;
 
     public SizeUses Of(IrType copy) =>
         (_uses ??= Find())
             .Where(use => copy.IsSubtypeOf(use.Measured))
             .Aggregate(SizeUses.None, (all, use) => all | use.Uses);
 
-    private List<(IrType, SizeUses)> Find()
+    private List<SizeUse> Find()
     {
-        var (names, found) = (context.NamesAround(type), new List<(IrType, SizeUses)>());
+        var names = context.NamesAround(type);
         foreach (var member in context.Contracts.AmountNames.SelectMany(names.Mentioning).Distinct())
         {
             var model = context.ModelOf(member.SyntaxTree);
@@ -35,9 +35,24 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                     Read(operation);
             }
         }
-        foreach (var (amount, isRelease) in _amounts)
-            Follow(amount, isRelease, isStored: false, [], found);
-        return found;
+        var found = _amounts.SelectMany(one => Follow(new(one.Amount, one.IsRelease, IsStored: false), [])).ToList();
+
+        // Code that subtracts a copy and then adds it again only corrects its size.
+        return
+        [
+            .. found.Where(
+                (use, at) =>
+                    use.Uses == SizeUses.Reports
+                    || !(
+                        use.Variable is ILocalSymbol or IParameterSymbol
+                        && found
+                            .Skip(at)
+                            .Any(later =>
+                                later.Uses == SizeUses.Reports && SymbolFacts.Same(later.Variable, use.Variable)
+                            )
+                    )
+            ),
+        ];
     }
 
     private void Read(IOperation operation)
@@ -82,59 +97,67 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         }
     }
 
-    private void Follow(
-        IOperation value,
-        bool isRelease,
-        bool isStored,
-        HashSet<(IOperation, bool, bool)> seen,
-        List<(IrType, SizeUses)> found
-    )
+    private IEnumerable<SizeUse> Follow(Flow flow, HashSet<Flow> seen)
     {
-        if (!seen.Add((value, isRelease, isStored)))
-            return;
-        var symbol = (value as IInvocationOperation)?.TargetMethod ?? VariableOf(value);
-        if (IsSize(symbol) && value.ChildOperations.FirstOrDefault() is { } operand)
+        if (!seen.Add(flow))
+            return [];
+        var symbol = (flow.Value as IInvocationOperation)?.TargetMethod ?? VariableOf(flow.Value);
+        if (IsSize(symbol) && flow.Value.ChildOperations.FirstOrDefault() is { } operand)
+            return
+                ((operand as IArgumentOperation)?.Value ?? operand).WithoutConversions() is { Type: { } copy } measured
+                ? [new(context.TypeOf(copy), VariableOf(measured), UsesOf(flow, measured))]
+                : [];
+        var sources =
+            symbol is not null && _assigned.TryGetValue(symbol.OriginalDefinition, out var values) ? values : [];
+        return sources
+            .Select(source =>
+                flow with
+                {
+                    Value = source,
+                    IsStored = flow.IsStored || symbol is IFieldSymbol or IPropertySymbol,
+                }
+            )
+            .Concat(OperandsOf(flow))
+            .SelectMany(next => Follow(next, seen));
+    }
+
+    private IEnumerable<Flow> OperandsOf(Flow flow) =>
+        flow.Value switch
         {
-            var measured = ((operand as IArgumentOperation)?.Value ?? operand).WithoutConversions();
-            var isFromCaller =
-                measured is IParameterReferenceOperation { Parameter.ContainingSymbol: var method }
-                && !method.IsPrivateCode()
-                && context.Contracts.For(method) == MemberContract.None;
-            if (context.TypeOf(measured.Type) is { } copy)
-                found.Add(
-                    (
-                        copy,
-                        !isRelease
-                            ? SizeUses.Reports
-                            : SizeUses.Releases
-                                | (isStored ? SizeUses.None : SizeUses.ReleasesCurrent)
-                                | (isFromCaller ? SizeUses.ReleasesForCallers : SizeUses.None)
-                    )
-                );
-            return;
-        }
-        foreach (
-            var source in symbol is not null && _assigned.TryGetValue(symbol.OriginalDefinition, out var sources)
-                ? sources
-                : []
-        )
-            Follow(source, isRelease, isStored || symbol is IFieldSymbol or IPropertySymbol, seen, found);
-        switch (value)
-        {
-            case IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } negated:
-                Follow(negated.Operand, !isRelease, isStored, seen, found);
-                break;
-            case IBinaryOperation { OperatorKind: BinaryOperatorKind.Subtract } difference:
-                // A difference between two sizes corrects a report, and releases no copy.
-                Follow(difference.RightOperand, IsCounter(difference.LeftOperand), isStored, seen, found);
-                break;
-            case { Type.SpecialType: SpecialType.System_Boolean }:
-                break;
-            default:
-                foreach (var child in value.ChildOperations)
-                    Follow(child, isRelease, isStored, seen, found);
-                break;
-        }
+            IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } negated =>
+            [
+                flow with
+                {
+                    Value = negated.Operand,
+                    IsRelease = !flow.IsRelease,
+                },
+            ],
+            // A difference between two sizes corrects a report, and releases no copy.
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Subtract } difference =>
+            [
+                flow with
+                {
+                    Value = difference.RightOperand,
+                    IsRelease = IsCounter(difference.LeftOperand),
+                },
+            ],
+            IBinaryOperation { OperatorKind: not BinaryOperatorKind.Add } => [],
+            var other => other.ChildOperations.Select(child => flow with { Value = child }),
+        };
+
+    private SizeUses UsesOf(Flow flow, IOperation measured)
+    {
+        if (!flow.IsRelease)
+            return SizeUses.Reports;
+        if (flow.IsStored)
+            return SizeUses.Releases;
+        var isFromCaller =
+            measured is IParameterReferenceOperation { Parameter.ContainingSymbol: var method }
+            && !method.IsPrivateCode()
+            && context.Contracts.For(method) == MemberContract.None;
+        return SizeUses.Releases
+            | SizeUses.ReleasesCurrent
+            | (isFromCaller ? SizeUses.ReleasesForCallers : SizeUses.None);
     }
 
     private void Assign(ISymbol? variable, IOperation value)
@@ -162,4 +185,9 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
             IPropertyReferenceOperation { Property.IsIndexer: true } element => VariableOf(element.Instance),
             _ => (value as IMemberReferenceOperation)?.Member,
         };
+
+    /// <summary>A value that goes into a report or release, perhaps by way of a field.</summary>
+    private sealed record Flow(IOperation Value, bool IsRelease, bool IsStored);
+
+    private sealed record SizeUse(IrType Measured, ISymbol? Variable, SizeUses Uses);
 }

@@ -79,7 +79,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
             .Select(loss =>
                 loss with
                 {
-                    Site = loss.Copy.Origin.Site,
+                    Site = loss.Copy.Origin.Source.Site,
                     Reason = "it is " + (loss.Copy.Kept?.Reason ?? "returned from a member without [TracksMemory]"),
                 }
             );
