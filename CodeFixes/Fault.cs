@@ -46,7 +46,7 @@ internal sealed class Fault
     public MemoryCalls Calls => _calls ??= new MemoryCalls(this);
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
-    public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Diagnostic.Properties.TryGetValue(FindingProperties.Local, out var name) ? name : null;
+    public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Property(FindingProperties.Local);
 
     /// <summary>The copy as a title names it. A field is not the copy: it holds one after another.</summary>
     public string CopyName => Local is { } name && !Source.Model.LookupSymbols(Acquisition.SpanStart, name: name).Any(static symbol => symbol is IFieldSymbol or IPropertySymbol)
@@ -57,10 +57,17 @@ internal sealed class Fault
     public TraceChoice Traces { get; private init; } = new();
 
     /// <summary>The portion that is missing, or concerned.</summary>
-    public MemoryPortion Portion =>
-        Diagnostic.Properties.TryGetValue(FindingProperties.Portion, out var text) && Enum.TryParse(text, out MemoryPortion portion) ? portion : MemoryPortion.All;
+    public MemoryPortion Portion => Enum.TryParse(Property(FindingProperties.Portion), out MemoryPortion portion) ? portion : MemoryPortion.All;
 
-    public bool HasReleaseHalf => Diagnostic.Properties.TryGetValue(FindingProperties.HasReleaseHalf, out var text) && text == "true";
+    public bool HasReleaseHalf => Property(FindingProperties.HasReleaseHalf) == "true";
+
+    /// <summary>Whether a field or parameter without <c>[OwnsMemory]</c> keeps the copy. A release here would come too early.</summary>
+    public bool IsKept => Diagnostic.Properties.ContainsKey(FindingProperties.Keeper);
+
+    public SubjectKind Subject => Enum.TryParse(Property(FindingProperties.Subject), out SubjectKind kind) ? kind : SubjectKind.Copy;
+
+    /// <summary>The value of one of the <see cref="FindingProperties"/>.</summary>
+    public string? Property(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;
 
     /// <summary>A finding of this document; null where its location is not in it (any more).</summary>
     public static Fault? TryCreate(AnalyzedDocument source, Diagnostic diagnostic, CancellationToken cancellationToken)

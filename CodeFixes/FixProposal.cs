@@ -15,6 +15,11 @@ internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceE
     /// <summary>An edit may settle one of several paths (or calls): then the next one is settled in the same way, until the finding is gone.</summary>
     public bool MayTakeSeveral { get; init; }
 
+    /// <summary>The check cannot tell whether the edit is safe, so Fix All never applies it.</summary>
+    public bool NeedsReview { get; init; }
+
+    public bool EditsOnlyAttributes => Reach == FixReach.Member;
+
     /// <summary>Whether this is one of several proposals that differ only in their trace. Fix All never applies those.</summary>
     public bool IsAmbiguous => Key.IndexOf(TraceSeparator) >= 0;
 

@@ -3,7 +3,9 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
+using MemTrace.Analyzers.Options;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Contracts;
 
 namespace MemTrace.CodeFixes;
 
@@ -45,14 +47,22 @@ public abstract class MemTraceFix : CodeFixProvider
     }
 
     /// <summary>The proposals that have an edit. Nothing is compiled or analyzed to find them.</summary>
-    internal IEnumerable<FixProposal> ProposalsFor(AnalyzedDocument document, Diagnostic diagnostic, CancellationToken cancellationToken) =>
-        Fault.TryCreate(document, diagnostic, cancellationToken) is { } fault ? Propose(fault).Where(static proposal => proposal.Edits.Any(static edit => edit.IsPossible)) : [];
+    internal IEnumerable<FixProposal> ProposalsFor(AnalyzedDocument document, Diagnostic diagnostic, CancellationToken cancellationToken)
+    {
+        if (Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
+            return [];
+        var onlyAttributes = BuildProperties.FixesOnlyAttributes(document.Document.Project.AnalyzerOptions);
+        return Propose(fault).Where(proposal => (proposal.EditsOnlyAttributes || !onlyAttributes) && proposal.Edits.Any(static edit => edit.IsPossible));
+    }
 
     /// <summary>What the fix would do, the best first; none where it knows nothing to do.</summary>
     private protected abstract IEnumerable<FixProposal> Propose(Fault fault);
 
     private async Task<Solution> ApplyAsync(AnalyzedDocument document, Diagnostic diagnostic, string key, CancellationToken cancellationToken)
     {
+        if (key == Ownership.Key)
+            return Ownership.Apply(document.Document.Project.Solution, [Fault.TryCreate(document, diagnostic, cancellationToken)!]);
+
         var fixer = new DocumentFixer(
             (source, finding) => ProposalsFor(source, finding, cancellationToken).Where(proposal => proposal.Key == key), mayEditOtherFiles: true, cancellationToken);
         var (solution, failure) = await fixer.FixAsync(document, [diagnostic]).ConfigureAwait(false);

@@ -1,4 +1,6 @@
+using MemTrace.Analyzers.Options;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
@@ -7,7 +9,8 @@ namespace MemTrace.CodeFixes;
 
 /// <summary>
 /// Fixes the diagnostics that the host selected, with the action that the equivalence key names. A fix that needs an
-/// edit in a second file is skipped, because the user may have excluded that file.
+/// edit in a second file is skipped, because the user may have excluded that file. The exceptions are
+/// <see cref="Ownership"/> and a run that edits only attributes.
 /// </summary>
 internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
 {
@@ -36,11 +39,18 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
     private async Task<Solution> FixAsync(FixAllContext context, ILookup<DocumentId, Diagnostic> selection, string? key)
     {
         var cancellationToken = context.CancellationToken;
-        var fixer = new DocumentFixer(Proposals, mayEditOtherFiles: false, cancellationToken);
-        var solution = context.Solution;
+        var solution = key is null or Ownership.Key ? await AddOwnersAsync(context, selection).ConfigureAwait(false) : context.Solution;
+        // New owners change what the other findings mean.
+        if (solution != context.Solution)
+            return solution;
         foreach (var diagnostics in selection)
         {
+            // An attribute that was added to this file has moved its diagnostics. They wait for the next run.
             var document = solution.GetDocument(diagnostics.Key)!;
+            if (document.Project.GetChanges(context.Solution.GetProject(document.Project.Id)!).GetChangedDocuments().Contains(document.Id))
+                continue;
+            var mayEditOtherFiles = BuildProperties.FixesOnlyAttributes(document.Project.AnalyzerOptions);
+            var fixer = new DocumentFixer(Proposals, mayEditOtherFiles, cancellationToken);
             if (await AnalyzedDocument.OfAsync(document, cancellationToken).ConfigureAwait(false) is { } source)
                 solution = (await fixer.FixAsync(source, diagnostics).ConfigureAwait(false)).Solution;
         }
@@ -49,12 +59,26 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
 
         IEnumerable<FixProposal> Proposals(AnalyzedDocument source, Diagnostic diagnostic)
         {
-            var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken);
+            var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken).Where(proposal => !proposal.NeedsReview);
             // The key of an ambiguous proposal names its trace, so it never equals this key.
             return key is null
                 ? proposals.TakeWhile(proposal => !proposal.IsAmbiguous)
                 : proposals.Where(proposal => proposal.Key == key);
         }
+    }
+
+    private static async Task<Solution> AddOwnersAsync(FixAllContext context, ILookup<DocumentId, Diagnostic> selection)
+    {
+        var cancellationToken = context.CancellationToken;
+        var faults = new List<Fault>();
+        foreach (var diagnostics in selection)
+        {
+            var document = context.Solution.GetDocument(diagnostics.Key)!;
+            if (await AnalyzedDocument.OfAsync(document, cancellationToken).ConfigureAwait(false) is { } source)
+                faults.AddRange(diagnostics.Select(one => Fault.TryCreate(source, one, cancellationToken)).OfType<Fault>());
+        }
+
+        return Ownership.Apply(context.Solution, faults);
     }
 
     /// <summary>Whether the request is the one that dotnet format makes.</summary>

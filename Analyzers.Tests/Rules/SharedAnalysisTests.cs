@@ -70,16 +70,16 @@ public sealed class SharedAnalysisTests
     {
         var compilation = ContractCompilation.Create("class C { }");
         var file = new TextFile("/MemTrace.Annotations.txt", "");
-        Assert.Same(SharedAnalysis.Of(compilation, []), SharedAnalysis.Of(compilation, []));
-        Assert.Same(SharedAnalysis.Of(compilation, [file]), SharedAnalysis.Of(compilation, [file]));
-        Assert.NotSame(SharedAnalysis.Of(compilation, []), SharedAnalysis.Of(compilation, [file]));
-        Assert.NotSame(SharedAnalysis.Of(compilation, []), SharedAnalysis.Of(compilation.Clone(), []));
+        Assert.Same(SharedAnalysis.Of(compilation, new([])), SharedAnalysis.Of(compilation, new([])));
+        Assert.Same(SharedAnalysis.Of(compilation, new([file])), SharedAnalysis.Of(compilation, new([file])));
+        Assert.NotSame(SharedAnalysis.Of(compilation, new([])), SharedAnalysis.Of(compilation, new([file])));
+        Assert.NotSame(SharedAnalysis.Of(compilation, new([])), SharedAnalysis.Of(compilation.Clone(), new([])));
     }
 
     [Fact]
     public void Contracts_AfterACancelledRequest_AreThere()
     {
-        var analysis = SharedAnalysis.Of(ContractCompilation.Create("class C { [TracksMemory] object M() => this; }"), []);
+        var analysis = SharedAnalysis.Of(ContractCompilation.Create("class C { [TracksMemory] object M() => this; }"), new([]));
         Assert.ThrowsAny<OperationCanceledException>(() => analysis.Contracts(new CancellationToken(canceled: true)));
         var contracts = analysis.Contracts(TestContext.Current.CancellationToken);
         Assert.NotNull(contracts);
@@ -90,7 +90,7 @@ public sealed class SharedAnalysisTests
     public void Findings_OfAFile_AreKeptByItsOptions()
     {
         var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; void Leak() => M(); }");
-        var analysis = SharedAnalysis.Of(compilation, []);
+        var analysis = SharedAnalysis.Of(compilation, new([]));
         var model = compilation.GetSemanticModel(compilation.SyntaxTrees[0]);
         Assert.Same(FindingWith(FlowOptions.Default), FindingWith(FlowOptions.Default));
         Assert.NotSame(FindingWith(FlowOptions.Default), FindingWith(new FlowOptions(AllExceptions: true)));

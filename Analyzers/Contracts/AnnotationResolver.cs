@@ -203,11 +203,11 @@ internal sealed class AnnotationResolver
             is
                 (IParameterSymbol, _)
                 or
-                (IMethodSymbol, not Owns)
+                (IMethodSymbol, not (Owns or Counts))
                 or
-                (IPropertySymbol, Tracks or Owns or Bytes)
+                (IPropertySymbol, Tracks or Owns or Bytes or Shares or Lends or Counts)
                 or
-                (IFieldSymbol, Owns or Bytes)
+                (IFieldSymbol, Owns or Bytes or Counts)
                 or
                 (INamedTypeSymbol, Tracks);
 }

@@ -11,7 +11,7 @@ internal sealed class RuleContext(CompilationStartAnalysisContext start)
     public Compilation Compilation => start.Compilation;
 
     /// <summary>The analysis of this compilation, which all rules share.</summary>
-    public SharedAnalysis Analysis { get; } = SharedAnalysis.Of(start.Compilation, start.Options.AdditionalFiles);
+    public SharedAnalysis Analysis { get; } = SharedAnalysis.Of(start.Compilation, start.Options);
 
     /// <summary>Where to register.</summary>
     public CompilationStartAnalysisContext Start => start;

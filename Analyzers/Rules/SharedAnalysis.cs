@@ -2,8 +2,10 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Options;
 
 namespace MemTrace.Analyzers.Rules;
 
@@ -17,32 +19,38 @@ internal sealed class SharedAnalysis
     private static readonly ConditionalWeakTable<Compilation, List<SharedAnalysis>> Analyses = new();
 
     private readonly ImmutableArray<AdditionalText> _additionalFiles;
+    private readonly bool _checksPools;
     private readonly CancellableLazy<ProjectAnnotations> _annotations;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
     private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<ImmutableArray<Finding>>> _findings = new();
 
-    private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles)
+    private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, bool checksPools)
     {
         _additionalFiles = additionalFiles;
+        _checksPools = checksPools;
         _annotations = new CancellableLazy<ProjectAnnotations>(cancellationToken =>
-            ProjectAnnotations.Resolve(compilation, additionalFiles, cancellationToken));
+        {
+            var own = ProjectAnnotations.Resolve(compilation, additionalFiles, cancellationToken);
+            return checksPools ? PoolAnnotations.AddTo(own, compilation) : own;
+        });
         _contracts = new CancellableLazy<MemoryContracts?>(cancellationToken =>
             MemoryContracts.TryCreate(compilation, Annotations(cancellationToken), cancellationToken));
     }
 
-    /// <summary>The analysis of a compilation with these additional files.</summary>
-    public static SharedAnalysis Of(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles)
+    /// <summary>The analysis of a compilation with these additional files and build properties.</summary>
+    public static SharedAnalysis Of(Compilation compilation, AnalyzerOptions options)
     {
+        var checksPools = BuildProperties.ChecksPools(options);
         var analyses = Analyses.GetValue(compilation, static _ => []);
         lock (analyses)
         {
             foreach (var known in analyses)
             {
-                if (known._additionalFiles.SequenceEqual(additionalFiles))
+                if (known._checksPools == checksPools && known._additionalFiles.SequenceEqual(options.AdditionalFiles))
                     return known;
             }
 
-            var analysis = new SharedAnalysis(compilation, additionalFiles);
+            var analysis = new SharedAnalysis(compilation, options.AdditionalFiles, checksPools);
             analyses.Add(analysis);
             return analysis;
         }

@@ -7,6 +7,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Verdicts;
+using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -61,13 +62,16 @@ internal sealed class AnalyzedDocument
     public async Task<AnalyzedDocument> EditedAsync(Solution solution, CancellationToken cancellationToken) =>
         (await OfAsync(solution.GetDocument(Document.Id)!, Contracts, cancellationToken).ConfigureAwait(false))!;
 
-    /// <summary>The file that another tree of the compilation is, to be edited besides: nothing was looked for in it. Null where it is no file of the project.</summary>
+    /// <summary>Another file to add attributes to, in this project or in one that it references. Null if the file cannot be edited.</summary>
     public AnalyzedDocument? Beside(SyntaxTree tree)
     {
         if (tree == Root.SyntaxTree)
             return this;
-        return Document.Project.GetDocument(tree) is { } other and not SourceGeneratedDocument
-            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), Model.Compilation.GetSemanticModel(tree), Contracts)
+        var compilation = Model.Compilation.References.OfType<CompilationReference>().Select(static reference => reference.Compilation).Prepend(Model.Compilation)
+            .FirstOrDefault(candidate => candidate.ContainsSyntaxTree(tree));
+        return compilation is not null && Document.Project.Solution.GetDocument(tree) is { } other and not SourceGeneratedDocument
+            && (compilation == Model.Compilation || MarkEdits.AreAttributesAvailable(compilation))
+            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), compilation.GetSemanticModel(tree), Contracts)
             : null;
     }
 
@@ -101,7 +105,7 @@ internal sealed class AnalyzedDocument
     private IEnumerable<Diagnostic> Undecided(CancellationToken cancellationToken)
     {
         var options = Document.Project.AnalyzerOptions;
-        return SharedAnalysis.Of(Model.Compilation, options.AdditionalFiles)
+        return SharedAnalysis.Of(Model.Compilation, options)
             .Findings(Model, AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken)
             .Where(static finding => finding.Kind == FindingKind.Undecided)
             .Select(finding => finding is { IsContent: false, Path: [var made] } && made.Location.SourceTree == Model.SyntaxTree ? finding with { Location = made.Location } : finding)
@@ -116,7 +120,7 @@ internal sealed class AnalyzedDocument
         var model = await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
         if (root is null || model is null)
             return null;
-        var contracts = SharedAnalysis.Of(model.Compilation, document.Project.AnalyzerOptions.AdditionalFiles).Contracts(cancellationToken) ?? fallback;
+        var contracts = SharedAnalysis.Of(model.Compilation, document.Project.AnalyzerOptions).Contracts(cancellationToken) ?? fallback;
         return contracts is null ? null : new AnalyzedDocument(document, text, root, model, contracts);
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 
@@ -128,12 +129,8 @@ internal sealed class DocumentFixer(
     private Task<AnalyzedDocument> ApplyAsync(AnalyzedDocument source, List<FixSite> batch, SourceText text)
     {
         var solution = source.Document.WithText(text).Project.Solution;
-        foreach (var other in batch.SelectMany(site => site.Candidate!.Edit.Others))
-            solution = solution.WithDocumentText(
-                other.Source.Document.Id,
-                other.Source.Text.WithChanges(other.Changes)
-            );
-        return source.EditedAsync(solution, cancellationToken);
+        var others = batch.SelectMany(site => site.Candidate!.Edit.Others);
+        return source.EditedAsync(SourceEdit.Apply(solution, others), cancellationToken);
     }
 
     /// <summary>A new attribute gives obligations to callers. Their findings do not count against the edit.</summary>

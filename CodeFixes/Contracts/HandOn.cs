@@ -7,7 +7,7 @@ using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Contracts;
 
-/// <summary>Edits that mark a member (or its <c>out</c> parameter) as one that hands out copies.</summary>
+/// <summary>Edits that mark a member (or its <c>out</c> or <c>ref</c> parameter) as one that hands out copies.</summary>
 internal static class HandOn
 {
     public const string Key = "MemTrace.HandOn";
@@ -29,7 +29,7 @@ internal static class HandOn
                 yield return Marked(fault, [declaration, .. above], mark);
         }
 
-        foreach (var parameter in parameters?.Parameters.Where(static parameter => parameter.Modifiers.Any(SyntaxKind.OutKeyword)) ?? [])
+        foreach (var parameter in parameters?.Parameters.Where(IsOutput) ?? [])
         {
             if (parameter.Type is null || IsMarked(fault, parameter))
                 continue;
@@ -44,6 +44,8 @@ internal static class HandOn
         .Where(declaration => !IsMarked(fault, declaration))
         .Aggregate(new SourceEdit(fault.Source), (edit, declaration) => edit.Add(declaration, mark));
 
+    private static bool IsOutput(ParameterSyntax parameter) => parameter.Modifiers.Any(SyntaxKind.OutKeyword) || parameter.Modifiers.Any(SyntaxKind.RefKeyword);
+
     private static (TypeSyntax? Result, BaseParameterListSyntax? Parameters) SignatureOf(SyntaxNode declaration) => declaration switch
     {
         MethodDeclarationSyntax method => (method.ReturnType, method.ParameterList),
@@ -52,7 +54,7 @@ internal static class HandOn
         ConversionOperatorDeclarationSyntax conversion => (conversion.Type, conversion.ParameterList),
         IndexerDeclarationSyntax indexer => (indexer.Type, indexer.ParameterList),
         BasePropertyDeclarationSyntax property => (property.Type, null),
-        ParameterSyntax { Parent.Parent: { } owner } parameter when parameter.Modifiers.Any(SyntaxKind.OutKeyword) => (null, SignatureOf(owner).Parameters),
+        ParameterSyntax { Parent.Parent: { } owner } parameter when IsOutput(parameter) => (null, SignatureOf(owner).Parameters),
         _ => (null, null),
     };
 

@@ -16,14 +16,14 @@ internal static class MarkEdits
         MemoryAttributeNames.ShortName(kind) + (portion == MemoryPortion.All ? string.Empty : "(MemoryPortion." + portion + ")");
 
     /// <summary>Adds an attribute to a member (on a line of its own) or a parameter (in front of it), with the directive that names need.</summary>
-    public static SourceEdit Add(this SourceEdit edit, SyntaxNode declaration, string attribute)
+    public static SourceEdit Add(this SourceEdit edit, SyntaxNode declaration, string attribute, string target = "")
     {
         var here = edit.At(declaration);
         var source = here.Source;
         var layout = source.Layout;
         var start = AnchorOf(declaration).SpanStart;
         var isOnLine = declaration is ParameterSyntax or AnonymousFunctionExpressionSyntax || !layout.IsFirstOnLine(start);
-        here.Insert(start, "[" + attribute + "]" + (isOnLine ? " " : layout.EndOfLine + layout.IndentAt(start)));
+        here.Insert(start, "[" + target + attribute + "]" + (isOnLine ? " " : layout.EndOfLine + layout.IndentAt(start)));
         here.Import(source, start, attribute.Substring(0, attribute.IndexOf('(') is var end and >= 0 ? end : attribute.Length));
         return edit;
     }
@@ -71,16 +71,28 @@ internal static class MarkEdits
             return edit;
         var layout = source.Layout;
         var directive = "using " + MemoryAttributeNames.Namespace + ";" + layout.EndOfLine;
-        var next = unit.Usings.FirstOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None) && other.GlobalKeyword.IsKind(SyntaxKind.None)
+        // A directive under `#if` would be missing for other target frameworks.
+        var depth = ConditionDepth(unit, unit.Members[0].SpanStart);
+        var usings = unit.Usings.Where(other => ConditionDepth(unit, other.SpanStart) <= depth).ToArray();
+        var next = usings.FirstOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None) && other.GlobalKeyword.IsKind(SyntaxKind.None)
             && other.Name?.ToString() is { } text && text != "System" && !text.StartsWith("System.", StringComparison.Ordinal)
             && string.CompareOrdinal(text, MemoryAttributeNames.Namespace) > 0);
         if (next is not null)
-            return edit.Insert(next.SpanStart, directive);
-        if (unit.Usings.LastOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None)) is { } last)
-            return edit.Insert(last.FullSpan.End, directive);
+            return edit.InsertOnce(next.SpanStart, directive);
+        if (usings.LastOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None)) is { } last)
+            return edit.InsertOnce(last.FullSpan.End, directive);
         // In front of the first declaration, behind what opens the file.
-        return edit.Insert(unit.Externs.LastOrDefault()?.FullSpan.End ?? unit.GetFirstToken().SpanStart, directive + layout.EndOfLine);
+        var documentation = unit.Members[0].GetLeadingTrivia().Where(static trivia => trivia.ToFullString().StartsWith("///", StringComparison.Ordinal));
+        var first = unit.AttributeLists.Select(static list => list.SpanStart).Concat(documentation.Select(static trivia => trivia.FullSpan.Start)).Append(unit.Members[0].SpanStart).First();
+        return edit.InsertOnce(first, directive + layout.EndOfLine);
     }
+
+    /// <summary>Whether the project declares, generates or references the attributes.</summary>
+    public static bool AreAttributesAvailable(Compilation compilation) => compilation.GetTypesByMetadataName("MemTrace.OwnsMemoryAttribute")
+        .Any(type => type.DeclaredAccessibility == Accessibility.Public || SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly));
+
+    private static int ConditionDepth(CompilationUnitSyntax unit, int position) => unit.DescendantTrivia().TakeWhile(trivia => trivia.SpanStart < position)
+        .Sum(static trivia => trivia.Kind() switch { SyntaxKind.IfDirectiveTrivia => 1, SyntaxKind.EndIfDirectiveTrivia => -1, _ => 0 });
 
     private static SyntaxToken AnchorOf(SyntaxNode declaration)
     {

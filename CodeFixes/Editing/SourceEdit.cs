@@ -101,6 +101,14 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
     public SourceEdit Insert(int position, string text) => Replace(new TextSpan(position, 0), text);
 
+    public SourceEdit InsertOnce(int position, string text) => _changes.Contains(new TextChange(new TextSpan(position, 0), text)) ? this : Insert(position, text);
+
+    /// <summary>Applies edits that were made for the same solution. A change that several of them have is made once.</summary>
+    public static Solution Apply(Solution solution, IEnumerable<SourceEdit> edits) => edits
+        .GroupBy(static edit => edit.Source.Document.Id)
+        .Aggregate(solution, static (changed, file) => changed.WithDocumentText(
+            file.Key, file.First().Source.Text.WithChanges(file.SelectMany(static edit => edit.Changes).Distinct().OrderBy(static change => change.Span.Start))));
+
     /// <summary>Inserts statements behind one, wherever it stands; braces are added where it stands alone.</summary>
     public SourceEdit InsertAfter(StatementSyntax anchor, params NewStatement[] statements)
     {

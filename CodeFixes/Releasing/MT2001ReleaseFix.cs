@@ -2,7 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -17,13 +17,15 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
         // What is kept is released later, by whoever keeps it.
-        if (Keepers.Of(fault) is { Exist: true } keepers)
-        {
-            if (keepers.OtherUsers.Any())
-                yield return new FixProposal(keepers.Title, Keepers.Key, keepers.Marked(MemoryPortion.None));
-            yield break;
-        }
+        if (fault.IsKept)
+            return [Ownership.Proposal(fault)];
+        // Code that gets a buffer may keep it. After a release, the pool would give the same memory to a second user.
+        var needsReview = fault.Subject == SubjectKind.Buffer && !LocalUses.IsOnlyRead(fault);
+        return ReleaseProposals(fault).Select(proposal => proposal with { NeedsReview = needsReview });
+    }
 
+    private static IEnumerable<FixProposal> ReleaseProposals(Fault fault)
+    {
         yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
         yield return new FixProposal("Release the copy before it is replaced or removed", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
         yield return new FixProposal($"Release {fault.CopyName} with 'using'", "MemTrace.MT2001.Using", Usings(fault));

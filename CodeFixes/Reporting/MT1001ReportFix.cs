@@ -16,13 +16,11 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        var keepers = Keepers.Of(fault);
-        // Where the type reports what the field holds, a report here would be the second.
-        if (keepers.MayBeReported)
-            yield return new FixProposal(keepers.Title, Keepers.Key, keepers.Marked(fault.Portion));
-        if (!keepers.Exist)
+        if (fault.IsKept)
+            yield return Ownership.Proposal(fault);
+        else
             yield return new FixProposal($"Declare {fault.CopyName} with 'using'", "MemTrace.MT1001.Using", Usings(fault));
-        foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, chosen => Reports(chosen, keepers)))
+        foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
             yield return proposal;
         if (CanReturnCopies(fault))
             yield return new FixProposal(HandOn.Title(fault, fault.Acquisition), HandOn.Key, HandOn.Edits(fault, fault.Acquisition), FixReach.Member);
@@ -32,19 +30,19 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
     /// A copy that must be released, and is not, becomes a <c>using</c> besides, or the field's that keeps it: its report alone would be
     /// the next finding.
     /// </summary>
-    private static IEnumerable<SourceEdit> Reports(Fault fault, Keepers keepers)
+    private static IEnumerable<SourceEdit> Reports(Fault fault)
     {
         var lost = OwnedLosses.Edits(fault, fault.HasReleaseHalf ? ReportWriter.LastWays : ReportWriter.Ways);
         var alone = lost.Concat(ReportWriter.ReportAfterAcquisition(fault));
         var reports = !fault.HasReleaseHalf ? alone
-            : LocalUses.IsOnlyRead(fault) ? Released(fault, keepers).Take(1).Concat(alone)
-            : Alternate(alone, Released(fault, keepers));
+            : LocalUses.IsOnlyRead(fault) ? Released(fault).Take(1).Concat(alone)
+            : Alternate(alone, Released(fault));
         // Where another copy in the same variable is reported, one report stands for both.
         return reports.Concat(ReportMoves.OnceAfterAcquisition(fault));
     }
 
-    private static IEnumerable<SourceEdit> Released(Fault fault, Keepers keepers) => keepers.Exist
-        ? ReportWriter.ReportAfterAcquisition(fault).SelectMany(edit => keepers.Marked(MemoryPortion.None, edit))
+    private static IEnumerable<SourceEdit> Released(Fault fault) => fault.IsKept
+        ? ReportWriter.ReportAfterAcquisition(fault).Select(edit => Ownership.AddTo(edit, fault, MemoryPortion.None))
         : ReportWriter.ReportAfterAcquisition(fault, asUsing: true);
 
     private static bool CanReturnCopies(Fault fault) => fault.Source.Model.GetEnclosingSymbol(fault.Acquisition.SpanStart, fault.CancellationToken) is IMethodSymbol method

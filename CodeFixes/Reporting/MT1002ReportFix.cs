@@ -1,6 +1,7 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
+using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -13,6 +14,8 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        if (fault.IsKept)
+            yield return Ownership.Proposal(fault);
         // One report right after the copy is made reads best, and holds when an exception leaves.
         yield return new FixProposal($"Report {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once));
         foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1002.Path", " on the path that misses it", static chosen => Everywhere(chosen, MissingPath.Edits)))

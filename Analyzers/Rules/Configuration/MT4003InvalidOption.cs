@@ -19,16 +19,21 @@ public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003I
                 .OfType<string>()
                 .Distinct(StringComparer.OrdinalIgnoreCase);
 
-            // The compiler does not tell analyzers which configuration file a value comes from.
             foreach (var value in values)
+                Report(AnalysisOptions.Exceptions, value, "'explicit' or 'all'");
+            if (BuildProperties.InvalidPoolsValue(end.Options) is { } pools)
+                Report(BuildProperties.Pools, pools, "'true' or 'false'");
+
+            // The compiler does not tell analyzers which configuration file a value comes from.
+            void Report(string option, string value, string validValues) =>
                 end.ReportDiagnostic(
                     BulkSeverity.Create(
                         Descriptor,
                         Location.None,
                         provider.GlobalOptions,
-                        AnalysisOptions.Exceptions,
+                        option,
                         value,
-                        "'explicit' or 'all'"
+                        validValues
                     )
                 );
         });

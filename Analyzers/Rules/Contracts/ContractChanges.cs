@@ -65,7 +65,7 @@ internal static class ContractChanges
     /// nothing from them: an <c>IDisposable</c> whose <c>Dispose</c> releases stays one.
     /// </summary>
     private static bool ChangesDuties(MemoryAttributeKind kind, string target) =>
-        kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns or MemoryAttributeKind.Reports || (target != "member" && kind != MemoryAttributeKind.Shares);
+        kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns or MemoryAttributeKind.Reports or MemoryAttributeKind.Lends || (target != "member" && kind != MemoryAttributeKind.Shares);
 
     private static MemoryMark? Find(ImmutableArray<MemoryMark> marks, MemoryAttributeKind kind)
     {
@@ -79,13 +79,13 @@ internal static class ContractChanges
     }
 
     private static ImmutableArray<MemoryMark> MarksOf(MemberContract contract) => Marks(
-        contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver, contract.Bytes, contract.ChangesReceiver);
+        contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver, contract.Bytes, contract.ChangesReceiver, contract.Lends, contract.Counts);
 
     private static ImmutableArray<MemoryMark> MarksOf(ParameterContract contract) => Marks(
-        contract.Tracks, contract.Reports, contract.Releases, contract.Owns, contract.Shares, null, false);
+        contract.Tracks, contract.Reports, contract.Releases, contract.Owns, contract.Shares, null, false, contract.Lends, false);
 
     private static ImmutableArray<MemoryMark> Marks(
-        PortionContract? tracks, PortionContract? reports, bool releases, PortionContract? owns, bool shares, MemoryPortion? bytes, bool changes)
+        PortionContract? tracks, PortionContract? reports, bool releases, PortionContract? owns, bool shares, MemoryPortion? bytes, bool changes, bool lends, bool counts)
     {
         var marks = ImmutableArray.CreateBuilder<MemoryMark>();
         Add(MemoryAttributeKind.Tracks, tracks);
@@ -95,6 +95,8 @@ internal static class ContractChanges
         Add(MemoryAttributeKind.Shares, shares ? new PortionContract(MemoryPortion.All) : null);
         Add(MemoryAttributeKind.Bytes, bytes is { } portion ? new PortionContract(portion) : null);
         Add(MemoryAttributeKind.Changes, changes ? new PortionContract(MemoryPortion.All) : null);
+        Add(MemoryAttributeKind.Lends, lends ? new PortionContract(MemoryPortion.All) : null);
+        Add(MemoryAttributeKind.Counts, counts ? new PortionContract(MemoryPortion.All) : null);
         return marks.ToImmutable();
 
         void Add(MemoryAttributeKind kind, PortionContract? contract)

@@ -78,7 +78,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         // What the shipped annotations say of the base class library is known of every implementation too.
         if (!canBeMarked && !contracts.IsAnnotated(inherited))
             return null;
-        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, mayOmit: IsExplicit(member, inherited) || IsOfForeignReceiver(contracts, inherited), mayAdd: !canBeMarked);
+        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, mayOmit: IsExplicit(member, inherited) || IsImplied(contracts, inherited), mayAdd: !canBeMarked);
         if (changes.IsEmpty)
             return null;
 
@@ -93,10 +93,10 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             words);
     }
 
-    /// <summary>Whether the whole contract comes from annotations on the receivers of foreign members, directly or through members without attributes.</summary>
-    private static bool IsOfForeignReceiver(MemoryContracts contracts, ISymbol member) => contracts.TakesPart(member.ContainingAssembly)
-        ? ReferenceEquals(contracts.OwnContract(member), MemberContract.None) && BaseMembers.Of(member).All(inherited => IsOfForeignReceiver(contracts, inherited))
-        : IsOfReceiver(contracts.For(member));
+    /// <summary>Whether the whole contract comes from annotations on the .NET pools or on the receivers of foreign members, directly or through members without attributes.</summary>
+    private static bool IsImplied(MemoryContracts contracts, ISymbol member) => contracts.TakesPart(member.ContainingAssembly)
+        ? ReferenceEquals(contracts.OwnContract(member), MemberContract.None) && BaseMembers.Of(member).All(inherited => IsImplied(contracts, inherited))
+        : IsOfReceiver(contracts.For(member)) || PoolAnnotations.IsPoolMember(member);
 
     /// <summary>An annotation that says of every <c>IDisposable.Dispose</c> that it releases is meant for copies, and not for all else that is disposed.</summary>
     private static bool IsOfReceiver(MemberContract contract) =>

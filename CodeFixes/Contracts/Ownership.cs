@@ -1,0 +1,86 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Contracts;
+
+/// <summary>Adds <c>[OwnsMemory]</c> to the field, property or parameter that a finding names as the keeper of its copy.</summary>
+/// <remarks>
+/// <see cref="DocumentFixer"/> does not check this edit. The attribute changes no behavior, and it is meant to reveal the
+/// findings of the new owner.
+/// </remarks>
+internal static class Ownership
+{
+    public const string Key = "MemTrace.Own";
+
+    public static FixProposal Proposal(Fault fault) =>
+        new(
+            MarkEdits.Title(MemoryAttributeKind.Owns, KeepersOf(fault).Take(1)),
+            Key,
+            [AddTo(new SourceEdit(fault.Source), fault, PortionOf(fault))],
+            FixReach.Member
+        );
+
+    /// <summary>Adds the attribute as part of another edit.</summary>
+    public static SourceEdit AddTo(SourceEdit edit, Fault fault, MemoryPortion portion) =>
+        DeclarationsOf(fault).Aggregate(edit, (all, keeper) => keeper.Annotate(all, portion));
+
+    /// <summary>Gives each keeper one attribute, with all portions that the findings leave to it.</summary>
+    public static Solution Apply(Solution solution, IEnumerable<Fault> faults) =>
+        SourceEdit.Apply(
+            solution,
+            from fault in faults
+            from keeper in DeclarationsOf(fault)
+            group fault by keeper into same
+            let file = same.First().Source.Beside(same.Key.Node.SyntaxTree)!
+            select same.Key.Annotate(new SourceEdit(file), same.Select(PortionOf).Aggregate((all, one) => all | one))
+        );
+
+    private static MemoryPortion PortionOf(Fault fault) =>
+        fault.Diagnostic.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id ? MemoryPortion.None : fault.Portion;
+
+    private static IEnumerable<Declaration> DeclarationsOf(Fault fault) =>
+        from keeper in KeepersOf(fault)
+        where !IsOwner(fault.Source.Contracts, keeper)
+            && Applicability.Problem(new AppliedMark(new(MemoryAttributeKind.Owns), keeper, false, [])) is null
+        from reference in keeper.DeclaringSyntaxReferences.Take(1)
+        where fault.Source.Beside(reference.SyntaxTree) is { } file && MarkEdits.AreAttributesAvailable(file.Model.Compilation)
+        let syntax = reference.GetSyntax(fault.CancellationToken)
+        let node = syntax is VariableDeclaratorSyntax ? syntax.Parent!.Parent : syntax
+        where node is FieldDeclarationSyntax or BasePropertyDeclarationSyntax or ParameterSyntax
+        select new Declaration(node, keeper is IPropertySymbol && node is ParameterSyntax ? "property: " : "");
+
+    private static bool IsOwner(MemoryContracts contracts, ISymbol keeper) =>
+        (keeper is IParameterSymbol parameter
+            ? contracts.OwnContract(parameter.ContainingSymbol).Parameter(parameter.Ordinal).Owns
+            : contracts.OwnContract(keeper).Owns) is not null;
+
+    /// <summary>The keeper, and then its counterparts in base members, whose contracts must agree with it.</summary>
+    private static IEnumerable<ISymbol> KeepersOf(Fault fault)
+    {
+        if (fault.Property(FindingProperties.Keeper) is not { } id
+            || DocumentationCommentId.GetFirstSymbolForDeclarationId(id, fault.Source.Model.Compilation) is not { } member)
+            return [];
+        if (member is not IMethodSymbol method)
+            return WithBases(member);
+        return method.Parameters.FirstOrDefault(one => one.Name == fault.Property(FindingProperties.KeeperParameter)) switch
+        {
+            null => [],
+            { IsImplicitlyDeclared: true } when method.AssociatedSymbol is { } property => WithBases(property),
+            var parameter => WithBases(method).Select(one => ((IMethodSymbol)one).Parameters[parameter.Ordinal]),
+        };
+    }
+
+    private static IEnumerable<ISymbol> WithBases(ISymbol member) =>
+        BaseMembers.Of(member).SelectMany(WithBases).Prepend(member).Distinct<ISymbol>(SymbolEqualityComparer.Default);
+
+    private sealed record Declaration(SyntaxNode Node, string AttributeTarget)
+    {
+        public SourceEdit Annotate(SourceEdit edit, MemoryPortion portion) =>
+            edit.Add(Node, MarkEdits.Text(MemoryAttributeKind.Owns, portion), AttributeTarget);
+    }
+}
