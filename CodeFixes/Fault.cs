@@ -59,12 +59,18 @@ internal sealed class Fault
     /// <summary>The portion that is missing, or concerned.</summary>
     public MemoryPortion Portion => Enum.TryParse(Property(FindingProperties.Portion), out MemoryPortion portion) ? portion : MemoryPortion.All;
 
-    public bool HasReleaseHalf => Property(FindingProperties.HasReleaseHalf) == "true";
+    /// <summary>Whether the copy itself needs a release. MT1009 has no path that could say so.</summary>
+    public bool HasReleaseHalf => Diagnostic.Id == Descriptors.MT1009ReportedAsNumber.Id
+        ? Source.Contracts.HasReleaseHalf(ReportingStatements.NamedPlace(this)?.Type ?? Source.Model.GetTypeInfo(Acquisition, CancellationToken).Type)
+        : Property(FindingProperties.HasReleaseHalf) == "true";
 
     /// <summary>Whether a field or parameter without <c>[OwnsMemory]</c> keeps the copy. A release here would come too early.</summary>
     public bool IsKept => Diagnostic.Properties.ContainsKey(FindingProperties.Keeper);
 
     public SubjectKind Subject => Enum.TryParse(Property(FindingProperties.Subject), out SubjectKind kind) ? kind : SubjectKind.Copy;
+
+    /// <summary>Whether calling the method on the copy releases it. The <c>Dispose</c> of a rented buffer needs no attribute.</summary>
+    public bool IsReleasedBy(IMethodSymbol method) => Source.Contracts.For(method).ReleasesReceiver || (Subject == SubjectKind.Buffer && method.Name == nameof(IDisposable.Dispose));
 
     /// <summary>The value of one of the <see cref="FindingProperties"/>.</summary>
     public string? Property(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;

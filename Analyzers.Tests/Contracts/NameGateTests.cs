@@ -52,6 +52,7 @@ public sealed class NameGateTests
     [InlineData("class C { int M(Cache c) => c.T\\u0061ke().Count; }")]
     [InlineData("class C { int M(Cache c) => c.@Take().Count; }")]
     [InlineData("class C : Cache { object M() { object Local() => this.Take(); return Local(); } }")]
+    [InlineData("class C { void M(Trace t, long n) => t.Subtract(n); }")]
     public void Body_MentioningAName_MayMatter(string source) => Assert.True(MayMatter(source));
 
     [Theory]
@@ -59,7 +60,6 @@ public sealed class NameGateTests
     [InlineData("class C { void M(Trace t) => t.Add(1); }")]
     [InlineData("class C { void M(List<string> l, string s) => l.Add(s); }")]
     [InlineData("class C { void M(HashSet<string> l, bool b, string[] s) { if (b) l.Add(s[0]); } }")]
-    [InlineData("class C { void M(Trace t, long n) => t.Subtract(n); }")]
     [InlineData("class C { long M(Copy c) => c.Bytes; }")]
     [InlineData("class C { void M(Cache cache, Copy copy) { var taken = TakeOther(); } object TakeOther() => 1; }")]
     [InlineData("class C { int M() => 0; int Other(Cache c) => c.Take().Count; }")]

@@ -68,6 +68,7 @@ internal sealed class ExampleRun : IDisposable
             "trace" => Trace,
             "first" or "index" => 1L,
             "end" => EntryCount + 1L,
+            "peer" => Stream.Null,
             "paused" => true,
             "apply" => (Action<LogEntry>)(_ => { }),
             "entries" => CopyFor(parameter),

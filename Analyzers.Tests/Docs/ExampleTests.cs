@@ -16,7 +16,7 @@ public sealed class ExampleTests
     public async Task Example_CompilesAndGetsTheFindingsInItsComments(string name)
     {
         string source = CodeBlock.Named(name).Text;
-        Dictionary<string, string> options = [];
+        Dictionary<string, string> options = new() { ["build_property.MemTracePools"] = "true" };
         if (source.Contains("// .editorconfig: memtrace.exceptions = all", StringComparison.Ordinal))
             options["memtrace.exceptions"] = "all";
 
@@ -37,7 +37,7 @@ public sealed class ExampleTests
                 CodeBlock.All.Single(block => block.Page == $"docs/rules/{id}.md" && block.Heading == heading).Text
             );
 
-        Assert.StartsWith(id, Assert.Single(Findings("Example")), StringComparison.Ordinal);
+        Assert.Single(Findings("Example"), finding => finding.StartsWith(id, StringComparison.Ordinal));
         Assert.Empty(Findings("Corrected"));
     }
 }

@@ -5,6 +5,8 @@ public sealed class BuildPropertyTests
     [Theory]
     [InlineData("MemTraceAnalysisMode", "Enforced", "MEMTRACE01", "None, Default, Enforce, Strict or All")]
     [InlineData("MemTraceGenerateAttributes", "no", "MEMTRACE04", "true or false")]
+    [InlineData("MemTracePools", "yes", "MEMTRACE04", "true or false")]
+    [InlineData("MemTraceFixes", "Attribute", "MEMTRACE04", "All or Attributes")]
     public async Task InvalidValue_IsAnErrorThatListsTheValues(
         string property,
         string value,

@@ -35,6 +35,9 @@ public sealed class Consumers : IAsyncLifetime
     /// <summary>A fault a rule that has a fix, to be fixed all in one run.</summary>
     public const string Faulty = nameof(Faulty);
 
+    /// <summary>Installs <c>MemTrace.Analyzers</c>, sets <c>MemTracePools</c>, and has no attributes.</summary>
+    public const string Pools = nameof(Pools);
+
     /// <summary>The example of <c>README.md</c>. Installs <c>MemTrace</c> with the README's command.</summary>
     public const string Readme = nameof(Readme);
 
@@ -57,6 +60,9 @@ public sealed class Consumers : IAsyncLifetime
 
     /// <summary>Runs the SDK in a consumer's folder.</summary>
     internal Task<DotNetResult> RunAsync(string consumer, params IEnumerable<string> arguments) => _user.RunAsync(consumer, arguments);
+
+    /// <summary>The same with more environment variables.</summary>
+    internal Task<DotNetResult> RunAsync(string consumer, Dictionary<string, string> environment, IEnumerable<string> arguments) => _user.RunAsync(consumer, environment, arguments);
 
     /// <summary>The distinct warnings and errors that the shared build gave a consumer, such as <c>warning MT1001</c>.</summary>
     internal IReadOnlyList<string> Codes(string consumer) => [.. Messages(consumer).Select(message => message.Code).Distinct().Order(StringComparer.Ordinal)];
@@ -110,6 +116,7 @@ public sealed class Consumers : IAsyncLifetime
             [.. FaultySources.ByRule.Select(fault => (fault.Key + ".cs", fault.Value)), (".editorconfig", FaultySources.EditorConfiguration)]);
         LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.11")}</Project>"));
         LayOut(OptedOut, AnalyzersReference + Property("MemTraceGenerateAttributes", "false"), ("Uses.cs", ConsumerSources.OwnVocabulary));
+        LayOut(Pools, AnalyzersReference + Property("MemTracePools", "True"), ("Client.cs", AdoptionTests.Client), ("Outbox.cs", AdoptionTests.Outbox(annotated: false)));
         LayOutLibrary();
         LayOutAnnotated();
         LayOutModes();

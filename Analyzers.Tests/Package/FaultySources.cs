@@ -99,6 +99,45 @@ internal static class FaultySources
                 }
             }
             """,
+        ["MT1007"] = """
+            using MemTrace;
+
+            public sealed class Lends(EntryCache cache)
+            {
+                public LogEntry Run(long index)
+                {
+                    return cache.TryGetEntry(index, out var entry) ? entry : default;
+                }
+            }
+            """,
+        ["MT1008"] = """
+            using MemTrace;
+
+            public sealed class CopiesPayload(EntryCache cache)
+            {
+                public void Run(long index, MemoryTrace trace, System.IO.Stream peer)
+                {
+                    if (!cache.TryGetEntry(index, out var entry))
+                        return;
+                    byte[] payload = entry.Data.ToArray();
+                    peer.Write(payload);
+                }
+            }
+            """,
+        ["MT1009"] = """
+            using MemTrace;
+
+            public sealed class CountsBytes(EntryCache cache, MemoryTrace trace)
+            {
+                public void Run(long first, long end)
+                {
+                    using var batch = cache.CopyRange(first, end);
+                    long bytes = batch.TotalBytes;
+                    trace.Add(bytes);
+                    trace.Subtract(bytes);
+                }
+            }
+            """,
         ["MT2001"] = """
             using MemTrace;
 
@@ -140,6 +179,21 @@ internal static class FaultySources
                     var count = batch.Count;
                     batch.Dispose();
                     return count;
+                }
+            }
+            """,
+        ["MT2006"] = """
+            using MemTrace;
+
+            public sealed class MixesTraces(EntryCache cache)
+            {
+                public void Run(long index, MemoryTrace reads, MemoryTrace writes)
+                {
+                    if (!cache.TryGetEntry(index, out var entry))
+                        return;
+                    byte[] payload = entry.Data.ToArray();
+                    reads.Add(payload.Length);
+                    writes.Subtract(payload.Length);
                 }
             }
             """,

@@ -22,13 +22,16 @@ internal sealed class UserFolder : IDisposable
     }
 
     /// <summary>Runs the SDK in a subfolder.</summary>
-    public Task<DotNetResult> RunAsync(string folder, params IEnumerable<string> arguments) =>
+    public Task<DotNetResult> RunAsync(string folder, params IEnumerable<string> arguments) => RunAsync(folder, [], arguments);
+
+    /// <summary>The same with more environment variables.</summary>
+    public Task<DotNetResult> RunAsync(string folder, Dictionary<string, string> environment, IEnumerable<string> arguments) =>
         DotNet.RunAsync(
             System.IO.Path.Combine(Path, folder),
             System.IO.Path.Combine(Home, "packages"),
             arguments,
             TestContext.Current.CancellationToken,
-            environment: new Dictionary<string, string>
+            environment: new Dictionary<string, string>(environment)
             {
                 ["HOME"] = Home,
                 ["DOTNET_CLI_HOME"] = Home,

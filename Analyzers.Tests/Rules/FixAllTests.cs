@@ -123,28 +123,63 @@ public sealed class FixAllTests
     [Fact]
     public async Task FirstActionThatFailsItsCheck_DoesNotStopDotNetFormat()
     {
-        // The first action adds [OwnsMemory], which fails because nothing releases the field.
-        const string Stored = """
+        // The first action adds 'using', which fails because Run reads the copy afterwards.
+        const string Aliased = """
             class Holder(Cache cache)
             {
-                private Lease? _lease;
-
-                public int Count => _lease?.Count ?? 0;
-
-                public void Load() => _lease = cache.RentReported();
+                public int Run()
+                {
+                    Lease outer;
+                    {
+                        var lease = cache.RentReported();
+                        outer = lease;
+                    }
+                    return outer.Count;
+                }
             }
             """;
         FixWorkspace workspace = await FixWorkspace.CreateAsync([
-            Stored,
-            "class C { void Run(Cache cache) { var lease = cache.RentReported(); } }",
+            Aliased,
+            "class C { int Run(System.Buffers.ArrayPool<byte> pool) { var array = pool.Rent(1); return array.Length; } }",
         ]);
         Diagnostic first = (await workspace.FindingsAsync())[0];
-        Assert.Equal("MemTrace.Own", Assert.Single(await workspace.ActionsAsync(first)).EquivalenceKey);
+        Assert.Equal("MemTrace.MT2001.Using", (await workspace.ActionsAsync(first))[0].EquivalenceKey);
 
         await workspace.FormatAsync("MT2001");
 
-        Assert.Equal(Stored, await workspace.TextAsync(0));
-        Assert.Contains("using var lease", await workspace.TextAsync(1), StringComparison.Ordinal);
+        Assert.Equal(Aliased, await workspace.TextAsync(0));
+        Assert.Contains("finally { pool.Return(array); }", await workspace.TextAsync(1), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task BufferThatIsPassedOn_IsReleasedOnlyFromTheLightBulb()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            "class C { void Run(System.Buffers.ArrayPool<byte> pool) { var array = pool.Rent(1); Sink.Use(array.AsMemory()); } }",
+        ]);
+
+        Assert.False(await workspace.FormatAsync("MT2001"));
+
+        await workspace.ApplyAsync((await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync())))[0]);
+        Assert.Empty(await workspace.FindingsAsync());
+    }
+
+    [Theory]
+    [InlineData("Attributes")]
+    [InlineData("Atributes")]
+    public async Task AttributesOnly_AnnotatesOtherFilesAndAddsNoCode(string value)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            "public class Store(Cache cache) : IStore { public Batch First() => cache.Take(); public Batch Last() => cache.Take(); }",
+            "public interface IStore { Batch First(); Batch Last(); }",
+            Unreported,
+        ]);
+        workspace.Set("MemTraceFixes", value);
+
+        Assert.False(await workspace.FormatAsync("MT1001"));
+        await workspace.FormatAsync("MT3001");
+
+        Assert.Equal("MT1001", Assert.Single(await workspace.FindingsAsync()).Id);
     }
 
     [Fact]

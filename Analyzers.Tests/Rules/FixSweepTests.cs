@@ -30,7 +30,7 @@ public sealed class FixSweepTests
                 }
 
                 // A mark gives the duty to the callers: what they owe then is found there.
-                await FixTest.AssertBetterAsync(workspace, finding.Id, before, problems, mayMove: action.EquivalenceKey is "MemTrace.HandOn" or "MemTrace.MT3002.Repeat" or "MemTrace.MT3005.Mark");
+                await FixTest.AssertBetterAsync(workspace, finding.Id, before, problems, mayMove: action.EquivalenceKey is "MemTrace.HandOn" or "MemTrace.Own" or "MemTrace.MT3002.Repeat" or "MemTrace.MT3005.Mark");
             }
         }
     }

@@ -61,7 +61,7 @@ internal static class FixTest
             Assert.True(group.Count() <= problems.Count(problem => problem.Id == group.Key), group.First() + "\n" + text);
         var after = await workspace.FindingsAsync();
         Assert.True(after.Count(finding => finding.Id == rule) < before.Count(finding => finding.Id == rule) || mayMove, rule + " is still found:\n" + text);
-        foreach (var group in after.GroupBy(finding => finding.Id))
+        foreach (var group in after.Where(finding => finding.Id != "MT1009").GroupBy(finding => finding.Id))
             Assert.True(mayMove || group.Count() <= before.Count(finding => finding.Id == group.Key), group.First() + "\n" + text);
     }
 }

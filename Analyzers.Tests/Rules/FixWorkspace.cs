@@ -69,6 +69,7 @@ internal sealed class FixWorkspace
             ProjectId, VersionStamp.Default, "Test", "Test", LanguageNames.CSharp, filePath: "/Test.csproj", compilationOptions: options,
             parseOptions: TestCompilation.ParseOptions, metadataReferences: empty.References));
         solution = Add(solution, "Vocabulary", empty.SyntaxTrees.Single().ToString());
+        solution = With(solution, "MemTracePools", "true");
         await solution.GetProject(ProjectId)!.GetCompilationAsync();
         return solution;
     }
@@ -116,6 +117,12 @@ internal sealed class FixWorkspace
     /// <summary>Turns a rule off for the project.</summary>
     public void TurnOff(string rule) => _solution = _solution.AddAnalyzerConfigDocument(
         DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = none\n"), filePath: "/.editorconfig");
+
+    /// <summary>Sets an MSBuild property.</summary>
+    public void Set(string property, string value) => _solution = With(_solution, property, value);
+
+    private static Solution With(Solution solution, string property, string value) => solution.AddAnalyzerConfigDocument(
+        DocumentId.CreateNewId(ProjectId), property, SourceText.From($"is_global = true\nbuild_property.{property} = {value}\n"), filePath: $"/{property}.globalconfig");
 
     public async Task ApplyAsync(CodeAction action)
     {

@@ -14,7 +14,7 @@ public sealed partial class MT3003Tests
     [InlineData("[{|MT3003:TracksMemory|}] public Task<int> M() => null!;")]
     [InlineData("[{|MT3003:TracksMemory(When = true)|}] public Batch M() => null!;")]
     [InlineData("public void M([{|MT3003:TracksMemory|}] Batch b) { }")]
-    [InlineData("public void M([{|MT3003:TracksMemory|}] ref Batch b) { }")]
+    [InlineData("public void M([{|MT3003:TracksMemory|}] in Batch b) { }")]
     [InlineData("public void M([{|MT3003:TracksMemory|}] out long b) => b = 0;")]
     [InlineData("public void M([{|MT3003:TracksMemory(When = true)|}] out Batch b) => b = null!;")]
     [InlineData("[{|MT3003:TracksMemory|}] public long M => 0;")]
@@ -86,6 +86,15 @@ public sealed partial class MT3003Tests
     [InlineData("[OwnsMemory, {|MT3003:ReleasesMemory|}] Lease b")]
     [InlineData("[ReportsMemory, {|MT3003:ReleasesMemory|}] Lease b")]
     public Task Attributes_ThatContradict_Report(string parameter) => VerifyMember($"public void M({parameter}) {{ }}");
+
+    [Theory]
+    [InlineData("[{|MT3003:LendsMemory|}] public long M() => 0; [LendsMemory] public Record N() => default;")]
+    [InlineData("public void M([{|MT3003:LendsMemory|}] Record a, [LendsMemory] out Record b) => b = a;")]
+    [InlineData("[{|MT3003:CountsMemory|}] public string? M; [CountsMemory] public long N;")]
+    [InlineData("[{|MT3003:CountsMemory|}] public long M => 0; [CountsMemory] public long N { get; set; }")]
+    [InlineData("[{|MT3003:SharesMemory|}] public static Batch? M => null; [SharesMemory] public Batch? N => null;")]
+    [InlineData("public void M([{|MT3003:TracksMemory|}] ref int a, [TracksMemory, OwnsMemory] ref Batch b) { }")]
+    public Task Attribute_OnAnInvalidAndAValidTarget_ReportsTheFirst(string members) => VerifyMember(members);
 
     [Fact]
     public Task InternalCopies_OnAnyDeclaration_Report() => RuleTest<MT3003AttributeDoesNotApply>.VerifyAsync(

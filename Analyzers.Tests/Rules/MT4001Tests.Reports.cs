@@ -26,6 +26,11 @@ public sealed partial class MT4001Tests
         {|MT4001:TracksMemory ; M:C.M(System.Int32,C)|}
         {|MT4001:OwnsMemory ; M:C.M(System.Int32,C) ; #0|}
         {|MT4001:MemoryBytes ; P:C.P|}
+        {|MT4001:CountsMemory ; C.P|}
+        {|MT4001:LendsMemory ; C.M ; #copy|}
+        {|MT4001:LendsMemory(None) ; C.P|}
+        LendsMemory ; C.P
+        SharesMemory ; C.P
         OwnsMemory ; M:C.M(System.Int32,C) ; #1
         TracksMemory ; P:C.P
         """));

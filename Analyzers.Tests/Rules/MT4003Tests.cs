@@ -30,7 +30,14 @@ public sealed class MT4003Tests
     [InlineData("indent_size = 4")]
     public Task ValidValue_IsSilent(string line) => VerifyAsync($"[*.cs]\n{line}");
 
-    private static Task VerifyAsync(string configuration, params string[] invalidValues)
+    [Fact]
+    public Task InvalidPoolsValue_IsReported() =>
+        VerifyOptionAsync("is_global = true\nbuild_property.memtracepools = yes", "build_property.MemTracePools", "'true' or 'false'", ["yes"]);
+
+    private static Task VerifyAsync(string configuration, params string[] invalidValues) =>
+        VerifyOptionAsync(configuration, "memtrace.exceptions", "'explicit' or 'all'", invalidValues);
+
+    private static Task VerifyOptionAsync(string configuration, string option, string validValues, string[] invalidValues)
     {
         var test = new CSharpAnalyzerTest<MT4003InvalidOption, DefaultVerifier>
         {
@@ -45,7 +52,7 @@ public sealed class MT4003Tests
         test.ExpectedDiagnostics.AddRange(
             invalidValues.Select(value =>
                 new DiagnosticResult("MT4003", DiagnosticSeverity.Warning).WithMessage(
-                    $"The option 'memtrace.exceptions' has the invalid value '{value}'. Set it to 'explicit' or 'all' in .editorconfig or .globalconfig."
+                    $"The option '{option}' has the invalid value '{value}'. Set it to {validValues} in .editorconfig or .globalconfig."
                 )
             )
         );

@@ -119,7 +119,8 @@ public sealed class MessageTests
     {
         string source = $"public class Store(Cache cache, Trace trace, Sink sink) {{ {members} }}";
         return Assert.Single(
-            await AllAnalyzers.RunAsync(TestCompilation.Create(source).Compilation, new AnalyzerOptions([]))
+            await AllAnalyzers.RunAsync(TestCompilation.Create(source).Compilation, new AnalyzerOptions([])),
+ finding => finding.Id != "MT1009"
         );
     }
 }

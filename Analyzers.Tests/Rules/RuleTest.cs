@@ -38,5 +38,16 @@ internal sealed class RuleTest<TAnalyzer> : CSharpAnalyzerTest<TAnalyzer, Defaul
         return test.RunAsync(TestContext.Current.CancellationToken);
     }
 
+    /// <summary>Checks the messages of the findings at <c>{|#0:code|}</c>, <c>{|#1:code|}</c> and so on, with <c>MemTracePools</c> set.</summary>
+    public static Task VerifyMessagesAsync(string source, string[] messages, string pools = "true", string annotations = "")
+    {
+        var test = new RuleTest<TAnalyzer>(source);
+        test.TestState.AnalyzerConfigFiles.Add(("/.globalconfig", $"is_global = true\nbuild_property.MemTracePools = {pools}"));
+        test.TestState.AdditionalFiles.Add(("/MemTrace.Annotations.txt", annotations));
+        var finding = new DiagnosticResult(new TAnalyzer().SupportedDiagnostics[0]).WithOptions(DiagnosticOptions.IgnoreAdditionalLocations);
+        test.ExpectedDiagnostics.AddRange(messages.Select((message, index) => finding.WithLocation(index).WithMessage(message)));
+        return test.RunAsync(TestContext.Current.CancellationToken);
+    }
+
     protected override ParseOptions CreateParseOptions() => new CSharpParseOptions(LanguageVersion.Preview, DocumentationMode.None);
 }

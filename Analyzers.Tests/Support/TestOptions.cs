@@ -10,7 +10,7 @@ internal sealed class TestOptions(IReadOnlyDictionary<string, string> values) : 
     private readonly FileOptions _options = new(values);
 
     /// <inheritdoc/>
-    public override AnalyzerConfigOptions GlobalOptions { get; } = new FileOptions(new Dictionary<string, string>());
+    public override AnalyzerConfigOptions GlobalOptions => _options;
 
     /// <inheritdoc/>
     public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => _options;

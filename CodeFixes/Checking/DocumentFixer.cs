@@ -2,6 +2,8 @@ using System.Globalization;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.CodeFixes.Checking;
@@ -84,7 +86,7 @@ internal sealed class DocumentFixer(
                 after,
                 [.. batch.Select(site => site.Finding!)]
             );
-            if (RejectCauses(batch, changes, [.. findings.Added.Where(added => IsHarm(batch, changes, added))]))
+            if (RejectCauses(batch, changes, [.. findings.Added.Where(added => !IsAdvice(added) && IsHarm(batch, changes, added))]))
                 continue;
 
             var unfixed = batch.Where(site => !site.IsProgress(findings.After(site.Finding!))).ToList();
@@ -133,12 +135,20 @@ internal sealed class DocumentFixer(
         return source.EditedAsync(SourceEdit.Apply(solution, others), cancellationToken);
     }
 
+    /// <summary>A fix reports a number only where it cannot report the copy, so MT1009 does not count against it.</summary>
+    private static bool IsAdvice(Diagnostic added) => added.Id == Descriptors.MT1009ReportedAsNumber.Id;
+
     /// <summary>A new attribute gives obligations to callers. Their findings do not count against the edit.</summary>
     private static bool IsHarm(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
         batch[0].Candidate!.Proposal.Reach == FixReach.File
         || added.Id == Descriptors.MT3002ContractChanged.Id
         || added.Id == Descriptors.MT3003AttributeDoesNotApply.Id
-        || batch.Exists(site => site.Member == changes.OldMember(added));
+        || (batch.Exists(site => site.Member == changes.OldMember(added)) && !IsRevealed(added));
+
+    /// <summary>With the right attribute too, a copy may be undecided, or the old value of a <c>ref</c> parameter may be lost.</summary>
+    private static bool IsRevealed(Diagnostic added) =>
+        added.Id == Descriptors.MT5001CouldNotBeChecked.Id
+        || (added.Location.SourceTree!.GetRoot().FindNode(added.Location.SourceSpan) is ParameterSyntax parameter && parameter.Modifiers.Any(SyntaxKind.RefKeyword));
 
     /// <summary>Rejects the candidates that caused the new diagnostics. Returns false if there are none.</summary>
     private static bool RejectCauses(List<FixSite> batch, DiagnosticChanges changes, IReadOnlyList<Diagnostic> added)

@@ -2,7 +2,9 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Contracts;
@@ -12,32 +14,52 @@ internal static class HandOn
 {
     public const string Key = "MemTrace.HandOn";
 
-    public static string Title(Fault fault, SyntaxNode node) => MarkEdits.Title(
-        MemoryAttributeKind.Tracks, [MarkEdits.DeclarationAt(node) is { } declaration ? fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) : null]);
+    /// <summary>Adds <c>[TracksMemory]</c>, or <c>[LendsMemory]</c> for a borrow, to the member around a node.</summary>
+    public static FixProposal Proposal(Fault fault, SyntaxNode node)
+    {
+        var member = MarkEdits.DeclarationAt(node) is { } declaration ? fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) : null;
+        return new FixProposal(MarkEdits.Title(KindOf(fault), [member]), Key, Edits(fault, node), FixReach.Member);
+    }
+
+    private static MemoryAttributeKind KindOf(Fault fault) => fault.Subject == SubjectKind.Borrow ? MemoryAttributeKind.Lends : MemoryAttributeKind.Tracks;
 
     /// <summary>The marks that may tell what the member around a node hands out.</summary>
-    public static IEnumerable<SourceEdit> Edits(Fault fault, SyntaxNode node)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, SyntaxNode node)
     {
         if (MarkEdits.DeclarationAt(node) is not { } declaration || IsMarked(fault, declaration))
             yield break;
-        var mark = MarkEdits.Text(MemoryAttributeKind.Tracks, fault.Portion);
+        var mark = MarkEdits.Text(KindOf(fault), fault.Subject == SubjectKind.Borrow ? MemoryPortion.All : fault.Portion);
         var (result, parameters) = SignatureOf(declaration);
-        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && !PlainTypes.IsPlain(type))
+        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && !PlainTypes.IsScalar(type))
         {
             yield return new SourceEdit(fault.Source).Add(declaration, mark);
             if (BaseDeclarations.Of(fault, declaration) is { Count: > 0 } above)
                 yield return Marked(fault, [declaration, .. above], mark);
         }
 
+        var outputs = new List<ParameterSyntax>();
         foreach (var parameter in parameters?.Parameters.Where(IsOutput) ?? [])
         {
-            if (parameter.Type is null || IsMarked(fault, parameter))
+            if (fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken) is not { } symbol || PlainTypes.IsScalar(symbol.Type) || IsMarked(fault, parameter))
                 continue;
-            yield return new SourceEdit(fault.Source).Add(parameter, mark);
-            if (BaseDeclarations.Of(fault, declaration) is { Count: > 0 } above)
-                yield return Marked(fault, [parameter, .. BaseDeclarations.Parameters(above, parameters!.Parameters.IndexOf(parameter))], mark);
+            outputs.Add(parameter);
+            string[] marks = KindOf(fault) == MemoryAttributeKind.Tracks && MayNeedWhen(symbol) ? [MarkEdits.Text(MemoryAttributeKind.Tracks, fault.Portion, when: true), mark] : [mark];
+            foreach (var text in marks)
+            {
+                yield return new SourceEdit(fault.Source).Add(parameter, text);
+                if (BaseDeclarations.Of(fault, declaration) is { Count: > 0 } above)
+                    yield return Marked(fault, [parameter, .. BaseDeclarations.Parameters(above, symbol.Ordinal)], text);
+            }
         }
+
+        if (outputs.Count > 1)
+            yield return Marked(fault, outputs, mark);
     }
+
+    /// <summary>Whether the method may work like a <c>Try…</c> method, although neither its name nor an attribute says so.</summary>
+    private static bool MayNeedWhen(IParameterSymbol parameter) =>
+        parameter is { RefKind: RefKind.Out, ContainingSymbol: IMethodSymbol method } && ResultTypes.IsBoolean(method)
+        && !method.Name.StartsWith("Try", StringComparison.Ordinal) && parameter.GetAttributes().IsEmpty;
 
     /// <summary>Marks all of the declarations that are not marked yet.</summary>
     public static SourceEdit Marked(Fault fault, IEnumerable<SyntaxNode> declarations, string mark) => declarations
@@ -61,5 +83,5 @@ internal static class HandOn
     private static bool IsMarked(Fault fault, SyntaxNode declaration) => MarkEdits.ListsOf(declaration)
         .SelectMany(static list => list.Attributes)
         .Any(attribute => MemoryAttributeNames.TryGetKind(fault.Source.Beside(attribute.SyntaxTree)?.Model.GetTypeInfo(attribute, fault.CancellationToken).Type as INamedTypeSymbol, out var kind)
-            && kind == MemoryAttributeKind.Tracks);
+            && kind == KindOf(fault));
 }

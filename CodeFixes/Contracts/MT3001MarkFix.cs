@@ -1,7 +1,6 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
-using MemTrace.CodeFixes.Checking;
 
 namespace MemTrace.CodeFixes.Contracts;
 
@@ -11,6 +10,6 @@ public sealed class MT3001MarkFix() : MemTraceFix("MT3001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal(HandOn.Title(fault, fault.Node), HandOn.Key, HandOn.Edits(fault, fault.Node), FixReach.Member);
+        yield return HandOn.Proposal(fault, fault.Node);
     }
 }

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules.Contracts;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 
@@ -12,8 +13,7 @@ namespace MemTrace.CodeFixes.Contracts;
 internal static class MarkEdits
 {
     /// <summary>The attribute as it is written in brackets.</summary>
-    public static string Text(MemoryAttributeKind kind, MemoryPortion portion) =>
-        MemoryAttributeNames.ShortName(kind) + (portion == MemoryPortion.All ? string.Empty : "(MemoryPortion." + portion + ")");
+    public static string Text(MemoryAttributeKind kind, MemoryPortion portion, bool? when = null) => ContractChanges.Text(new MemoryMark(kind, portion, when));
 
     /// <summary>Adds an attribute to a member (on a line of its own) or a parameter (in front of it), with the directive that names need.</summary>
     public static SourceEdit Add(this SourceEdit edit, SyntaxNode declaration, string attribute, string target = "")

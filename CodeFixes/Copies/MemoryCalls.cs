@@ -44,6 +44,12 @@ internal sealed class MemoryCalls
 
     private SemanticModel Model => _fault.Source.Model;
 
+    /// <summary>The calls in the type around a finding whose first parameter has such a contract, whichever copy they are about.</summary>
+    public static IEnumerable<InvocationExpressionSyntax> InType(Fault fault, Func<ITypeSymbol, ParameterContract, bool> fits) =>
+        (fault.Node.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? fault.Source.Root).DescendantNodes().OfType<InvocationExpressionSyntax>().Where(call =>
+            fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol { ReducedFrom: null, Parameters: [var first, ..] } method
+            && fits(first.Type, fault.Source.Contracts.For(method).Parameter(0)));
+
     /// <summary>Whether the copy, or something computed from it, is named in the node.</summary>
     public bool Mentions(SyntaxNode node) => node.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name =>
         _names.Any(known => known.Name == name.Identifier.ValueText)
@@ -63,7 +69,7 @@ internal sealed class MemoryCalls
         var target = operation.TargetMethod;
         if (contract.ReportsReceiver is { } own)
             reports.Add(new MemoryCall(call, target, null, own.Portion, IsAmount: false));
-        if (contract.ReleasesReceiver)
+        if (contract.ReleasesReceiver || (_fault.IsReleasedBy(target) && Whole(call).GetFirstToken().ValueText == _fault.Local))
             releases.Add(new MemoryCall(call, target, null, MemoryPortion.All, IsAmount: false));
         foreach (var argument in operation.Arguments)
         {

@@ -13,9 +13,11 @@ internal static class NewNames
     /// <param name="type">The type.</param>
     /// <param name="near">The node.</param>
     /// <param name="kind">What tells it from another of its type, <c>old</c>, where that has the plain name.</param>
-    public static string For(ITypeSymbol? type, SyntaxNode near, string kind = "")
+    public static string For(ITypeSymbol? type, SyntaxNode near, string kind = "") => For(Stem(type), near, kind);
+
+    /// <summary>The same for a given stem.</summary>
+    public static string For(string stem, SyntaxNode near, string kind = "")
     {
-        var stem = Stem(type);
         var member = Bodies.Member(near);
         var holder = member.AncestorsAndSelf().OfType<TypeDeclarationSyntax>().FirstOrDefault();
         // What the member names, and what it could name of its type.

@@ -19,8 +19,8 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
         // What is kept is released later, by whoever keeps it.
         if (fault.IsKept)
             return [Ownership.Proposal(fault)];
-        // Code that gets a buffer may keep it. After a release, the pool would give the same memory to a second user.
-        var needsReview = fault.Subject == SubjectKind.Buffer && !LocalUses.IsOnlyRead(fault);
+        // Other code may keep the buffer or a slice of it. After a release, the pool would give the same memory to a second user.
+        var needsReview = fault.Subject == SubjectKind.Buffer && LocalUses.MayBePassedOn(fault);
         return ReleaseProposals(fault).Select(proposal => proposal with { NeedsReview = needsReview });
     }
 
@@ -36,7 +36,7 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     private static IEnumerable<SourceEdit> Usings(Fault fault)
     {
         var releases = Releases(fault);
-        if (releases.Any(release => EarlyRelease.Is(fault, release)))
+        if (!fault.HasReleaseHalf || releases.Any(release => EarlyRelease.Is(fault, release)))
             yield break;
         foreach (var place in CopyPlaces.Of(fault).Where(static place => place.WriteUsing is not null))
         {
@@ -83,6 +83,9 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     /// <summary>The statements after the copy was made, to the end of what surrounds them; those that only end a switch section stay out.</summary>
     private static StatementSyntax[]? Rest(Fault fault, CopyPlace place)
     {
+        // A number is subtracted only after it was added.
+        if (!fault.HasReleaseHalf)
+            return fault.Calls.Reports is [{ Statement: { } report }] ? Behind(report) : null;
         if (fault.Acquisition is ParameterSyntax)
             return Bodies.Of(Bodies.Around(fault.Acquisition)) is BlockSyntax body ? [.. body.Statements] : null;
         var statement = fault.Acquisition.AncestorsAndSelf().OfType<StatementSyntax>().FirstOrDefault();
@@ -111,5 +114,5 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 
     /// <summary>Statements that release the copy: with <c>using</c> they would be the second.</summary>
     private static StatementSyntax[] Releases(Fault fault) =>
-        [.. fault.Calls.Releases.Where(static release => !release.IsAmount).Select(static release => release.Statement).OfType<StatementSyntax>()];
+        [.. fault.Calls.Releases.Where(release => !release.IsAmount || !fault.HasReleaseHalf).Select(static release => release.Statement).OfType<StatementSyntax>()];
 }

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -21,6 +22,9 @@ internal static class ReleaseWriter
             foreach (var guarded in NullGuard.Ways(fault, place, way))
                 yield return guarded;
         }
+
+        foreach (var way in NumberRelease.Ways(fault, place))
+            yield return way;
     }
 
     /// <summary>Statements with which a copy releases itself.</summary>
@@ -31,16 +35,20 @@ internal static class ReleaseWriter
             .Select(method => new[] { NewStatement.Line(name + (place.MayBeNull && name == place.Name ? "?." : ".") + method.Name + "();") });
 
     private static IEnumerable<NewStatement[]> ByOthers(Fault fault, CopyPlace place, string name, ITypeSymbol type) =>
-        from receiver in fault.Calls.Reports.Select(static report => report.Receiver).OfType<Microsoft.CodeAnalysis.CSharp.Syntax.ExpressionSyntax>()
+        from receiver in fault.Calls.Reports.Select(static report => report.Receiver).Append(PoolOf(fault)).OfType<ExpressionSyntax>()
         let holder = fault.Source.Model.GetTypeInfo(receiver, fault.CancellationToken).Type
         where holder is not null
         from method in MethodsOf(fault, place, holder)
-        where method.Parameters is [var first] && !NumericTypes.IsNumeric(first.Type) && fault.Source.Contracts.For(method).Parameter(0).Releases
+        where method.Parameters is [var first, ..] && method.Parameters.Skip(1).All(static other => other.IsOptional)
+            && !NumericTypes.IsNumeric(first.Type) && fault.Source.Contracts.For(method).Parameter(0).Releases
             && fault.Source.Model.Compilation.HasImplicitConversion(type, first.Type)
         select new[] { NewStatement.Line(receiver + "." + method.Name + "(" + name + ");") };
 
+    private static ExpressionSyntax? PoolOf(Fault fault) =>
+        fault.Acquisition is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var pool } } && Effects.IsPure(pool) ? pool : null;
+
     private static bool Releases(Fault fault, IMethodSymbol method) =>
-        method.ReducedFrom is null ? fault.Source.Contracts.For(method).ReleasesReceiver : fault.Source.Contracts.For(method.ReducedFrom).Parameter(0).Releases;
+        method.ReducedFrom is null ? fault.IsReleasedBy(method) : fault.Source.Contracts.For(method.ReducedFrom).Parameter(0).Releases;
 
     private static IEnumerable<IMethodSymbol> MethodsOf(Fault fault, CopyPlace place, ITypeSymbol type) =>
         fault.Source.Contracts.MembersInReach(fault.Source.Model, place.Position, type).OfType<IMethodSymbol>();

@@ -3,7 +3,8 @@ namespace MemTrace.CodeFixes.Reporters;
 /// <summary>A call that reports a copy.</summary>
 /// <param name="Text">The call, as a statement.</param>
 /// <param name="Amount">The number of bytes that it is passed; null where it is passed the copy itself.</param>
-internal sealed record ReportCall(string Text, string? Amount)
+/// <param name="Reporter">The member that is called.</param>
+internal sealed record ReportCall(string Text, string? Amount, Reporter Reporter)
 {
     /// <summary>The call, as an expression.</summary>
     public string Expression => Text.TrimEnd(';');

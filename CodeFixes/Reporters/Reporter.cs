@@ -15,5 +15,5 @@ internal sealed record Reporter(string Receiver, IMethodSymbol Method, MemoryPor
     public string Trace { get; init; } = Receiver.Length == 0 ? Method.Name : TraceChoice.NameOf(Receiver);
 
     /// <summary>The call with that argument.</summary>
-    public ReportCall Call(string argument) => new(Receiver + Method.Name + "(" + argument + ");", TakesAmount ? argument : null);
+    public ReportCall Call(string argument) => new(Receiver + Method.Name + "(" + argument + ");", TakesAmount ? argument : null, this);
 }

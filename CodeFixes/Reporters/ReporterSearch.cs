@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 
@@ -32,12 +33,13 @@ internal sealed class ReporterSearch(Fault fault, int position)
     {
         // Static analysis of nullness would warn about the annotation, not about the place.
         var plain = type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
+        var amounts = fault.Subject == SubjectKind.Payload ? [copy + ".Length"] : Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position);
         var reporters = All(plain, copy, symbol)
             .OrderBy(reporter => reporter.Portion == portion ? 0 : 1)
             .ThenBy(static reporter => reporter.Rank)
             .ThenBy(static reporter => reporter.Method.ReturnsVoid ? 0 : 1)
             .Where(reporter => (reporter.Portion & portion) == portion)
-            .Where(reporter => !reporter.TakesAmount || Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position).Any())
+            .Where(reporter => !reporter.TakesAmount || amounts.Any())
             .OrderBy(static reporter => reporter.TakesAmount ? 1 : 0)
             .ToArray();
         // A copy that is reported elsewhere in the member belongs to those traces.
@@ -50,7 +52,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
                 continue;
             }
 
-            foreach (var amount in Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position))
+            foreach (var amount in amounts)
                 yield return reporter.Call(amount);
         }
     }

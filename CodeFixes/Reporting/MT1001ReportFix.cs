@@ -2,7 +2,6 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -23,7 +22,7 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
         foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
             yield return proposal;
         if (CanReturnCopies(fault))
-            yield return new FixProposal(HandOn.Title(fault, fault.Acquisition), HandOn.Key, HandOn.Edits(fault, fault.Acquisition), FixReach.Member);
+            yield return HandOn.Proposal(fault, fault.Acquisition);
     }
 
     /// <summary>

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -16,6 +17,9 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        // This finding points at the change of size, not at an amount.
+        if (fault.Subject == SubjectKind.Resized)
+            yield break;
         // An amount that keeps a total as well, `trace.Add(Interlocked.Add(ref _total, bytes))`, cannot just be replaced.
         if (fault.Node.DescendantNodesAndSelf().Any(node => node is ArgumentSyntax { RefKindKeyword.Text: "ref" } or AssignmentExpressionSyntax { Parent: not ExpressionStatementSyntax and not LambdaExpressionSyntax }))
             yield break;

@@ -113,7 +113,7 @@ internal static class ContractChanges
     }
 
     /// <summary>The attribute as it is written in brackets.</summary>
-    private static string Text(MemoryMark mark)
+    public static string Text(MemoryMark mark)
     {
         var arguments = new List<string>();
         if (mark.Portion != MemoryPortion.All)

@@ -1,0 +1,47 @@
+using MemTrace.Analyzers.Rules.Reporting;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+public sealed class MT1007Tests
+{
+    public static TheoryData<FixCase> Cases => FixCases.Of("MT1007");
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
+
+    [Fact]
+    public Task StoredEntry_IsReportedAndItsTermIsNot() => RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
+            """
+            class C(EntryCache cache)
+            {
+                private LogEntry _last;
+                private long _term;
+
+                public void Note(long index)
+                {
+                    cache.TryGetEntry(index, out var entry);
+                    _term = entry.Term;
+                    {|#0:_last = entry|};
+                }
+            }
+            """, ["'entry' (from 'EntryCache.TryGetEntry') is kept without being reported: it is stored in '_last'. " + "Take a copy and report it, or keep only the numbers that you need."]);
+
+    [Fact]
+    public Task LenderFromAnAnnotationFile_IsChecked() => RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
+            """
+            interface IPages
+            {
+                byte[] First { get; }
+            }
+
+            class C(IPages pages)
+            {
+                public byte[] Read()
+                {
+                    var page = pages.First;
+                    return {|#0:page|};
+                }
+            }
+            """, ["'page' (from 'IPages.First') is kept without being reported: it is returned from a member without [LendsMemory]. " + "Take a copy and report it, or keep only the numbers that you need."], annotations: "LendsMemory ; IPages.First");
+}

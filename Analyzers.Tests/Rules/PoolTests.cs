@@ -1,0 +1,87 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules.Contracts;
+using MemTrace.Analyzers.Rules.Releasing;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+public sealed class PoolTests
+{
+    [Fact]
+    public Task LostBuffers_AreNotCalledCopies() => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+            """
+            using System.Buffers;
+
+            class C(ArrayPool<byte> arrays, MemoryPool<byte> owners)
+            {
+                public void Run()
+                {
+                    var array = {|#0:arrays.Rent(1)|};
+                    var owner = {|#1:owners.Rent(1)|};
+                    arrays.Return(arrays.Rent(1));
+                    owners.Rent(1).Dispose();
+                }
+            }
+            """, ["'array' (from 'ArrayPool.Rent') is not released. " + "Release the buffer on every path, or transfer its ownership.", "'owner' (from 'MemoryPool.Rent') is not released. " + "Release the buffer on every path, or transfer its ownership."], pools: "TRUE");
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("false")]
+    public Task WithoutTheProperty_NothingIsChecked(string value) => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync("class C(System.Buffers.ArrayPool<byte> pool) { public void Run() => pool.Rent(1); }", [], value);
+
+    [Fact]
+    public Task KeptBuffers_NameTheFieldOrParameter() => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+            """
+            class C(System.Buffers.ArrayPool<byte> pool)
+            {
+                public byte[]? Body;
+
+                public void Run()
+                {
+                    var body = {|#0:pool.Rent(1)|};
+                    Body = body;
+                    var head = {|#1:pool.Rent(1)|};
+                    Send(head);
+                }
+
+                public void Send(byte[] data) => pool.Return(data);
+            }
+            """, ["'body' (from 'ArrayPool.Rent') is not released: it is stored in 'C.Body', which does not own it. " + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', or release the buffer here.", "'head' (from 'ArrayPool.Rent') is not released: it is passed to 'data' of 'C.Send', which does not own it. " + "Add [OwnsMemory(MemoryPortion.None)] to 'data', or release the buffer here."]);
+
+    [Fact]
+    public Task OwnLineForAPoolMember_ReplacesTheShippedOne() => RuleTest<MT2003ReleasedTwice>.VerifyMessagesAsync(
+            """
+            class C(System.Buffers.ArrayPool<byte> pool)
+            {
+                public void Run(byte[] array)
+                {
+                    pool.Return(array);
+                    pool.Return(array);
+                }
+            }
+            """, [], annotations: "ReportsMemory ; System.Buffers.ArrayPool<T>.Return ; #0");
+
+    [Fact]
+    public Task SubclassesOfAPool_NeedNoAttributes() => RuleTest<MT3002ContractChanged>.VerifyMessagesAsync(
+            """
+            class Plain : System.Buffers.ArrayPool<byte>
+            {
+                public override byte[] Rent(int size) => new byte[size];
+
+                public override void Return(byte[] array, bool clear) { }
+            }
+
+            class Padded : Plain
+            {
+                public override byte[] Rent(int size) => base.Rent(size + 8);
+            }
+            """, []);
+
+    [Fact]
+    public void MissingPoolTypes_AreNotAnnotated()
+    {
+        var compilation = Microsoft.CodeAnalysis.CSharp.CSharpCompilation.Create("NoReferences");
+        var own = ProjectAnnotations.Resolve(compilation, [], TestContext.Current.CancellationToken);
+
+        Assert.Empty(PoolAnnotations.AddTo(own, compilation).Targets);
+    }
+}

@@ -1,0 +1,30 @@
+using System.Composition;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeFixes;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Releasing;
+
+/// <summary>Releases the bytes from the trace that got the report.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT2006SameTraceFix)), Shared]
+public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
+{
+    private protected override IEnumerable<FixProposal> Propose(Fault fault)
+    {
+        if (fault.Node is not InvocationExpressionSyntax release || TraceOf(release) is not { } wrong)
+            return [];
+        // The content of a field is reported by another member.
+        var reports = fault.Calls.Reports.IsEmpty
+            ? MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null)
+            : fault.Calls.Reports.Select(report => report.Node);
+        var traces = reports.Select(report => TraceOf(report)?.ToString()).Except([wrong.ToString()]);
+        return traces.ToList() is [{ } trace]
+            ? [new($"Release {fault.CopyName} from '{trace}'", "MemTrace.MT2006.Trace", [new SourceEdit(fault.Source).Replace(wrong, trace)])]
+            : [];
+    }
+
+    private static ExpressionSyntax? TraceOf(InvocationExpressionSyntax call) =>
+        (call.Expression as MemberAccessExpressionSyntax)?.Expression ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
+}

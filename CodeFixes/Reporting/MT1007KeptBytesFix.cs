@@ -1,0 +1,48 @@
+using System.Composition;
+using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Borrows;
+using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Copies;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeFixes;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.CodeFixes.Reporting;
+
+/// <summary>Annotates a member that returns cached bytes, or counts the bytes while they are kept.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1007KeptBytesFix)), Shared]
+public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
+{
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
+        fault.Subject switch
+        {
+            SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
+            SubjectKind.Borrow => EntryCopy.Proposals(fault),
+            SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) => [HandOn.Proposal(fault, fault.Node)],
+            SubjectKind.Payload when !MayBeStored(fault) => PayloadReport.Proposals(fault),
+            _ => [],
+        };
+
+    /// <summary>A stored array outlives its block, so it must not be released there.</summary>
+    private static bool MayBeStored(Fault fault) =>
+        LocalUses.All(fault).Any(use => use != fault.Acquisition && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use));
+
+    // A collection or a channel, which stores its argument, takes it as a type parameter.
+    private static bool IsPassedToAwaitedCall(Fault fault, SyntaxNode use) =>
+        use.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null
+        && use.FirstAncestorOrSelf<ArgumentSyntax>() is { } argument
+        && fault.Source.Model.GetOperation(argument, fault.CancellationToken) is IArgumentOperation { Parameter: { } parameter, Parent: IInvocationOperation }
+        && (parameter.OriginalDefinition.Type is not ITypeParameterSymbol || parameter.ContainingType.TypeKind == TypeKind.Delegate);
+
+    private static bool IsReturned(Fault fault, SyntaxNode value) =>
+        value is MemberDeclarationSyntax or YieldStatementSyntax
+        || value.Parent switch
+        {
+            ReturnStatementSyntax or YieldStatementSyntax or ArrowExpressionClauseSyntax => value is not AwaitExpressionSyntax,
+            ConditionalExpressionSyntax or ParenthesizedExpressionSyntax => IsReturned(fault, value.Parent),
+            ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsReturned(fault, tuple),
+            AssignmentExpressionSyntax store => fault.Source.Model.GetSymbolInfo(store.Left, fault.CancellationToken).Symbol is IParameterSymbol { RefKind: RefKind.Out },
+            _ => false,
+        };
+}
