@@ -23,5 +23,5 @@ public sealed class MT1008Tests
                     peer.Write(proposed.Data.ToArray());
                 }
             }
-            """, ["'payload' is a copy of cached payload that is not reported. " + "Read the payload in place, or report the length of the copy."]);
+            """, ["'payload' (from 'ReadOnlyMemory.ToArray') is a copy of cached payload that is not reported. " + "Read the payload in place, or report the length of the copy."]);
 }

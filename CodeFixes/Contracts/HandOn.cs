@@ -30,7 +30,7 @@ internal static class HandOn
             yield break;
         var mark = MarkEdits.Text(KindOf(fault), fault.Subject == SubjectKind.Borrow ? MemoryPortion.All : fault.Portion);
         var (result, parameters) = SignatureOf(declaration);
-        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && !PlainTypes.IsScalar(type))
+        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && CanBeCopy(fault, type))
         {
             yield return new SourceEdit(fault.Source).Add(declaration, mark);
             if (BaseDeclarations.Of(fault, declaration) is { Count: > 0 } above)
@@ -55,6 +55,10 @@ internal static class HandOn
         if (outputs.Count > 1)
             yield return Marked(fault, outputs, mark);
     }
+
+    /// <summary>MT1001 does not say that the copy is returned, so a sequence of numbers is not taken for it.</summary>
+    private static bool CanBeCopy(Fault fault, ITypeSymbol result) =>
+        !(fault.Diagnostic.Id == Descriptors.MT1001NeverReported.Id ? PlainTypes.IsPlain(result) : PlainTypes.IsScalar(result));
 
     /// <summary>Whether the method may work like a <c>Try…</c> method, although neither its name nor an attribute says so.</summary>
     private static bool MayNeedWhen(IParameterSymbol parameter) =>
