@@ -138,10 +138,9 @@ internal sealed class DocumentFixer(
     /// <summary>A fix reports a number only where it cannot report the copy, so MT1009 does not count against it.</summary>
     private static bool IsAdvice(Diagnostic added) => added.Id == Descriptors.MT1009ReportedAsNumber.Id;
 
-    /// <summary>A new attribute gives obligations to callers. Their findings do not count against the edit.</summary>
+    /// <summary>A new attribute gives obligations to callers and overrides. Their findings do not count against the edit.</summary>
     private static bool IsHarm(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
         batch[0].Candidate!.Proposal.Reach == FixReach.File
-        || added.Id == Descriptors.MT3002ContractChanged.Id
         || added.Id == Descriptors.MT3003AttributeDoesNotApply.Id
         || (batch.Exists(site => site.Member == changes.OldMember(added)) && !IsRevealed(added));
 

@@ -35,9 +35,20 @@ internal sealed class DeadCode
         var code = new DeadCode(edit, source, member, removed, replaced, cancellationToken);
         code.Spread();
         foreach (var statement in code._dead.Where(statement => !code._dead.Any(other => other != statement && other.Span.Contains(statement.Span))))
-            edit.Remove(statement);
+        {
+            if (statement.Parent is BlockSyntax { Statements.Count: 1, Parent: FinallyClauseSyntax { Parent: TryStatementSyntax guarded } } && code.CanUnwrap(guarded))
+                edit.Unwrap(guarded);
+            else
+                edit.Remove(statement);
+        }
+
         return edit;
     }
+
+    /// <summary>Whether the statements of the <c>try</c> block stay as they are, and mean the same outside of it.</summary>
+    private bool CanUnwrap(TryStatementSyntax guarded) =>
+        guarded is { Catches: [], Parent: BlockSyntax, Block.Statements: [_, ..] statements } && !_edit.Changed(guarded) && !_dead.Any(guarded.Block.Contains)
+        && !statements.Any(static statement => statement is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 });
 
     private void Spread()
     {

@@ -214,6 +214,15 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         return Insert(last.FullSpan.End, (SourceLayout.EndsLine(last.GetTrailingTrivia()) ? string.Empty : end) + indent + next + _layout.Open(indent) + Lines(inFinally, indent + _layout.Unit) + indent + "}" + end);
     }
 
+    /// <summary>Replaces a <c>try</c> and its <c>finally</c> with the statements of the <c>try</c> block.</summary>
+    public SourceEdit Unwrap(TryStatementSyntax guarded)
+    {
+        var (start, end) = (Comments.Start(guarded.Block.Statements.First()), Comments.End(guarded.Block.Statements.Last()));
+        foreach (var line in source.Text.Lines.Where(line => line.Start > start && line.Start < end && MayMove(line.Start) && line.ToString().StartsWith(_layout.Unit, StringComparison.Ordinal)))
+            Replace(new TextSpan(line.Start, _layout.Unit.Length), string.Empty);
+        return DropComments(guarded.Finally!).Replace(TextSpan.FromBounds(guarded.SpanStart, start), string.Empty).Replace(TextSpan.FromBounds(end, guarded.Span.End), string.Empty);
+    }
+
     /// <summary>Makes a block of an expression body: of <c>=&gt; e;</c>, or of a lambda's expression.</summary>
     /// <param name="body">The arrow clause, or the expression of a lambda.</param>
     /// <param name="statements">What the block holds.</param>
