@@ -39,7 +39,9 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
     private async Task<Solution> FixAsync(FixAllContext context, ILookup<DocumentId, Diagnostic> selection, string? key)
     {
         var cancellationToken = context.CancellationToken;
-        var solution = key is null or Ownership.Key ? await AddOwnersAsync(context, selection).ConfigureAwait(false) : context.Solution;
+        var solution = key is null or Ownership.Key
+            ? await AddOwnersAsync(context, selection).ConfigureAwait(false)
+            : context.Solution;
         // New owners change what the other findings mean.
         if (solution != context.Solution)
             return solution;
@@ -47,7 +49,12 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
         {
             // An attribute that was added to this file has moved its diagnostics. They wait for the next run.
             var document = solution.GetDocument(diagnostics.Key)!;
-            if (document.Project.GetChanges(context.Solution.GetProject(document.Project.Id)!).GetChangedDocuments().Contains(document.Id))
+            if (
+                document
+                    .Project.GetChanges(context.Solution.GetProject(document.Project.Id)!)
+                    .GetChangedDocuments()
+                    .Contains(document.Id)
+            )
                 continue;
             var mayEditOtherFiles = BuildProperties.FixesOnlyAttributes(document.Project.AnalyzerOptions);
             var fixer = new DocumentFixer(Proposals, mayEditOtherFiles, cancellationToken);
@@ -59,7 +66,8 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
 
         IEnumerable<FixProposal> Proposals(AnalyzedDocument source, Diagnostic diagnostic)
         {
-            var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken).Where(proposal => !proposal.NeedsReview);
+            var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken)
+                .Where(proposal => !proposal.NeedsReview);
             // The key of an ambiguous proposal names its trace, so it never equals this key.
             return key is null
                 ? proposals.TakeWhile(proposal => !proposal.IsAmbiguous)
@@ -75,7 +83,9 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
         {
             var document = context.Solution.GetDocument(diagnostics.Key)!;
             if (await AnalyzedDocument.OfAsync(document, cancellationToken).ConfigureAwait(false) is { } source)
-                faults.AddRange(diagnostics.Select(one => Fault.TryCreate(source, one, cancellationToken)).OfType<Fault>());
+                faults.AddRange(
+                    diagnostics.Select(one => Fault.TryCreate(source, one, cancellationToken)).OfType<Fault>()
+                );
         }
 
         return Ownership.Apply(context.Solution, faults);

@@ -25,7 +25,10 @@ public sealed class AdoptionTests(Consumers consumers)
     [Fact]
     public async Task DotNetFormat_AttributesOnly_AnnotatesOwnersAndLeavesTheLeak()
     {
-        Assert.Equal(["MT2001", "MT2001", "MT2001"], consumers.Findings(Consumers.Pools).Select(finding => finding.RuleId));
+        Assert.Equal(
+            ["MT2001", "MT2001", "MT2001"],
+            consumers.Findings(Consumers.Pools).Select(finding => finding.RuleId)
+        );
 
         DotNetResult format = await consumers.RunAsync(
             Consumers.Pools,

@@ -22,10 +22,15 @@ internal sealed class UserFolder : IDisposable
     }
 
     /// <summary>Runs the SDK in a subfolder.</summary>
-    public Task<DotNetResult> RunAsync(string folder, params IEnumerable<string> arguments) => RunAsync(folder, [], arguments);
+    public Task<DotNetResult> RunAsync(string folder, params IEnumerable<string> arguments) =>
+        RunAsync(folder, [], arguments);
 
     /// <summary>The same with more environment variables.</summary>
-    public Task<DotNetResult> RunAsync(string folder, Dictionary<string, string> environment, IEnumerable<string> arguments) =>
+    public Task<DotNetResult> RunAsync(
+        string folder,
+        Dictionary<string, string> environment,
+        IEnumerable<string> arguments
+    ) =>
         DotNet.RunAsync(
             System.IO.Path.Combine(Path, folder),
             System.IO.Path.Combine(Home, "packages"),

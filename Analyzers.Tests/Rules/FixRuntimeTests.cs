@@ -39,7 +39,10 @@ public sealed class FixRuntimeTests
     [InlineData("MT1005", "trace.Add(copy.Count); held();")]
     [InlineData("MT1005", "trace.Add(copy.Count); held(); trace.Subtract(copy.Count);")]
     [InlineData("MT1005", "trace.Add((int)copy.TotalBytes); held(); copy.Dispose();")]
-    [InlineData("MT1009", "long bytes = copy.TotalBytes; trace.Add(bytes); held(); trace.Subtract(bytes); copy.Dispose();")]
+    [InlineData(
+        "MT1009",
+        "long bytes = copy.TotalBytes; trace.Add(bytes); held(); trace.Subtract(bytes); copy.Dispose();"
+    )]
     [InlineData("MT2001", "trace.Add(copy.TotalBytes); held(); copy.Dispose();")]
     [InlineData("MT2001", "trace.Report(copy); held();")]
     public async Task EveryAction_CountsSharedPayloadOnceAndReleasesTheCopy(string rule, string body)

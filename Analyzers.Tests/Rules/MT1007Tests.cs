@@ -11,7 +11,8 @@ public sealed class MT1007Tests
     public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
 
     [Fact]
-    public Task StoredEntry_IsReportedAndItsTermIsNot() => RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
+    public Task StoredEntry_IsReportedAndItsTermIsNot() =>
+        RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
             """
             class C(EntryCache cache)
             {
@@ -25,10 +26,16 @@ public sealed class MT1007Tests
                     {|#0:_last = entry|};
                 }
             }
-            """, ["'entry' (from 'EntryCache.TryGetEntry') is kept without being reported: it is stored in '_last'. " + "Take a copy and report it, or keep only the numbers that you need."]);
+            """,
+            [
+                "'entry' (from 'EntryCache.TryGetEntry') is kept without being reported: it is stored in '_last'. "
+                    + "Take a copy and report it, or keep only the numbers that you need.",
+            ]
+        );
 
     [Fact]
-    public Task LenderFromAnAnnotationFile_IsChecked() => RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
+    public Task LenderFromAnAnnotationFile_IsChecked() =>
+        RuleTest<MT1007BorrowKept>.VerifyMessagesAsync(
             """
             interface IPages
             {
@@ -43,5 +50,11 @@ public sealed class MT1007Tests
                     return {|#0:page|};
                 }
             }
-            """, ["'page' (from 'IPages.First') is kept without being reported: it is returned from a member without [LendsMemory]. " + "Take a copy and report it, or keep only the numbers that you need."], annotations: "LendsMemory ; IPages.First");
+            """,
+            [
+                "'page' (from 'IPages.First') is kept without being reported: it is returned from a member without [LendsMemory]. "
+                    + "Take a copy and report it, or keep only the numbers that you need.",
+            ],
+            annotations: "LendsMemory ; IPages.First"
+        );
 }

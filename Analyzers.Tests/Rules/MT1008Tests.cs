@@ -11,7 +11,8 @@ public sealed class MT1008Tests
     public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
 
     [Fact]
-    public Task OnlyPayloadOfTheCache_IsReported() => RuleTest<MT1008PayloadCopied>.VerifyMessagesAsync(
+    public Task OnlyPayloadOfTheCache_IsReported() =>
+        RuleTest<MT1008PayloadCopied>.VerifyMessagesAsync(
             """
             class C(EntryCache cache)
             {
@@ -23,5 +24,10 @@ public sealed class MT1008Tests
                     peer.Write(proposed.Data.ToArray());
                 }
             }
-            """, ["'payload' (from 'ReadOnlyMemory.ToArray') is a copy of cached payload that is not reported. " + "Read the payload in place, or report the length of the copy."]);
+            """,
+            [
+                "'payload' (from 'ReadOnlyMemory.ToArray') is a copy of cached payload that is not reported. "
+                    + "Read the payload in place, or report the length of the copy.",
+            ]
+        );
 }

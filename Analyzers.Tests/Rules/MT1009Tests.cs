@@ -11,7 +11,8 @@ public sealed class MT1009Tests
     public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
 
     [Fact]
-    public Task OnlyATraceThatAcceptsTheCopy_IsReported() => RuleTest<MT1009ReportedAsNumber>.VerifyMessagesAsync(
+    public Task OnlyATraceThatAcceptsTheCopy_IsReported() =>
+        RuleTest<MT1009ReportedAsNumber>.VerifyMessagesAsync(
             """
             class C(Cache cache)
             {
@@ -22,5 +23,10 @@ public sealed class MT1009Tests
                     ofEntries.Add(cache.Take().TotalBytes);
                 }
             }
-            """, ["'batch' (from 'Cache.Take') is reported by its byte count. " + "Report the copy itself, so that shared payload is counted once."]);
+            """,
+            [
+                "'batch' (from 'Cache.Take') is reported by its byte count. "
+                    + "Report the copy itself, so that shared payload is counted once.",
+            ]
+        );
 }

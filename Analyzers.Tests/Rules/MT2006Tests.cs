@@ -11,7 +11,8 @@ public sealed class MT2006Tests
     public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
 
     [Fact]
-    public Task CountersFromAnAnnotationFile_AreNamed() => RuleTest<MT2006WrongTrace>.VerifyMessagesAsync(
+    public Task CountersFromAnAnnotationFile_AreNamed() =>
+        RuleTest<MT2006WrongTrace>.VerifyMessagesAsync(
             """
             class C(Cache cache)
             {
@@ -25,5 +26,11 @@ public sealed class MT2006Tests
                     {|#0:_writes -= batch.TotalBytes|};
                 }
             }
-            """, ["'batch' (from 'Cache.Take') is released from a different trace than it was reported to: it is added to '_reads' and subtracted from '_writes'. " + "Use the same trace for both."], annotations: "CountsMemory ; C._reads\nCountsMemory ; C._writes");
+            """,
+            [
+                "'batch' (from 'Cache.Take') is released from a different trace than it was reported to: it is added to '_reads' and subtracted from '_writes'. "
+                    + "Use the same trace for both.",
+            ],
+            annotations: "CountsMemory ; C._reads\nCountsMemory ; C._writes"
+        );
 }

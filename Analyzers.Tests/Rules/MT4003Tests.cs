@@ -32,12 +32,22 @@ public sealed class MT4003Tests
 
     [Fact]
     public Task InvalidPoolsValue_IsReported() =>
-        VerifyOptionAsync("is_global = true\nbuild_property.memtracepools = yes", "build_property.MemTracePools", "'true' or 'false'", ["yes"]);
+        VerifyOptionAsync(
+            "is_global = true\nbuild_property.memtracepools = yes",
+            "build_property.MemTracePools",
+            "'true' or 'false'",
+            ["yes"]
+        );
 
     private static Task VerifyAsync(string configuration, params string[] invalidValues) =>
         VerifyOptionAsync(configuration, "memtrace.exceptions", "'explicit' or 'all'", invalidValues);
 
-    private static Task VerifyOptionAsync(string configuration, string option, string validValues, string[] invalidValues)
+    private static Task VerifyOptionAsync(
+        string configuration,
+        string option,
+        string validValues,
+        string[] invalidValues
+    )
     {
         var test = new CSharpAnalyzerTest<MT4003InvalidOption, DefaultVerifier>
         {

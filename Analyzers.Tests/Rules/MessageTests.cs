@@ -120,7 +120,7 @@ public sealed class MessageTests
         string source = $"public class Store(Cache cache, Trace trace, Sink sink) {{ {members} }}";
         return Assert.Single(
             await AllAnalyzers.RunAsync(TestCompilation.Create(source).Compilation, new AnalyzerOptions([])),
- finding => finding.Id != "MT1009"
+            finding => finding.Id != "MT1009"
         );
     }
 }

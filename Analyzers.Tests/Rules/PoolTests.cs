@@ -7,7 +7,8 @@ namespace MemTrace.Analyzers.Tests.Rules;
 public sealed class PoolTests
 {
     [Fact]
-    public Task LostBuffers_AreNotCalledCopies() => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+    public Task LostBuffers_AreNotCalledCopies() =>
+        RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
             """
             using System.Buffers;
 
@@ -21,15 +22,29 @@ public sealed class PoolTests
                     owners.Rent(1).Dispose();
                 }
             }
-            """, ["'array' (from 'ArrayPool.Rent') is not released. " + "Release the buffer on every path, or transfer its ownership.", "'owner' (from 'MemoryPool.Rent') is not released. " + "Release the buffer on every path, or transfer its ownership."], pools: "TRUE");
+            """,
+            [
+                "'array' (from 'ArrayPool.Rent') is not released. "
+                    + "Release the buffer on every path, or transfer its ownership.",
+                "'owner' (from 'MemoryPool.Rent') is not released. "
+                    + "Release the buffer on every path, or transfer its ownership.",
+            ],
+            pools: "TRUE"
+        );
 
     [Theory]
     [InlineData("")]
     [InlineData("false")]
-    public Task WithoutTheProperty_NothingIsChecked(string value) => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync("class C(System.Buffers.ArrayPool<byte> pool) { public void Run() => pool.Rent(1); }", [], value);
+    public Task WithoutTheProperty_NothingIsChecked(string value) =>
+        RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+            "class C(System.Buffers.ArrayPool<byte> pool) { public void Run() => pool.Rent(1); }",
+            [],
+            value
+        );
 
     [Fact]
-    public Task KeptBuffers_NameTheFieldOrParameter() => RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+    public Task KeptBuffers_NameTheFieldOrParameter() =>
+        RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
             """
             class C(System.Buffers.ArrayPool<byte> pool)
             {
@@ -45,10 +60,18 @@ public sealed class PoolTests
 
                 public void Send(byte[] data) => pool.Return(data);
             }
-            """, ["'body' (from 'ArrayPool.Rent') is not released: it is stored in 'C.Body', which does not own it. " + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', or release the buffer here.", "'head' (from 'ArrayPool.Rent') is not released: it is passed to 'data' of 'C.Send', which does not own it. " + "Add [OwnsMemory(MemoryPortion.None)] to 'data', or release the buffer here."]);
+            """,
+            [
+                "'body' (from 'ArrayPool.Rent') is not released: it is stored in 'C.Body', which does not own it. "
+                    + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', or release the buffer here.",
+                "'head' (from 'ArrayPool.Rent') is not released: it is passed to 'data' of 'C.Send', which does not own it. "
+                    + "Add [OwnsMemory(MemoryPortion.None)] to 'data', or release the buffer here.",
+            ]
+        );
 
     [Fact]
-    public Task OwnLineForAPoolMember_ReplacesTheShippedOne() => RuleTest<MT2003ReleasedTwice>.VerifyMessagesAsync(
+    public Task OwnLineForAPoolMember_ReplacesTheShippedOne() =>
+        RuleTest<MT2003ReleasedTwice>.VerifyMessagesAsync(
             """
             class C(System.Buffers.ArrayPool<byte> pool)
             {
@@ -58,10 +81,14 @@ public sealed class PoolTests
                     pool.Return(array);
                 }
             }
-            """, [], annotations: "ReportsMemory ; System.Buffers.ArrayPool<T>.Return ; #0");
+            """,
+            [],
+            annotations: "ReportsMemory ; System.Buffers.ArrayPool<T>.Return ; #0"
+        );
 
     [Fact]
-    public Task SubclassesOfAPool_NeedNoAttributes() => RuleTest<MT3002ContractChanged>.VerifyMessagesAsync(
+    public Task SubclassesOfAPool_NeedNoAttributes() =>
+        RuleTest<MT3002ContractChanged>.VerifyMessagesAsync(
             """
             class Plain : System.Buffers.ArrayPool<byte>
             {
@@ -74,7 +101,9 @@ public sealed class PoolTests
             {
                 public override byte[] Rent(int size) => base.Rent(size + 8);
             }
-            """, []);
+            """,
+            []
+        );
 
     [Fact]
     public void MissingPoolTypes_AreNotAnnotated()

@@ -12,7 +12,11 @@ internal static class PoolAnnotations
     private static readonly ImmutableArray<MemoryAnnotation> All =
     [
         new(Rents, "M:System.Buffers.ArrayPool`1.Rent(System.Int32)"),
-        new(new(MemoryAttributeKind.Releases), "M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean)", Parameter: 0),
+        new(
+            new(MemoryAttributeKind.Releases),
+            "M:System.Buffers.ArrayPool`1.Return(`0[],System.Boolean)",
+            Parameter: 0
+        ),
         new(Rents, "M:System.Buffers.MemoryPool`1.Rent(System.Int32)"),
     ];
 
@@ -24,7 +28,10 @@ internal static class PoolAnnotations
     {
         var targets =
             from annotation in All
-            where !project.Targets.Any(own => own.Annotation.Member == annotation.Member && own.Annotation.Parameter == annotation.Parameter)
+            where
+                !project.Targets.Any(own =>
+                    own.Annotation.Member == annotation.Member && own.Annotation.Parameter == annotation.Parameter
+                )
             from member in DocumentationCommentId.GetSymbolsForDeclarationId(annotation.Member, compilation)
             select new AnnotationTarget(member, annotation);
         return project with { Targets = project.Targets.AddRange(targets) };

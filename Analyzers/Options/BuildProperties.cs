@@ -8,13 +8,15 @@ internal static class BuildProperties
     public const string Pools = "build_property.MemTracePools";
     private const string Fixes = "build_property.MemTraceFixes";
 
-    public static bool ChecksPools(AnalyzerOptions options) => bool.TryParse(Read(options, Pools), out var isOn) && isOn;
+    public static bool ChecksPools(AnalyzerOptions options) =>
+        bool.TryParse(Read(options, Pools), out var isOn) && isOn;
 
     public static string? InvalidPoolsValue(AnalyzerOptions options) =>
         Read(options, Pools) is { Length: > 0 } value && !bool.TryParse(value, out _) ? value : null;
 
     /// <summary>A misspelled value counts as <c>Attributes</c>, so that a typo cannot change what a program does.</summary>
-    public static bool FixesOnlyAttributes(AnalyzerOptions options) => Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
+    public static bool FixesOnlyAttributes(AnalyzerOptions options) =>
+        Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
 
     private static string Read(AnalyzerOptions options, string key) =>
         options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";

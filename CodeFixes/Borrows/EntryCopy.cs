@@ -18,15 +18,20 @@ internal static class EntryCopy
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)
     {
-        if (fault.Acquisition.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not
-            {
-                Expression: MemberAccessExpressionSyntax { Name: { Identifier.Text: "TryGetEntry" } name },
-                ArgumentList.Arguments: [{ Expression: var index }, { Expression: DeclarationExpressionSyntax entry }],
-            } call
+        if (
+            fault.Acquisition.FirstAncestorOrSelf<InvocationExpressionSyntax>()
+                is not {
+                    Expression: MemberAccessExpressionSyntax { Name: { Identifier.Text: "TryGetEntry" } name },
+                    ArgumentList.Arguments: [
+                        { Expression: var index },
+                        { Expression: DeclarationExpressionSyntax entry },
+                    ],
+                } call
             || !Effects.IsPure(index)
             || CopyTypeOf(fault, call) is not { } type
             || StatementsAfterSuccess(fault, call) is not [var first, ..] scope
-            || !scope.Exists(statement => statement.Contains(fault.Node)))
+            || !scope.Exists(statement => statement.Contains(fault.Node))
+        )
             yield break;
 
         var copy = NewNames.For("copy", call);
@@ -36,21 +41,38 @@ internal static class EntryCopy
             if (fault.Node is StatementSyntax || fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null)
             {
                 var found = NewNames.For("found", call);
-                yield return CopyInto(found).InsertBefore(first, Line($"using var {copy} = {found};"), Line(report.Text), read);
+                yield return CopyInto(found)
+                    .InsertBefore(first, Line($"using var {copy} = {found};"), Line(report.Text), read);
             }
-            else if (fault.Node is AssignmentExpressionSyntax store && store.Parent == first && CopyInto(copy) is var edit && AddOwnedField(fault, edit, store, type) is { } field)
-                yield return edit.InsertBefore(first, Line(report.Text), Line($"{field}?.Dispose();"), Line($"{field} = {copy};"), read);
+            else if (
+                fault.Node is AssignmentExpressionSyntax store
+                && store.Parent == first
+                && CopyInto(copy) is var edit
+                && AddOwnedField(fault, edit, store, type) is { } field
+            )
+                yield return edit.InsertBefore(
+                    first,
+                    Line(report.Text),
+                    Line($"{field}?.Dispose();"),
+                    Line($"{field} = {copy};"),
+                    read
+                );
         }
 
         SourceEdit CopyInto(string variable)
         {
-            var operand = index is IdentifierNameSyntax or MemberAccessExpressionSyntax or LiteralExpressionSyntax ? $"{index}" : $"({index})";
-            return new SourceEdit(fault.Source).Replace(name, "TryCopyRange").Replace(call.ArgumentList, $"({index}, {operand} + 1, out var {variable})");
+            var operand = index is IdentifierNameSyntax or MemberAccessExpressionSyntax or LiteralExpressionSyntax
+                ? $"{index}"
+                : $"({index})";
+            return new SourceEdit(fault.Source)
+                .Replace(name, "TryCopyRange")
+                .Replace(call.ArgumentList, $"({index}, {operand} + 1, out var {variable})");
         }
     }
 
     private static ITypeSymbol? CopyTypeOf(Fault fault, InvocationExpressionSyntax call) =>
-        fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol?.ContainingType is { Name: "EntryCache" } cache
+        fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol?.ContainingType
+            is { Name: "EntryCache" } cache
         && cache.GetMembers("TryCopyRange") is [IMethodSymbol { Parameters: [_, _, var copy, ..] }]
             ? copy.Type.WithNullableAnnotation(NullableAnnotation.None)
             : null;
@@ -63,27 +85,45 @@ internal static class EntryCopy
             IfStatementSyntax test => StatementsOf(test.Statement),
             WhileStatementSyntax loop => StatementsOf(loop.Statement),
             ForStatementSyntax loop when loop.Condition == call => StatementsOf(loop.Statement),
-            BinaryExpressionSyntax both when both.IsKind(SyntaxKind.LogicalAndExpression) && both.Right == call => StatementsAfterSuccess(fault, both),
+            BinaryExpressionSyntax both when both.IsKind(SyntaxKind.LogicalAndExpression) && both.Right == call =>
+                StatementsAfterSuccess(fault, both),
             PrefixUnaryExpressionSyntax { Parent: IfStatementSyntax { Else: null, Parent: BlockSyntax block } guard }
-                when fault.Source.Model.AnalyzeControlFlow(guard.Statement) is { EndPointIsReachable: false } => [.. block.Statements.Skip(block.Statements.IndexOf(guard) + 1)],
+                when fault.Source.Model.AnalyzeControlFlow(guard.Statement) is { EndPointIsReachable: false } =>
+            [
+                .. block.Statements.Skip(block.Statements.IndexOf(guard) + 1),
+            ],
             _ => [],
         };
 
-        static List<StatementSyntax> StatementsOf(StatementSyntax body) => body is BlockSyntax block ? [.. block.Statements] : [body];
+        static List<StatementSyntax> StatementsOf(StatementSyntax body) =>
+            body is BlockSyntax block ? [.. block.Statements] : [body];
     }
 
     /// <summary>
     /// Declares a field for the copy beside the one that keeps the entry, and releases it in <c>Dispose</c>. Returns its
     /// name, or null if the class does not have both that field and <c>Dispose</c>.
     /// </summary>
-    private static string? AddOwnedField(Fault fault, SourceEdit edit, AssignmentExpressionSyntax store, ITypeSymbol type)
+    private static string? AddOwnedField(
+        Fault fault,
+        SourceEdit edit,
+        AssignmentExpressionSyntax store,
+        ITypeSymbol type
+    )
     {
         var (model, layout) = (fault.Source.Model, fault.Source.Layout);
-        if (store.Left is not (IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax })
-            || model.GetSymbolInfo(store.Left, fault.CancellationToken).Symbol is not IFieldSymbol { IsStatic: false, DeclaringSyntaxReferences: [var reference] } kept
-            || reference.GetSyntax(fault.CancellationToken).Parent?.Parent is not FieldDeclarationSyntax { Parent: ClassDeclarationSyntax owner } declaration
+        if (
+            store.Left
+                is not (IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax })
+            || model.GetSymbolInfo(store.Left, fault.CancellationToken).Symbol
+                is not IFieldSymbol { IsStatic: false, DeclaringSyntaxReferences: [var reference] } kept
+            || reference.GetSyntax(fault.CancellationToken).Parent?.Parent
+                is not FieldDeclarationSyntax { Parent: ClassDeclarationSyntax owner } declaration
             || !owner.Contains(store)
-            || owner.Members.FirstOrDefault(member => member is MethodDeclarationSyntax { Identifier.Text: "Dispose", ParameterList.Parameters: [] }) is not { } dispose)
+            || owner.Members.FirstOrDefault(member =>
+                member is MethodDeclarationSyntax { Identifier.Text: "Dispose", ParameterList.Parameters: [] }
+            )
+                is not { } dispose
+        )
             return null;
 
         var name = NewNames.For(kept.Name + "Copy", store);
@@ -106,8 +146,13 @@ internal static class EntryCopy
         var start = declaration.SpanStart;
         var newLine = layout.EndOfLine + layout.IndentAt(start);
         var attribute = MarkEdits.Text(MemoryAttributeKind.Owns, MemoryPortion.None);
-        var typeName = type.ToMinimalDisplayString(model, start) + (model.GetNullableContext(start).AnnotationsEnabled() ? "?" : "");
-        edit.Insert(Comments.End(declaration), $"{layout.EndOfLine}{newLine}[{attribute}]{newLine}private {typeName} {name};")
+        var typeName =
+            type.ToMinimalDisplayString(model, start)
+            + (model.GetNullableContext(start).AnnotationsEnabled() ? "?" : "");
+        edit.Insert(
+                Comments.End(declaration),
+                $"{layout.EndOfLine}{newLine}[{attribute}]{newLine}private {typeName} {name};"
+            )
             .Import(fault.Source, start, MemoryAttributeNames.ShortName(MemoryAttributeKind.Owns));
         return name;
     }

@@ -15,14 +15,25 @@ internal static class PayloadReport
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)
     {
-        if (CopyPlaces.Of(fault).FirstOrDefault() is not { Symbol: ILocalSymbol { Type: IArrayTypeSymbol }, MayBeNull: false } place
-            || fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not LocalDeclarationStatementSyntax declaration
+        if (
+            CopyPlaces.Of(fault).FirstOrDefault()
+                is not { Symbol: ILocalSymbol { Type: IArrayTypeSymbol }, MayBeNull: false } place
+            || fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>()
+                is not LocalDeclarationStatementSyntax declaration
             || EarlyRelease.Following(declaration).ToList() is not [_, ..] rest
-            || !LocalUses.IsReadOnly(fault, place.Name))
+            || !LocalUses.IsReadOnly(fault, place.Name)
+        )
             return [];
-        return from report in new ReporterSearch(fault, place.Position).Calls(place.Name, place.Type, fault.Portion, place.Symbol)
+        return from report in new ReporterSearch(fault, place.Position).Calls(
+                place.Name,
+                place.Type,
+                fault.Portion,
+                place.Symbol
+            )
             where report.Amount is not null
             from subtract in NumberRelease.Counterparts(fault, report.Reporter.Method)
-            select place.Write([NewStatement.Line(report.Text)]).WrapInTry(rest, NewStatement.Line($"{report.Reporter.Receiver}{subtract}({report.Amount});"));
+            select place
+                .Write([NewStatement.Line(report.Text)])
+                .WrapInTry(rest, NewStatement.Line($"{report.Reporter.Receiver}{subtract}({report.Amount});"));
     }
 }

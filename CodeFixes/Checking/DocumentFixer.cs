@@ -86,7 +86,13 @@ internal sealed class DocumentFixer(
                 after,
                 [.. batch.Select(site => site.Finding!)]
             );
-            if (RejectCauses(batch, changes, [.. findings.Added.Where(added => !IsAdvice(added) && IsHarm(batch, changes, added))]))
+            if (
+                RejectCauses(
+                    batch,
+                    changes,
+                    [.. findings.Added.Where(added => !IsAdvice(added) && IsHarm(batch, changes, added))]
+                )
+            )
                 continue;
 
             var unfixed = batch.Where(site => !site.IsProgress(findings.After(site.Finding!))).ToList();
@@ -144,10 +150,14 @@ internal sealed class DocumentFixer(
         || added.Id == Descriptors.MT3003AttributeDoesNotApply.Id
         || (batch.Exists(site => site.Member == changes.OldMember(added)) && !IsRevealed(added));
 
-    /// <summary>With the right attribute too, a copy may be undecided, or the old value of a <c>ref</c> parameter may be lost.</summary>
+    /// <summary>With the right attribute too, a copy may be undecided or need an owner, or the old value of a <c>ref</c> parameter may be lost.</summary>
     private static bool IsRevealed(Diagnostic added) =>
         added.Id == Descriptors.MT5001CouldNotBeChecked.Id
-        || (added.Location.SourceTree!.GetRoot().FindNode(added.Location.SourceSpan) is ParameterSyntax parameter && parameter.Modifiers.Any(SyntaxKind.RefKeyword));
+        || added.Properties.ContainsKey(FindingProperties.Keeper)
+        || (
+            added.Location.SourceTree!.GetRoot().FindNode(added.Location.SourceSpan) is ParameterSyntax parameter
+            && parameter.Modifiers.Any(SyntaxKind.RefKeyword)
+        );
 
     /// <summary>Rejects the candidates that caused the new diagnostics. Returns false if there are none.</summary>
     private static bool RejectCauses(List<FixSite> batch, DiagnosticChanges changes, IReadOnlyList<Diagnostic> added)

@@ -45,29 +45,40 @@ internal static class Ownership
 
     private static IEnumerable<Declaration> DeclarationsOf(Fault fault) =>
         from keeper in KeepersOf(fault)
-        where !IsOwner(fault.Source.Contracts, keeper)
+        where
+            !IsOwner(fault.Source.Contracts, keeper)
             && Applicability.Problem(new AppliedMark(new(MemoryAttributeKind.Owns), keeper, false, [])) is null
         from reference in keeper.DeclaringSyntaxReferences.Take(1)
-        where fault.Source.Beside(reference.SyntaxTree) is { } file && MarkEdits.AreAttributesAvailable(file.Model.Compilation)
+        where
+            fault.Source.Beside(reference.SyntaxTree) is { } file
+            && MarkEdits.AreAttributesAvailable(file.Model.Compilation)
         let syntax = reference.GetSyntax(fault.CancellationToken)
         let node = syntax is VariableDeclaratorSyntax ? syntax.Parent!.Parent : syntax
         where node is FieldDeclarationSyntax or BasePropertyDeclarationSyntax or ParameterSyntax
         select new Declaration(node, keeper is IPropertySymbol && node is ParameterSyntax ? "property: " : "");
 
     private static bool IsOwner(MemoryContracts contracts, ISymbol keeper) =>
-        (keeper is IParameterSymbol parameter
-            ? contracts.OwnContract(parameter.ContainingSymbol).Parameter(parameter.Ordinal).Owns
-            : contracts.OwnContract(keeper).Owns) is not null;
+        (
+            keeper is IParameterSymbol parameter
+                ? contracts.OwnContract(parameter.ContainingSymbol).Parameter(parameter.Ordinal).Owns
+                : contracts.OwnContract(keeper).Owns
+        )
+            is not null;
 
     /// <summary>The keeper, and then its counterparts in base members, whose contracts must agree with it.</summary>
     private static IEnumerable<ISymbol> KeepersOf(Fault fault)
     {
-        if (fault.Property(FindingProperties.Keeper) is not { } id
-            || DocumentationCommentId.GetFirstSymbolForDeclarationId(id, fault.Source.Model.Compilation) is not { } member)
+        if (
+            fault.Property(FindingProperties.Keeper) is not { } id
+            || DocumentationCommentId.GetFirstSymbolForDeclarationId(id, fault.Source.Model.Compilation)
+                is not { } member
+        )
             return [];
         if (member is not IMethodSymbol method)
             return WithBases(member);
-        return method.Parameters.FirstOrDefault(one => one.Name == fault.Property(FindingProperties.KeeperParameter)) switch
+        return method.Parameters.FirstOrDefault(one =>
+            one.Name == fault.Property(FindingProperties.KeeperParameter)
+        ) switch
         {
             null => [],
             { IsImplicitlyDeclared: true } when method.AssociatedSymbol is { } property => WithBases(property),

@@ -34,15 +34,23 @@ internal static class LocalUses
 
     /// <summary>Whether the copy is used for more than its release, and for numbers and spans.</summary>
     public static bool MayBePassedOn(Fault fault) =>
-        fault.Local is null || !Of(fault, fault.Local).All(use =>
-            Bodies.Around(use) == Bodies.Around(fault.Acquisition)
-            && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use)));
+        fault.Local is null
+        || !Of(fault, fault.Local)
+            .All(use =>
+                Bodies.Around(use) == Bodies.Around(fault.Acquisition)
+                && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use))
+            );
 
     /// <summary>Whether only a number or a span is taken from the value. Neither can keep it.</summary>
     public static bool IsTransient(Fault fault, SyntaxNode use) =>
         use.Ancestors()
-            .TakeWhile(outer => outer is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or InvocationExpressionSyntax)
-            .Any(outer => fault.Source.Model.GetTypeInfo(outer, fault.CancellationToken).Type is { } type && (type.IsRefLikeType || NumericTypes.IsNumeric(type)));
+            .TakeWhile(outer =>
+                outer is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or InvocationExpressionSyntax
+            )
+            .Any(outer =>
+                fault.Source.Model.GetTypeInfo(outer, fault.CancellationToken).Type is { } type
+                && (type.IsRefLikeType || NumericTypes.IsNumeric(type))
+            );
 
     /// <summary>The acquisition, and every use of the local that holds the copy.</summary>
     public static IEnumerable<SyntaxNode> All(Fault fault) => Of(fault, fault.Local).Prepend(fault.Acquisition);

@@ -30,13 +30,14 @@ internal sealed class DeadCode
 
     /// <summary>Removes the statements, and all that is dead without them and without what is replaced.</summary>
     public static SourceEdit Remove(
-        SourceEdit edit, AnalyzedDocument source, SyntaxNode member, IEnumerable<StatementSyntax> removed, IEnumerable<SyntaxNode> replaced, CancellationToken cancellationToken)
+        SourceEdit edit, AnalyzedDocument source, SyntaxNode member, IEnumerable<StatementSyntax> removed, IEnumerable<SyntaxNode> replaced, CancellationToken cancellationToken,
+        bool removesEmptyFinally = false)
     {
         var code = new DeadCode(edit, source, member, removed, replaced, cancellationToken);
         code.Spread();
         foreach (var statement in code._dead.Where(statement => !code._dead.Any(other => other != statement && other.Span.Contains(statement.Span))))
         {
-            if (statement.Parent is BlockSyntax { Statements.Count: 1, Parent: FinallyClauseSyntax { Parent: TryStatementSyntax guarded } } && code.CanUnwrap(guarded))
+            if (removesEmptyFinally && statement.Parent is BlockSyntax { Statements.Count: 1, Parent: FinallyClauseSyntax { Parent: TryStatementSyntax guarded } } && code.CanUnwrap(guarded))
                 edit.Unwrap(guarded);
             else
                 edit.Remove(statement);

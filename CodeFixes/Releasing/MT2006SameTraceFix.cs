@@ -21,10 +21,18 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
             : fault.Calls.Reports.Select(report => report.Node);
         var traces = reports.Select(report => TraceOf(report)?.ToString()).Except([wrong.ToString()]);
         return traces.ToList() is [{ } trace]
-            ? [new($"Release {fault.CopyName} from '{trace}'", "MemTrace.MT2006.Trace", [new SourceEdit(fault.Source).Replace(wrong, trace)])]
+            ?
+            [
+                new(
+                    $"Release {fault.CopyName} from '{trace}'",
+                    "MemTrace.MT2006.Trace",
+                    [new SourceEdit(fault.Source).Replace(wrong, trace)]
+                ),
+            ]
             : [];
     }
 
     private static ExpressionSyntax? TraceOf(InvocationExpressionSyntax call) =>
-        (call.Expression as MemberAccessExpressionSyntax)?.Expression ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
+        (call.Expression as MemberAccessExpressionSyntax)?.Expression
+        ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
 }

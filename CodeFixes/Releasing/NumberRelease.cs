@@ -15,25 +15,43 @@ internal static class NumberRelease
     public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place)
     {
         if (fault.Calls.Reports is [{ IsAmount: true } report])
-            return Counterparts(fault, report.Method).Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
+            return Counterparts(fault, report.Method)
+                .Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
         if (fault.HasReleaseHalf || !fault.Calls.Reports.IsEmpty)
             return [];
 
-        var callees = MemoryCalls.InType(fault, Subtracts).Select(call => ReceiverOf(call) + call.Expression.GetLastToken());
+        var callees = MemoryCalls
+            .InType(fault, Subtracts)
+            .Select(call => ReceiverOf(call) + call.Expression.GetLastToken());
         return callees.Distinct().ToList() is [var callee]
-            ? EachCopy.Ways(fault, place.Name, place.Type, place.Symbol, (name, type, _) =>
-                Amounts.Of(name, type, MemoryPortion.All, fault.Source.Model, fault.Source.Contracts, place.Position).Select(amount => Call(callee, amount)))
+            ? EachCopy
+                .Ways(fault, place.Name, place.Type, place.Symbol, (name, type, _) =>
+                    Amounts
+                        .Of(name, type, MemoryPortion.All, fault.Source.Model, fault.Source.Contracts, place.Position)
+                        .Select(amount => Call(callee, amount))
+                )
                 .SelectMany(way => NullGuard.Ways(fault, place, way))
             : [];
     }
 
     /// <summary>The name of the method that undoes a report of a number, if the trace has exactly one.</summary>
     public static IEnumerable<string> Counterparts(Fault fault, IMethodSymbol report) =>
-        report.ContainingType.GetMembers().OfType<IMethodSymbol>()
-            .Where(method => method.Parameters is [var amount] && Subtracts(amount.Type, fault.Source.Contracts.For(method).Parameter(0)))
-            .Select(method => method.Name).Distinct().ToList() is [var only] ? [only] : [];
+        report
+            .ContainingType.GetMembers()
+            .OfType<IMethodSymbol>()
+            .Where(method =>
+                method.Parameters is [var amount]
+                && Subtracts(amount.Type, fault.Source.Contracts.For(method).Parameter(0))
+            )
+            .Select(method => method.Name)
+            .Distinct()
+            .ToList()
+            is [var only]
+            ? [only]
+            : [];
 
-    public static bool Subtracts(ITypeSymbol type, ParameterContract parameter) => parameter.Releases && NumericTypes.IsNumeric(type);
+    public static bool Subtracts(ITypeSymbol type, ParameterContract parameter) =>
+        parameter.Releases && NumericTypes.IsNumeric(type);
 
     private static NewStatement[] Call(string callee, string amount) => [NewStatement.Line($"{callee}({amount});")];
 

@@ -176,7 +176,7 @@ internal static class WholeReport
         [.. fault.Calls.Releases.Where(release => release.IsAmount && release.Argument!.ToString() == report.Argument?.ToString())];
 
     private static SourceEdit Removed(Fault fault, SourceEdit edit, StatementSyntax[] gone, params SyntaxNode[] replaced) =>
-        DeadCode.Remove(edit, fault.Source, Bodies.Member(fault.Acquisition), gone, replaced, fault.CancellationToken);
+        DeadCode.Remove(edit, fault.Source, Bodies.Member(fault.Acquisition), gone, replaced, fault.CancellationToken, removesEmptyFinally: true);
 
     /// <summary>Calls of the same trace for another portion: those that take the copy go first.</summary>
     private static IEnumerable<ReportCall> Calls(Fault fault, MemoryCall report, CopyPlace place, MemoryPortion portion)

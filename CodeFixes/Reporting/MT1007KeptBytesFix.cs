@@ -19,30 +19,45 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
         {
             SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
             SubjectKind.Borrow => EntryCopy.Proposals(fault),
-            SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) => [HandOn.Proposal(fault, fault.Node)],
+            SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) =>
+            [
+                HandOn.Proposal(fault, fault.Node),
+            ],
             SubjectKind.Payload when !MayBeStored(fault) => PayloadReport.Proposals(fault),
             _ => [],
         };
 
     /// <summary>A stored array outlives its block, so it must not be released there.</summary>
     private static bool MayBeStored(Fault fault) =>
-        LocalUses.All(fault).Any(use => use != fault.Acquisition && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use));
+        LocalUses
+            .All(fault)
+            .Any(use =>
+                use != fault.Acquisition && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use)
+            );
 
     // A collection or a channel, which stores its argument, takes it as a type parameter.
     private static bool IsPassedToAwaitedCall(Fault fault, SyntaxNode use) =>
         use.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null
         && use.FirstAncestorOrSelf<ArgumentSyntax>() is { } argument
-        && fault.Source.Model.GetOperation(argument, fault.CancellationToken) is IArgumentOperation { Parameter: { } parameter, Parent: IInvocationOperation }
-        && (parameter.OriginalDefinition.Type is not ITypeParameterSymbol || parameter.ContainingType.TypeKind == TypeKind.Delegate);
+        && fault.Source.Model.GetOperation(argument, fault.CancellationToken)
+            is IArgumentOperation { Parameter: { } parameter, Parent: IInvocationOperation }
+        && (
+            parameter.OriginalDefinition.Type is not ITypeParameterSymbol
+            || parameter.ContainingType.TypeKind == TypeKind.Delegate
+        );
 
     private static bool IsReturned(Fault fault, SyntaxNode value) =>
         value is MemberDeclarationSyntax or YieldStatementSyntax
         || value.Parent switch
         {
-            ReturnStatementSyntax or YieldStatementSyntax or ArrowExpressionClauseSyntax => value is not AwaitExpressionSyntax,
+            ReturnStatementSyntax or YieldStatementSyntax or ArrowExpressionClauseSyntax => value
+                is not AwaitExpressionSyntax,
             ConditionalExpressionSyntax or ParenthesizedExpressionSyntax => IsReturned(fault, value.Parent),
             ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsReturned(fault, tuple),
-            AssignmentExpressionSyntax store => fault.Source.Model.GetSymbolInfo(store.Left, fault.CancellationToken).Symbol is IParameterSymbol { RefKind: RefKind.Out },
+            AssignmentExpressionSyntax store => fault
+                .Source.Model.GetSymbolInfo(store.Left, fault.CancellationToken)
+                .Symbol
+                is IParameterSymbol { RefKind: RefKind.Out },
             _ => false,
         };
 }

@@ -13,11 +13,16 @@ namespace MemTrace.CodeFixes.Reporting;
 public sealed class MT1009ReportCopyFix() : MemTraceFix("MT1009")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
-        MayBeSubtractedElsewhere(fault) ? [] : [new($"Report {fault.CopyName} instead of a number", "MemTrace.MT1009.Copy", WholeReport.ByCopy(fault))];
+        MayBeSubtractedElsewhere(fault)
+            ? []
+            : [new($"Report {fault.CopyName} instead of a number", "MemTrace.MT1009.Copy", WholeReport.ByCopy(fault))];
 
     /// <summary>A subtraction that stays would take out bytes that are no longer added.</summary>
     private static bool MayBeSubtractedElsewhere(Fault fault) =>
         (fault.HasReleaseHalf && !fault.Calls.Releases.Any(release => release.IsAmount))
-        || MemoryCalls.InType(fault, NumberRelease.Subtracts).Select(Bodies.Member)
-            .Except(MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null).Select(Bodies.Member)).Any();
+        || MemoryCalls
+            .InType(fault, NumberRelease.Subtracts)
+            .Select(Bodies.Member)
+            .Except(MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null).Select(Bodies.Member))
+            .Any();
 }

@@ -27,14 +27,7 @@ public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003I
             // The compiler does not tell analyzers which configuration file a value comes from.
             void Report(string option, string value, string validValues) =>
                 end.ReportDiagnostic(
-                    BulkSeverity.Create(
-                        Descriptor,
-                        Location.None,
-                        provider.GlobalOptions,
-                        option,
-                        value,
-                        validValues
-                    )
+                    BulkSeverity.Create(Descriptor, Location.None, provider.GlobalOptions, option, value, validValues)
                 );
         });
 }
