@@ -32,7 +32,7 @@ internal static class LocalUses
                 && Bodies.Around(use) == Bodies.Around(fault.Acquisition)
             );
 
-    /// <summary>Whether the copy is used for more than its release, and for numbers and spans.</summary>
+    /// <summary>Whether the copy has a use that is neither transient nor its release.</summary>
     public static bool MayBePassedOn(Fault fault) =>
         fault.Local is null
         || !Of(fault, fault.Local)
@@ -41,9 +41,10 @@ internal static class LocalUses
                 && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use))
             );
 
-    /// <summary>Whether only a number or a span is taken from the value. Neither can keep it.</summary>
+    /// <summary>Whether only a number or a span is taken from the value. Unless they are pinned, neither can keep it.</summary>
     public static bool IsTransient(Fault fault, SyntaxNode use) =>
-        use.Ancestors()
+        use.FirstAncestorOrSelf<StatementSyntax>() is not FixedStatementSyntax
+        && use.Ancestors()
             .TakeWhile(outer =>
                 outer is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or InvocationExpressionSyntax
             )
