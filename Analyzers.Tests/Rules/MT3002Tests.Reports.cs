@@ -1,10 +1,21 @@
 using MemTrace.Analyzers.Rules.Contracts;
+using MemTrace.Analyzers.Tests.Support;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
 public sealed partial class MT3002Tests
 {
+    [Fact]
+    public async Task BaseMember_InAReferencedProject_Reports()
+    {
+        var library = TestCompilation.Create("public interface IStore { [TracksMemory] Batch? Next(); }").Compilation.WithAssemblyName("Library");
+        var user = TestCompilation.Empty.AddReferences(library.ToMetadataReference()).AddSyntaxTrees(Microsoft.CodeAnalysis.CSharp.CSharpSyntaxTree.ParseText(
+            "class Empty : IStore { public Batch? Next() => null; }", TestCompilation.ParseOptions, cancellationToken: TestContext.Current.CancellationToken));
+
+        Assert.Equal("MT3002", Assert.Single(await AllAnalyzers.RunAsync(user, new([]))).Id);
+    }
+
     [Fact]
     public Task Override_WithoutTracks_Reports() => RuleTest<MT3002ContractChanged>.VerifyAsync(
         """

@@ -25,11 +25,11 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
                     return;
                 foreach (var member in type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty))
                 {
-                    if (Check(contracts, member) is { } changed)
+                    if (Check(symbol.Compilation, contracts, member) is { } changed)
                         symbol.ReportDiagnostic(changed);
                 }
 
-                foreach (var diagnostic in CheckInherited(contracts, type))
+                foreach (var diagnostic in CheckInherited(symbol.Compilation, contracts, type))
                     symbol.ReportDiagnostic(diagnostic);
             },
             SymbolKind.NamedType);
@@ -39,7 +39,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
     /// A type may list an interface that members of its base class implement without knowing of it. It is the type's listing that brings the
     /// two contracts together, so that is where it is shown.
     /// </summary>
-    private IEnumerable<Diagnostic> CheckInherited(MemoryContracts contracts, INamedTypeSymbol type)
+    private IEnumerable<Diagnostic> CheckInherited(Compilation compilation, MemoryContracts contracts, INamedTypeSymbol type)
     {
         if (type is not { TypeKind: TypeKind.Class, BaseType: { SpecialType: SpecialType.None } @base })
             yield break;
@@ -50,13 +50,13 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
                 var member = type.FindImplementationForInterfaceMember(declared)?.OriginalDefinition;
                 if (member is null || SymbolEqualityComparer.Default.Equals(member.ContainingType, type.OriginalDefinition) || member.ContainingType.TypeKind == TypeKind.Interface)
                     continue;
-                if (Compare(contracts, contracts.Stated(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
+                if (Compare(compilation, contracts, contracts.Stated(member), member, declared.OriginalDefinition, type.Locations[0], canBeFixed: false) is { } diagnostic)
                     yield return diagnostic;
             }
         }
     }
 
-    private Diagnostic? Check(MemoryContracts contracts, ISymbol member)
+    private Diagnostic? Check(Compilation compilation, MemoryContracts contracts, ISymbol member)
     {
         if (member is not (IMethodSymbol { AssociatedSymbol: null } or IPropertySymbol) || member.IsImplicitlyDeclared || !contracts.MayBeMarked(member))
             return null;
@@ -64,14 +64,14 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         var own = contracts.OwnContract(member);
         foreach (var inherited in BaseMembers.Of(member))
         {
-            if (Compare(contracts, own, member, inherited, member.Locations[0], canBeFixed: true) is { } diagnostic)
+            if (Compare(compilation, contracts, own, member, inherited, member.Locations[0], canBeFixed: true) is { } diagnostic)
                 return diagnostic;
         }
 
         return null;
     }
 
-    private Diagnostic? Compare(MemoryContracts contracts, MemberContract own, ISymbol member, ISymbol inherited, Location location, bool canBeFixed)
+    private Diagnostic? Compare(Compilation compilation, MemoryContracts contracts, MemberContract own, ISymbol member, ISymbol inherited, Location location, bool canBeFixed)
     {
         // Nobody here can mark a foreign base: more than it says may be said.
         var canBeMarked = contracts.TakesPart(inherited.ContainingAssembly);
@@ -86,7 +86,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         return Diagnostic.Create(
             Descriptor,
             location,
-            inherited.Locations.Where(static other => other.IsInSource),
+            inherited.Locations.Where(other => other.SourceTree is { } tree && compilation.ContainsSyntaxTree(tree)),
             canBeFixed ? Properties(changes) : ImmutableDictionary<string, string?>.Empty,
             "'" + (canBeFixed ? string.Empty : member.ContainingType.Name + ".") + member.Name.Substring(member.Name.LastIndexOf('.') + 1) + "'",
             "'" + inherited.ContainingType.Name + "." + inherited.Name + "'",
