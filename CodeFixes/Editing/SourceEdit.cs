@@ -101,6 +101,14 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
     public SourceEdit Insert(int position, string text) => Replace(new TextSpan(position, 0), text);
 
+    public SourceEdit InsertOnce(int position, string text) => _changes.Contains(new TextChange(new TextSpan(position, 0), text)) ? this : Insert(position, text);
+
+    /// <summary>Applies edits that were made for the same solution. A change that several of them have is made once.</summary>
+    public static Solution Apply(Solution solution, IEnumerable<SourceEdit> edits) => edits
+        .GroupBy(static edit => edit.Source.Document.Id)
+        .Aggregate(solution, static (changed, file) => changed.WithDocumentText(
+            file.Key, file.First().Source.Text.WithChanges(file.SelectMany(static edit => edit.Changes).Distinct().OrderBy(static change => change.Span.Start))));
+
     /// <summary>Inserts statements behind one, wherever it stands; braces are added where it stands alone.</summary>
     public SourceEdit InsertAfter(StatementSyntax anchor, params NewStatement[] statements)
     {
@@ -204,6 +212,15 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
         var next = _layout.OpensBehindHead ? "} finally" : "}" + end + indent + "finally";
         return Insert(last.FullSpan.End, (SourceLayout.EndsLine(last.GetTrailingTrivia()) ? string.Empty : end) + indent + next + _layout.Open(indent) + Lines(inFinally, indent + _layout.Unit) + indent + "}" + end);
+    }
+
+    /// <summary>Replaces a <c>try</c> and its <c>finally</c> with the statements of the <c>try</c> block.</summary>
+    public SourceEdit Unwrap(TryStatementSyntax guarded)
+    {
+        var (start, end) = (Comments.Start(guarded.Block.Statements.First()), Comments.End(guarded.Block.Statements.Last()));
+        foreach (var line in source.Text.Lines.Where(line => line.Start > start && line.Start < end && MayMove(line.Start) && line.ToString().StartsWith(_layout.Unit, StringComparison.Ordinal)))
+            Replace(new TextSpan(line.Start, _layout.Unit.Length), string.Empty);
+        return DropComments(guarded.Finally!).Replace(TextSpan.FromBounds(guarded.SpanStart, start), string.Empty).Replace(TextSpan.FromBounds(end, guarded.Span.End), string.Empty);
     }
 
     /// <summary>Makes a block of an expression body: of <c>=&gt; e;</c>, or of a lambda's expression.</summary>

@@ -2,7 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -17,13 +17,15 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
         // What is kept is released later, by whoever keeps it.
-        if (Keepers.Of(fault) is { Exist: true } keepers)
-        {
-            if (keepers.OtherUsers.Any())
-                yield return new FixProposal(keepers.Title, Keepers.Key, keepers.Marked(MemoryPortion.None));
-            yield break;
-        }
+        if (fault.IsKept)
+            return [Ownership.Proposal(fault)];
+        // Other code may keep the buffer or a slice of it. After a release, the pool would give the same memory to a second user.
+        var needsReview = fault.Subject == SubjectKind.Buffer && LocalUses.MayBePassedOn(fault);
+        return ReleaseProposals(fault).Select(proposal => proposal with { NeedsReview = needsReview });
+    }
 
+    private static IEnumerable<FixProposal> ReleaseProposals(Fault fault)
+    {
         yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
         yield return new FixProposal("Release the copy before it is replaced or removed", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
         yield return new FixProposal($"Release {fault.CopyName} with 'using'", "MemTrace.MT2001.Using", Usings(fault));
@@ -34,7 +36,7 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     private static IEnumerable<SourceEdit> Usings(Fault fault)
     {
         var releases = Releases(fault);
-        if (releases.Any(release => EarlyRelease.Is(fault, release)))
+        if (!fault.HasReleaseHalf || releases.Any(release => EarlyRelease.Is(fault, release)))
             yield break;
         foreach (var place in CopyPlaces.Of(fault).Where(static place => place.WriteUsing is not null))
         {
@@ -81,6 +83,9 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     /// <summary>The statements after the copy was made, to the end of what surrounds them; those that only end a switch section stay out.</summary>
     private static StatementSyntax[]? Rest(Fault fault, CopyPlace place)
     {
+        // A number is subtracted only after it was added.
+        if (!fault.HasReleaseHalf)
+            return fault.Calls.Reports is [{ Statement: { } report }] ? Behind(report) : null;
         if (fault.Acquisition is ParameterSyntax)
             return Bodies.Of(Bodies.Around(fault.Acquisition)) is BlockSyntax body ? [.. body.Statements] : null;
         var statement = fault.Acquisition.AncestorsAndSelf().OfType<StatementSyntax>().FirstOrDefault();
@@ -109,5 +114,5 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 
     /// <summary>Statements that release the copy: with <c>using</c> they would be the second.</summary>
     private static StatementSyntax[] Releases(Fault fault) =>
-        [.. fault.Calls.Releases.Where(static release => !release.IsAmount).Select(static release => release.Statement).OfType<StatementSyntax>()];
+        [.. fault.Calls.Releases.Where(release => !release.IsAmount || !fault.HasReleaseHalf).Select(static release => release.Statement).OfType<StatementSyntax>()];
 }
