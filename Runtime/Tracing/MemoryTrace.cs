@@ -143,20 +143,46 @@ public sealed partial class MemoryTrace
     /// </summary>
     public MemoryTraceSnapshot Snapshot() => new TreeReading(this).Read();
 
+    /// <summary>The nodes that <see cref="Child"/> has made here and that are not removed, in no particular order.</summary>
+    public IReadOnlyList<MemoryTrace> GetChildren()
+    {
+        _gate.Enter();
+        try
+        {
+            return _children?.Values.ToArray() ?? [];
+        }
+        finally
+        {
+            _gate.Exit();
+        }
+    }
+
+    /// <summary>
+    /// Reads the counters. Unlike <see cref="Snapshot"/>, it allocates nothing and stops no cache, so bytes that move during the call may
+    /// be counted twice or missed.
+    /// </summary>
+    /// <param name="includeDescendants">Whether to add the counters of all nodes below.</param>
+    public MemoryTraceStatistics GetStatistics(bool includeDescendants = true) => new(Read(includeDescendants));
+
     /// <summary>
     /// The copies that are outstanding, by the place that took them: all copies of the caches at this node or below, and the copies of other
     /// caches that are reported here or below. Each cache stands still while its own are listed.
     /// </summary>
-    public LeakReport FindLeaks()
+    public LeakReport FindLeaks() => FindLeaks(TimeSpan.Zero);
+
+    /// <summary>Like <see cref="FindLeaks()"/>, but leaves out young copies, so it is useful while a store is busy.</summary>
+    /// <param name="minimumAge">How long ago a copy must have been taken. The clock is <see cref="Environment.TickCount64"/>.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The age is negative.</exception>
+    public LeakReport FindLeaks(TimeSpan minimumAge)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
         var charges = new HashSet<PartCharges>();
-        var nodes = new HashSet<MemoryTrace>();
-        CollectCharges(nodes, charges);
+        CollectCharges(charges);
         var copies = new List<OutstandingCopy>();
         foreach (var ledger in charges.Select(one => one.Ledger).Distinct().OrderBy(ledger => ledger.Number))
         {
             using var inside = new GateScope(ledger);
-            copies.AddRange(ledger.Outstanding(nodes.Contains(ledger.Node) ? null : charges));
+            copies.AddRange(ledger.Outstanding(Contains(ledger.Node) ? null : charges, minimumAge));
         }
 
         return new LeakReport(copies);
@@ -164,6 +190,7 @@ public sealed partial class MemoryTrace
 
     /// <summary>
     /// The highest <see cref="TotalBytes"/>, in bytes, since the tree was made or <see cref="ResetPeak"/> was called here or above. Exact
+    /// since the node first had a limit, and
     /// where all bytes of the node are charged to it by number, or all by one cache and copies of it; else at least the highest of what
     /// each of these, and each node below, came to by itself, and of all sums that were read.
     /// </summary>
@@ -290,7 +317,7 @@ public sealed partial class MemoryTrace
     private long HighestKnown()
     {
         _gate.Enter();
-        var highest = _remembered?.Peak.Bytes ?? 0;
+        var highest = Math.Max(_remembered?.Peak.Bytes ?? 0, _remembered?.Quota?.PeakBytes ?? 0);
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode) highest = Math.Max(highest, charges.PeakBytes);
         if (_children is not null)
             foreach (var child in _children.Values) highest = Math.Max(highest, child.HighestKnown());
@@ -302,6 +329,7 @@ public sealed partial class MemoryTrace
     {
         if (_remembered is { } known)
         {
+            known.Quota?.ResetPeak();
             known.Peak.Reset();
             known.Peak.Raise(_own.Bytes);
         }
@@ -328,12 +356,22 @@ public sealed partial class MemoryTrace
         return reading;
     }
 
-    private void CollectCharges(HashSet<MemoryTrace> nodes, HashSet<PartCharges> all)
+    private bool Contains(MemoryTrace node) => node == this || (node is { _isRemoved: false, Parent: { } parent } && Contains(parent));
+
+    private void CollectCharges(HashSet<PartCharges> all)
     {
-        var (charges, children) = Contents();
-        nodes.Add(this);
-        all.UnionWith(charges);
-        foreach (var child in children) child.CollectCharges(nodes, all);
+        _gate.Enter();
+        try
+        {
+            for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
+                if (charges.Ledger.HasOutstandingCopies) all.Add(charges);
+            if (_children is not null)
+                foreach (var child in _children.Values) child.CollectCharges(all);
+        }
+        finally
+        {
+            _gate.Exit();
+        }
     }
 
     // The caller has entered the counter's gate.

@@ -73,20 +73,27 @@ internal sealed class CacheCharges(PartCharges home)
     /// <summary>Publishes the totals. Readers see the totals between calls, not those during one.</summary>
     public void Settle()
     {
-        // Bytes that move between nodes are added before they are subtracted, so that a limit never seems to have room.
-        for (PartCharges? changed = _firstChanged; changed is not null; changed = changed.NextChanged)
+        if (_firstChanged is null)
         {
-            if (changed.HasGrown)
-                TotalBytes += changed.Settle();
+            long change = Home.Settle();
+            TotalBytes += change;
+            if (change != 0)
+                Quota.AddToAll(Home.Quotas, change);
+            if (change < 0)
+                Quota.WakeAll(Home.Quotas);
+            return;
         }
 
-        TotalBytes += Home.Settle();
+        QuotaChanges quotas = default;
+        SettleNode(Home, ref quotas);
         while (_firstChanged is { } changed)
         {
             _firstChanged = changed.NextChanged;
             (changed.IsChanged, changed.NextChanged) = (false, null);
-            TotalBytes += changed.Settle();
+            SettleNode(changed, ref quotas);
         }
+
+        quotas.Apply();
     }
 
     /// <summary>Detaches the charges at another node if they are empty.</summary>
@@ -115,5 +122,12 @@ internal sealed class CacheCharges(PartCharges home)
         Home.Node.Detach(Home);
         Home.ForgetPeak();
         IsAttached = false;
+    }
+
+    private void SettleNode(PartCharges charges, ref QuotaChanges quotas)
+    {
+        long change = charges.Settle();
+        TotalBytes += change;
+        quotas.Add(charges.Quotas, change);
     }
 }

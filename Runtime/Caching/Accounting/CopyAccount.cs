@@ -24,6 +24,9 @@ internal sealed class CopyAccount
 
     public CopyOrigin Origin { get; set; }
 
+    /// <summary>The <see cref="Environment.TickCount64"/> when the copy was taken.</summary>
+    public long TakenAt { get; set; }
+
     // Invariant: these two link the copies that are outstanding, in the order in which they were taken.
     public CopyAccount? Previous { get; set; }
 

@@ -291,7 +291,11 @@ internal sealed class CopyLedger
     }
 
     /// <summary>The outstanding copies, oldest first. With <paramref name="chargedTo"/>, only those charged there.</summary>
-    public OutstandingCopy[] Outstanding(IReadOnlySet<PartCharges>? chargedTo = null) => _copies.Describe(chargedTo);
+    public OutstandingCopy[] Outstanding(IReadOnlySet<PartCharges>? chargedTo = null, TimeSpan minimumAge = default) =>
+        _copies.Describe(chargedTo, minimumAge);
+
+    /// <summary>May be read outside of the gate.</summary>
+    public bool HasOutstandingCopies => UnreportedCopies > 0 || UnreleasedCopies > 0;
 
     /// <summary>Forgets a node that copies were reported to, if nothing is charged there now.</summary>
     public void TryDetach(PartCharges charges)

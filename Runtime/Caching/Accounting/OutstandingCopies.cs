@@ -17,6 +17,7 @@ internal struct OutstandingCopies
 
     public void Add(CopyAccount account)
     {
+        account.TakenAt = Environment.TickCount64;
         account.Previous = _newest;
         if (_newest is null)
             _oldest = account;
@@ -53,11 +54,12 @@ internal struct OutstandingCopies
         account.Origin = default;
     }
 
-    /// <summary>All copies, or only those that are charged to <paramref name="chargedTo"/>.</summary>
-    public readonly OutstandingCopy[] Describe(IReadOnlySet<PartCharges>? chargedTo)
+    /// <summary>All copies that are old enough, or only those that are charged to <paramref name="chargedTo"/>.</summary>
+    public readonly OutstandingCopy[] Describe(IReadOnlySet<PartCharges>? chargedTo, TimeSpan minimumAge)
     {
+        long latest = Environment.TickCount64 - (long)minimumAge.TotalMilliseconds;
         List<OutstandingCopy> copies = [];
-        for (CopyAccount? account = _oldest; account is not null; account = account.Next)
+        for (CopyAccount? account = _oldest; account is not null && account.TakenAt <= latest; account = account.Next)
         {
             if (chargedTo is null || (account.Charges is { } charges && chargedTo.Contains(charges)))
                 copies.Add(account.Describe());

@@ -32,7 +32,8 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
 
     public PartCharges? NextChanged { get; set; }
 
-    public bool HasGrown => _sum > _totalBytes;
+    /// <summary>The caller of <see cref="Settle"/> adds the change to these.</summary>
+    public Quota[] Quotas => _quotas;
 
     // Invariant: these two link the charges of one node, and are only used inside that node's gate.
     public PartCharges? PreviousAtNode { get; set; }
@@ -71,8 +72,6 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
         if (change == 0) return 0;
         Volatile.Write(ref _totalBytes, _sum);
         if (_sum > _peakBytes) Volatile.Write(ref _peakBytes, _sum);
-        Quota.AddToAll(_quotas, change);
-        if (change < 0) Quota.WakeAll(_quotas);
         return change;
     }
 

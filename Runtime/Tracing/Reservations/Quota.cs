@@ -11,6 +11,7 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
 
     // Used inside the gate. Numbers that callers add can exceed a long together.
     private Int128 _usedBytes;
+    private long _peakBytes;
     private long _limitBytes = NoLimit;
     private volatile bool _hasWaiters;
 
@@ -36,6 +37,8 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
         }
     }
 
+    public long PeakBytes => Volatile.Read(ref _peakBytes);
+
     /// <summary>Room that is set aside for requests that now wait for a limit further up. Used under the queue's lock.</summary>
     public long PromisedBytes { get; set; }
 
@@ -59,7 +62,7 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
     }
 
     /// <summary>Serves waiters after bytes were freed. The caller must not be inside a gate of a node.</summary>
-    public static void WakeAll(Quota[] quotas)
+    public static void WakeAll(params ReadOnlySpan<Quota> quotas)
     {
         foreach (Quota quota in quotas)
         {
@@ -72,6 +75,15 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
     {
         _gate.Enter();
         _usedBytes += bytes;
+        if (_usedBytes > _peakBytes)
+            Volatile.Write(ref _peakBytes, long.CreateSaturating(_usedBytes));
+        _gate.Exit();
+    }
+
+    public void ResetPeak()
+    {
+        _gate.Enter();
+        Volatile.Write(ref _peakBytes, long.CreateSaturating(_usedBytes));
         _gate.Exit();
     }
 
