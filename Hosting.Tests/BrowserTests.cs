@@ -1,0 +1,83 @@
+using System.Collections.Concurrent;
+using PuppeteerSharp;
+
+namespace MemTrace.Hosting.Tests;
+
+public sealed class BrowserTests : HostTest
+{
+    private const int DeadlineMilliseconds = 120_000;
+    private const int PhoneWidth = 360;
+
+    [Fact]
+    public async Task Page_OnAPhone_ShowsNamesAsText_AndFollowsTheTrace()
+    {
+        string? chromium = Environment.GetEnvironmentVariable("MEMTRACE_CHROMIUM");
+        Assert.SkipWhen(chromium is null, "Set MEMTRACE_CHROMIUM to the path of Chromium or Chrome.");
+        await StartAsync("Name=<b>store</b> LimitBytes=20000");
+        MemoryTrace odd = Root.Child("<b>a/b</b> & #?% 日志" + new string('x', 200));
+        using EntryCache cache = CacheWithOneEntry(odd);
+        using CachedEntries copy = cache.CopyRange(1, 2, filePath: "<b>Apply.cs", lineNumber: 7);
+        await using IBrowser browser = await LaunchAsync(chromium);
+        IPage page = await browser.NewPageAsync();
+        page.DefaultTimeout = DeadlineMilliseconds;
+        ConcurrentQueue<string> errors = [];
+        page.PageError += (_, error) => errors.Enqueue(error.Message);
+        page.Console += (_, line) => errors.Enqueue(line.Message.Text);
+
+        await page.GoToAsync($"{Http.BaseAddress}debug/memory");
+        await ShowsAsync("#tree", odd.Name);
+        await ShowsAsync("#copies", "<b>Apply.cs:7");
+        Assert.Empty(await page.QuerySelectorAllAsync("b"));
+        Assert.Equal(PhoneWidth, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
+        Assert.True(
+            await page.EvaluateExpressionAsync<bool>(
+                "document.querySelector('polygon.resident').getBBox().height > 0.4"
+            )
+        );
+
+        await page.EvaluateExpressionAsync("document.querySelector('#largest a').click()");
+        await ShowsAsync("#tree > li > .row", odd.Name);
+        odd.Add(2048);
+        await ShowsAsync("#parts", "added 2.0 KiB");
+        Assert.Empty(errors);
+
+        copy.Dispose();
+        cache.Dispose();
+        odd.Subtract(2048);
+        Root.Remove(odd.Name);
+        await ShowsAsync("#error:not([hidden])", $"has no child '{odd.Name}'");
+
+        Task ShowsAsync(string selector, string text) =>
+            UntilAsync(() =>
+                page.EvaluateFunctionAsync<bool>(
+                    "(selector, text) => !!document.querySelector(selector)?.textContent.includes(text)",
+                    selector,
+                    text
+                )
+            );
+    }
+
+    private static Task<IBrowser> LaunchAsync(string path)
+    {
+        // Chromium's sandbox does not start as root.
+        string[] sandbox = Environment.IsPrivilegedProcess ? ["--no-sandbox"] : [];
+        return Puppeteer.LaunchAsync(
+            new LaunchOptions
+            {
+                ExecutablePath = path,
+                Timeout = DeadlineMilliseconds,
+                DefaultViewport = new ViewPortOptions { Width = PhoneWidth, Height = 800 },
+                Args =
+                [
+                    .. sandbox,
+                    "--disable-gpu",
+                    "--disable-quic",
+                    "--disable-background-networking",
+                    "--disable-component-update",
+                    "--no-proxy-server",
+                    "--host-resolver-rules=\"MAP * ~NOTFOUND, EXCLUDE 127.0.0.1\"",
+                ],
+            }
+        );
+    }
+}

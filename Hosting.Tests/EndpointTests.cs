@@ -1,0 +1,133 @@
+using System.Net;
+using System.Text.Encodings.Web;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.Extensions.Options;
+
+namespace MemTrace.Hosting.Tests;
+
+public sealed class EndpointTests : HostTest
+{
+    [Fact]
+    public async Task Json_HasThePartsTheLimitAndTheCopies()
+    {
+        await StartAsync("LimitBytes=50000");
+        using EntryCache cache = CacheWithOneEntry(Root.Child("log"));
+        using CachedEntries copy = cache.CopyRange(1, 2, filePath: "Apply.cs");
+        Root.Child("apply").Report(copy);
+        cache.Evict(EvictionScope.All);
+
+        JsonNode report = await ReportAsync();
+
+        Assert.Equal(50_000, (long?)report["limitBytes"]);
+        Assert.Equal(Root.TotalBytes, (long?)report["tree"]?["totalBytes"]);
+        Assert.Equal(copy.DanglingBytes, (long?)report["current"]?["trace"]?["parts"]?["dangling"]);
+        Assert.Equal("Apply.cs", (string?)report["copies"]?[0]?["filePath"]);
+    }
+
+    [Fact]
+    public async Task ManyGroups_GiveASmallAnswerThatAddsUp()
+    {
+        await StartAsync("SampleInterval=01:00:00");
+        MemoryTrace groups = Root.Child("groups");
+        foreach (int group in Enumerable.Range(1, 100_000).Shuffle())
+            groups.Child($"{group}").Add(group);
+
+        JsonNode report = await ReportAsync("?node=groups");
+
+        int[] shown = [.. report["tree"]!["children"]!.AsArray().Select(child => (int)child!["totalBytes"]!)];
+        Assert.Equal(Enumerable.Range(99_991, 10).Reverse(), shown);
+        Assert.Equal(99_990, (int?)report["tree"]?["omittedChildren"]);
+        Assert.Equal(Root.TotalBytes - shown.Sum(), (long?)report["tree"]?["omittedBytes"]);
+        Assert.Equal("""["groups","100000"]""", report["largest"]?[0]?["path"]?.ToJsonString());
+        Assert.InRange(report.ToJsonString().Length, 1, 10_000);
+    }
+
+    [Fact]
+    public async Task DeepestTree_WithTheLargestNumbers_IsServed()
+    {
+        await StartAsync();
+        Root.Add(1);
+        Enumerable.Range(0, MemoryTrace.MaxDepth).Aggregate(Root, (node, _) => node.Child("n")).Add(long.MaxValue);
+
+        JsonNode report = await ReportAsync();
+
+        Assert.Equal(long.MaxValue, (long?)report["tree"]?["totalBytes"]);
+        Assert.Equal(MemoryTrace.MaxDepth, report["largest"]?[0]?["path"]?.AsArray().Count);
+    }
+
+    [Fact]
+    public async Task History_DropsItsOldestSamples()
+    {
+        await StartAsync("SampleInterval=00:00:00.001");
+        await UntilAsync(async () => (await HistoryAsync()).Count > 0);
+
+        Root.Add(7);
+        await UntilAsync(async () => (long?)(await HistoryAsync())[0]?["trace"]?["addedBytes"] == 7);
+
+        Assert.InRange((await HistoryAsync()).Count, 299, 300);
+
+        async Task<JsonArray> HistoryAsync() => (await ReportAsync())["history"]!.AsArray();
+    }
+
+    [Fact]
+    public async Task UnknownNode_IsNamed_AndNotCreated()
+    {
+        await StartAsync();
+
+        using HttpResponseMessage response = await Http.GetAsync("/debug/memory/json?node=<b>", Token);
+
+        Assert.Equal(
+            (HttpStatusCode.NotFound, "text/plain"),
+            (response.StatusCode, response.Content.Headers.ContentType?.MediaType)
+        );
+        Assert.Equal("'app' has no child '<b>'.", await response.Content.ReadAsStringAsync(Token));
+        Assert.Empty(Root.GetChildren());
+    }
+
+    [Theory]
+    [InlineData("GET", "/open", HttpStatusCode.OK)]
+    [InlineData("GET", "/open/json", HttpStatusCode.OK)]
+    [InlineData("POST", "/open/json", HttpStatusCode.MethodNotAllowed)]
+    [InlineData("GET", "/closed", HttpStatusCode.Unauthorized)]
+    [InlineData("GET", "/closed/json", HttpStatusCode.Unauthorized)]
+    [InlineData("GET", "/debug/memory", HttpStatusCode.NotFound)]
+    public async Task Endpoints_AreOptInAndReadOnly_AndObeyAuthorization(
+        string method,
+        string path,
+        HttpStatusCode expected
+    )
+    {
+        Builder
+            .Services.AddAuthorization()
+            .AddAuthenticationCore(options => options.AddScheme<NobodyIsSignedIn>("test", null));
+        await StartAsync(map: app =>
+        {
+            app.MapMemTrace("/open");
+            app.MapMemTrace("/closed").RequireAuthorization();
+        });
+
+        using HttpResponseMessage response = await Http.SendAsync(new(new HttpMethod(method), path), Token);
+
+        Assert.Equal(expected, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task MapMemTrace_WithoutAddMemTrace_SaysWhatIsMissing()
+    {
+        Builder.WebHost.UseKestrelCore();
+        await using WebApplication app = Builder.Build();
+
+        Assert.Contains("AddMemTrace", Assert.Throws<InvalidOperationException>(() => app.MapMemTrace()).Message);
+    }
+
+    private async Task<JsonNode> ReportAsync(string query = "") =>
+        (await Http.GetFromJsonAsync<JsonNode>($"/debug/memory/json{query}", Token))!;
+
+    private sealed class NobodyIsSignedIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers)
+        : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, UrlEncoder.Default)
+    {
+        protected override Task<AuthenticateResult> HandleAuthenticateAsync() =>
+            Task.FromResult(AuthenticateResult.NoResult());
+    }
+}

@@ -1,0 +1,132 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Diagnostics.Metrics.Testing;
+using Microsoft.Extensions.Logging.Testing;
+
+namespace MemTrace.Hosting.Tests;
+
+public sealed class MonitoringTests : HostTest
+{
+    private FakeLogRecord[] Events => EventsIn(App.Services.GetFakeLogCollector());
+
+    [Fact]
+    public async Task RegisteredCache_IsEvictedWhenTheLimitFalls()
+    {
+        await StartAsync("LimitBytes=1000000");
+        using EntryCache cache = CacheWithOneEntry(Root);
+        App.Services.GetRequiredService<MemoryPressure>().Register(cache);
+
+        Root.LimitBytes = 5000;
+        await UntilAsync(() => cache.Count == 0);
+
+        Assert.InRange(Root.TotalBytes, 0, 5000);
+    }
+
+    [Theory]
+    [InlineData(85, LogLevel.Information, HealthStatus.Healthy)]
+    [InlineData(100, LogLevel.Warning, HealthStatus.Degraded)]
+    [InlineData(101, LogLevel.Warning, HealthStatus.Unhealthy)]
+    public async Task LevelChange_ShowsInTheLogAndTheHealthCheck(int bytes, LogLevel level, HealthStatus health)
+    {
+        await StartAsync("LimitBytes=100");
+
+        Root.Add(bytes);
+        await UntilAsync(() => Events.Length > 0);
+
+        Assert.Equal((level, health), (Assert.Single(Events).Level, await HealthAsync()));
+        Assert.Contains($"{bytes} of 100 bytes", Events[0].Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task FailingSource_IsLoggedOnce_AndIsUnhealthyUntilItRecovers()
+    {
+        var source = new BrokenSource();
+        Builder.Services.AddSingleton<IMemoryUsageSource>(source);
+        await StartAsync("CheckInterval=00:00:00.01");
+        await UntilAsync(() => source.Reads > 3);
+        Assert.Equal(HealthStatus.Unhealthy, await HealthAsync());
+
+        source.IsFixed = true;
+        await UntilAsync(async () => await HealthAsync() == HealthStatus.Healthy);
+
+        Assert.IsType<IOException>(Assert.Single(Events).Exception);
+    }
+
+    [Fact]
+    public async Task OldCopies_AreLoggedOnceForEachPlace()
+    {
+        await StartAsync("LeakAge=00:00:00.02");
+        using EntryCache cache = CacheWithOneEntry(Root);
+
+        using CachedEntries first = cache.CopyRange(1, 2, filePath: "First.cs");
+        await UntilAsync(() => Events.Length >= 1);
+        using CachedEntries second = cache.CopyRange(1, 2, filePath: "Second.cs");
+        await UntilAsync(() => Events.Length >= 2);
+
+        Assert.Equal(["First.cs", "Second.cs"], Events.Select(one => one.GetStructuredStateValue("FilePath")));
+    }
+
+    [Fact]
+    public async Task Shutdown_LogsOnlyWhatNoServiceReleased()
+    {
+        Builder.Services.AddSingleton(_ => CacheWithOneEntry(Root).CopyRange(1, 2, filePath: "Released.cs"));
+        await StartAsync();
+        FakeLogCollector log = App.Services.GetFakeLogCollector();
+        Root.Report(App.Services.GetRequiredService<CachedEntries>());
+        Root.Report(CacheWithOneEntry(Root).CopyRange(1, 2, filePath: "Leaked.cs", lineNumber: 7));
+        await Root.ReserveAsync(30, Token);
+
+        await App.StopAsync(Token);
+        await App.DisposeAsync();
+
+        Assert.Equal(
+            [
+                "Copies taken at Leaked.cs:7 were never released. Count: 1.",
+                "Reservations of 30 bytes were never released.",
+            ],
+            EventsIn(log).Select(one => one.Message)
+        );
+    }
+
+    [Fact]
+    public async Task Metrics_ComeFromTheHostsMeterFactory()
+    {
+        await StartAsync("MetricsDepth=2");
+        Root.Child("groups").Child("7").Add(42);
+        using var usage = new MetricCollector<long>(
+            App.Services.GetRequiredService<IMeterFactory>(),
+            "MemTrace",
+            "memtrace.usage"
+        );
+
+        usage.RecordObservableInstruments();
+
+        Assert.Equal(
+            "app/groups/7",
+            Assert.Single(usage.GetMeasurementSnapshot(), one => one.Value == 42).Tags["trace"]
+        );
+    }
+
+    private static FakeLogRecord[] EventsIn(FakeLogCollector log) =>
+        [.. log.GetSnapshot().Where(one => one.Category == "MemTrace")];
+
+    private async Task<HealthStatus> HealthAsync() =>
+        (await App.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Token))
+            .Entries["memtrace"]
+            .Status;
+
+    private sealed class BrokenSource : IMemoryUsageSource
+    {
+        public bool IsFixed { get; set; }
+
+        public int Reads { get; private set; }
+
+        public bool ShowsFreedBytesAtOnce => true;
+
+        public MemoryUsage Read()
+        {
+            Reads++;
+            return IsFixed ? new MemoryUsage(0) : throw new IOException("The usage cannot be read.");
+        }
+    }
+}

@@ -1,0 +1,32 @@
+using System.Diagnostics.CodeAnalysis;
+using MemTrace.Hosting;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Microsoft.AspNetCore.Builder;
+
+/// <summary>Adds the memory page to an application.</summary>
+public static class MemTraceEndpointRouteBuilderExtensions
+{
+    /// <summary>Serves the read-only memory page at the pattern, and its data at <c>{pattern}/json</c>.</summary>
+    /// <remarks>The data includes node names and source file paths. Protect it with <c>RequireAuthorization()</c>.</remarks>
+    /// <returns>A builder whose conventions apply to both endpoints.</returns>
+    /// <exception cref="ArgumentNullException">An argument is null.</exception>
+    /// <exception cref="InvalidOperationException"><c>AddMemTrace</c> was not called.</exception>
+    public static IEndpointConventionBuilder MapMemTrace(
+        this IEndpointRouteBuilder endpoints,
+        [StringSyntax("Route")] string pattern = "/debug/memory"
+    )
+    {
+        ArgumentNullException.ThrowIfNull(endpoints);
+        ArgumentNullException.ThrowIfNull(pattern);
+        MemoryHistory history = endpoints.ServiceProvider.GetService<MemoryHistory>()
+            ?? throw new InvalidOperationException("Call 'services.AddMemTrace()' before 'MapMemTrace'.");
+        history.Enable();
+
+        RouteGroupBuilder group = endpoints.MapGroup(pattern);
+        group.MapGet("", PageEndpoint.HandleAsync);
+        group.MapGet("json", ActivatorUtilities.CreateInstance<JsonEndpoint>(endpoints.ServiceProvider).HandleAsync);
+        return group;
+    }
+}

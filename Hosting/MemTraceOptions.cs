@@ -1,0 +1,42 @@
+namespace MemTrace.Hosting;
+
+/// <summary>The configuration section <c>MemTrace</c>. It is read and validated once, when the host starts.</summary>
+public sealed class MemTraceOptions
+{
+    private static readonly MemoryPressureOptions s_defaults = new();
+
+    /// <summary>The name of the root trace.</summary>
+    public string Name { get; set; } = "app";
+
+    /// <summary>
+    /// The limit in bytes for reservations and for <see cref="Source"/>. If it is null, only the source's own limit applies.
+    /// </summary>
+    public long? LimitBytes { get; set; }
+
+    /// <summary>What the pressure checks measure.</summary>
+    public UsageSource Source { get; set; }
+
+    /// <summary>Eviction starts at this fraction of the limit.</summary>
+    public double HighMark { get; set; } = s_defaults.HighMark;
+
+    /// <summary>The level is <see cref="MemoryPressureLevel.NearHigh"/> from this fraction of the limit.</summary>
+    public double NearHighMark { get; set; } = s_defaults.NearHighMark;
+
+    /// <summary>Eviction stops at this fraction of the limit.</summary>
+    public double LowMark { get; set; } = s_defaults.LowMark;
+
+    /// <summary>Whether a check may start a garbage collection. See <see cref="MemoryPressureOptions.RequestsCollections"/>.</summary>
+    public bool RequestsCollections { get; set; } = s_defaults.RequestsCollections;
+
+    /// <summary>The time between pressure checks.</summary>
+    public TimeSpan CheckInterval { get; set; } = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The time between the samples in the page's chart, which shows the last 300.</summary>
+    public TimeSpan SampleInterval { get; set; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>The age from which a copy is logged as a possible leak. It is also the time between searches.</summary>
+    public TimeSpan LeakAge { get; set; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How many levels below the root get metric series of their own.</summary>
+    public int MetricsDepth { get; set; } = MemoryTraceMetrics.DefaultDepth;
+}

@@ -1,0 +1,47 @@
+using Microsoft.Extensions.Options;
+
+namespace MemTrace.Hosting;
+
+internal sealed class MemTraceOptionsValidator : IValidateOptions<MemTraceOptions>
+{
+    public ValidateOptionsResult Validate(string? name, MemTraceOptions options)
+    {
+        var result = new ValidateOptionsResultBuilder();
+        Require(!string.IsNullOrEmpty(options.Name), nameof(options.Name), options.Name, "a name");
+        Require(options.LimitBytes is null or > 0, nameof(options.LimitBytes), options.LimitBytes, "positive");
+        Require(options.MetricsDepth >= 0, nameof(options.MetricsDepth), options.MetricsDepth, "zero or more");
+        Require(
+            Enum.IsDefined(options.Source),
+            nameof(options.Source),
+            options.Source,
+            string.Join(" or ", Enum.GetNames<UsageSource>())
+        );
+        RequireMark(nameof(options.HighMark), options.HighMark, 1);
+        RequireMark(nameof(options.NearHighMark), options.NearHighMark, options.HighMark);
+        RequireMark(nameof(options.LowMark), options.LowMark, options.NearHighMark);
+        RequireInterval(nameof(options.CheckInterval), options.CheckInterval);
+        RequireInterval(nameof(options.SampleInterval), options.SampleInterval);
+        RequireInterval(nameof(options.LeakAge), options.LeakAge);
+        if (options is { Source: UsageSource.Process, LimitBytes: null })
+            result.AddError("MemTrace:LimitBytes must be set, because the source Process has no limit of its own.");
+        return result.Build();
+
+        void RequireMark(string key, double value, double highest) =>
+            Require(
+                value >= 0 && value <= highest,
+                key,
+                value,
+                $"from 0 to {highest} (LowMark <= NearHighMark <= HighMark <= 1)"
+            );
+
+        // A bare number in the configuration means days, which nobody intends here.
+        void RequireInterval(string key, TimeSpan value) =>
+            Require(value is { TotalMilliseconds: >= 1, TotalDays: < 1 }, key, value, "from 00:00:00.001 to 23:59:59");
+
+        void Require(bool isValid, string key, object? value, string expected)
+        {
+            if (!isValid)
+                result.AddError($"MemTrace:{key} is '{value}', but must be {expected}.");
+        }
+    }
+}

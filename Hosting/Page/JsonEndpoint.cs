@@ -1,0 +1,38 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MemTrace.Hosting;
+
+internal sealed class JsonEndpoint(MemoryTrace root, MemoryPressure pressure, MemoryHistory history)
+{
+    public Task HandleAsync(HttpContext context)
+    {
+        context.Response.Headers.CacheControl = "no-store";
+        context.Response.Headers.XContentTypeOptions = "nosniff";
+        return Read(context.Request.Query["node"]).ExecuteAsync(context);
+    }
+
+    private IResult Read(IEnumerable<string?> path)
+    {
+        MemoryTrace node = root;
+        foreach (string? name in path)
+        {
+            // MemoryTrace.Child would create the node.
+            if (node.GetChildren().FirstOrDefault(child => child.Name == name) is not { } found)
+                return Results.Text($"'{node.Name}' has no child '{name}'.", statusCode: StatusCodes.Status404NotFound);
+            node = found;
+        }
+
+        var summary = new TreeSummary(node);
+        var report = new MemoryReport(
+            root.Name,
+            pressure.Level,
+            pressure.LimitBytes is not long.MaxValue and long limit ? limit : null,
+            MemorySample.Now(root.GetStatistics()),
+            history.ToArray(),
+            summary.Tree,
+            summary.Largest,
+            node.FindLeaks().Sites
+        );
+        return Results.Json(report, ReportJsonContext.Default.MemoryReport);
+    }
+}

@@ -1,0 +1,26 @@
+using System.Collections.Concurrent;
+
+namespace MemTrace.Hosting;
+
+/// <summary>The recent samples for the page's chart. It records nothing unless the page is mapped.</summary>
+internal sealed class MemoryHistory(MemoryTrace trace)
+{
+    private const int Capacity = 300;
+
+    private readonly ConcurrentQueue<MemorySample> _samples = new();
+    private volatile bool _isEnabled;
+
+    public void Enable() => _isEnabled = true;
+
+    public MemorySample[] ToArray() => _samples.ToArray();
+
+    public void Record()
+    {
+        if (!_isEnabled)
+            return;
+
+        if (_samples.Count == Capacity)
+            _samples.TryDequeue(out _);
+        _samples.Enqueue(MemorySample.Now(trace.GetStatistics()));
+    }
+}

@@ -1,0 +1,38 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace MemTrace.Hosting;
+
+/// <summary>The JSON behind the page. docs/hosting.md describes its properties.</summary>
+internal sealed record MemoryReport(
+    string Name,
+    MemoryPressureLevel Level,
+    long? LimitBytes,
+    MemorySample Current,
+    MemorySample[] History,
+    TreeNode Tree,
+    LargeNode[] Largest,
+    IReadOnlyList<LeakSite> Copies
+);
+
+internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, MemoryTraceStatistics Trace)
+{
+    public static MemorySample Now(MemoryTraceStatistics trace) =>
+        new(DateTimeOffset.UtcNow, GC.GetTotalMemory(forceFullCollection: false), trace);
+}
+
+internal sealed record TreeNode(
+    string Name,
+    long TotalBytes,
+    long? LimitBytes,
+    MemoryTraceStatistics Own,
+    TreeNode[] Children,
+    int OmittedChildren,
+    long OmittedBytes
+);
+
+internal sealed record LargeNode(string[] Path, long OwnBytes);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(MemoryReport))]
+internal sealed partial class ReportJsonContext : JsonSerializerContext;

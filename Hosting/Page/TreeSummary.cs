@@ -1,0 +1,62 @@
+namespace MemTrace.Hosting;
+
+/// <summary>Reads a tree of any size in one pass, and keeps only its largest nodes. No cache waits for it.</summary>
+internal sealed class TreeSummary
+{
+    private const int Levels = 2;
+    private const int Width = 10;
+
+    private readonly PriorityQueue<MemoryTrace, long> _largest = new();
+
+    public TreeSummary(MemoryTrace node)
+    {
+        Tree = Read(node, Levels);
+        Largest = [.. LargestFirst(_largest).Select(item => new LargeNode(PathOf(item.Element), item.Bytes))];
+    }
+
+    public TreeNode Tree { get; }
+
+    public LargeNode[] Largest { get; }
+
+    private TreeNode Read(MemoryTrace node, int levels)
+    {
+        MemoryTraceStatistics own = node.GetStatistics(includeDescendants: false);
+        if (own.TotalBytes > 0)
+            KeepIfLarge(_largest, node, own.TotalBytes);
+
+        IReadOnlyList<MemoryTrace> children = node.GetChildren();
+        PriorityQueue<TreeNode, long>? kept = null;
+        Int128 bytesBelow = 0;
+        foreach (MemoryTrace child in children)
+        {
+            TreeNode read = Read(child, levels - 1);
+            bytesBelow += read.TotalBytes;
+            if (levels > 0)
+                KeepIfLarge(kept ??= new(), read, read.TotalBytes);
+        }
+
+        TreeNode[] shown = kept is null ? [] : [.. LargestFirst(kept).Select(item => item.Element)];
+        return new TreeNode(
+            node.Name,
+            long.CreateSaturating(bytesBelow + own.TotalBytes),
+            node.LimitBytes,
+            own,
+            shown,
+            children.Count - shown.Length,
+            long.CreateSaturating(shown.Aggregate(bytesBelow, (rest, child) => rest - child.TotalBytes))
+        );
+    }
+
+    private static void KeepIfLarge<T>(PriorityQueue<T, long> kept, T element, long bytes)
+    {
+        if (kept.Count < Width)
+            kept.Enqueue(element, bytes);
+        else
+            kept.EnqueueDequeue(element, bytes);
+    }
+
+    private static IEnumerable<(T Element, long Bytes)> LargestFirst<T>(PriorityQueue<T, long> kept) =>
+        kept.UnorderedItems.OrderByDescending(item => item.Priority);
+
+    private static string[] PathOf(MemoryTrace node) => node.Parent is { } parent ? [.. PathOf(parent), node.Name] : [];
+}
