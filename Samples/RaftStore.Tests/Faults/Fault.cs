@@ -1,0 +1,11 @@
+namespace RaftStore.Tests;
+
+internal enum Fault
+{
+    KillFollower,
+    KillLeader,
+    PauseFollower,
+    PauseLeader,
+    SlowAppliers,
+    StallApplier,
+}

@@ -1,0 +1,17 @@
+namespace RaftStore;
+
+internal static class Figures
+{
+    /// <summary>The hit rate of all these processes, and the highest peaks of any one.</summary>
+    public static string Describe(IReadOnlyCollection<NodeStatus> nodes)
+    {
+        long lookups = nodes.Sum(node => node.Hits + node.Misses);
+        string process =
+            $"Peak heap {Peak(node => node.PeakHeapBytes)}, working set {Peak(node => node.PeakWorkingSetBytes)}";
+        return lookups == 0
+            ? $"{process}."
+            : $"{process}, trace {Peak(node => node.PeakTraceBytes)}. Hit rate {100.0 * nodes.Sum(node => node.Hits) / lookups:F1}%.";
+
+        string Peak(Func<NodeStatus, long> bytes) => $"{nodes.Max(bytes) / 1048576.0:F2} MiB";
+    }
+}

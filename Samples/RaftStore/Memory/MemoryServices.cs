@@ -1,0 +1,27 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+using MemTrace;
+
+namespace RaftStore;
+
+internal static class MemoryServices
+{
+    /// <summary>Replaces the plain log, state machine and request handler with those that use MemTrace.</summary>
+    public static void AddTracedStore(this IServiceCollection services, NodeSettings settings)
+    {
+        services.AddMemTrace(options =>
+        {
+            (options.Name, options.LimitBytes) = (settings.Name, settings.LimitBytes);
+            MemoryBudget.SetMarks(options);
+        });
+        services.AddSingleton<MemoryBudget>();
+        services.AddSingleton(provider =>
+        {
+            var cache = new EntryCache(provider.GetRequiredService<MemoryBudget>().Log);
+            provider.GetRequiredService<MemoryPressure>().Register(cache);
+            return cache;
+        });
+        services.AddSingleton<IPersistentState, CachedLog>();
+        services.AddSingleton<StoreStateMachine, QueuedStateMachine>();
+        services.AddSingleton<KeyRequests, ReservedKeyRequests>();
+    }
+}
