@@ -4,7 +4,7 @@
   <CodeCoverage>
     <ModulePaths>
       <Include>
-        <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes)?\.dll$</ModulePath>
+        <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes|\.Hosting)?\.dll$</ModulePath>
       </Include>
     </ModulePaths>
     <CollectFromChildProcesses>False</CollectFromChildProcesses>

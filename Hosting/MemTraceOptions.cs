@@ -29,7 +29,7 @@ public sealed class MemTraceOptions
     public bool RequestsCollections { get; set; } = s_defaults.RequestsCollections;
 
     /// <summary>The time between pressure checks.</summary>
-    public TimeSpan CheckInterval { get; set; } = TimeSpan.FromMilliseconds(100);
+    public TimeSpan CheckInterval { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The time between the samples in the page's chart, which shows the last 300.</summary>
     public TimeSpan SampleInterval { get; set; } = TimeSpan.FromSeconds(1);

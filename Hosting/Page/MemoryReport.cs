@@ -21,7 +21,8 @@ internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, MemoryT
         new(DateTimeOffset.UtcNow, GC.GetTotalMemory(forceFullCollection: false), trace);
 }
 
-internal sealed record TreeNode(
+// A struct, because most nodes of a large tree are read and then dropped.
+internal readonly record struct TreeNode(
     string Name,
     long TotalBytes,
     long? LimitBytes,

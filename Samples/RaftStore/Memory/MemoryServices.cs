@@ -11,6 +11,7 @@ internal static class MemoryServices
         services.AddMemTrace(options =>
         {
             (options.Name, options.LimitBytes) = (settings.Name, settings.LimitBytes);
+            options.CheckInterval = TimeSpan.FromMilliseconds(100);
             MemoryBudget.SetMarks(options);
         });
         services.AddSingleton<MemoryBudget>();
