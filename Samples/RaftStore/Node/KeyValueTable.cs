@@ -20,7 +20,7 @@ internal class KeyValueTable
             _items[header.Key] = new Item(header.Version, command[^header.ValueLength..].ToArray());
     }
 
-    public byte[] Save() => JsonSerializer.SerializeToUtf8Bytes(_items);
+    public void Save(Stream snapshot) => JsonSerializer.Serialize(snapshot, _items);
 
     public void Load(Stream snapshot) =>
         _items = JsonSerializer.Deserialize<ConcurrentDictionary<string, Item>>(snapshot)

@@ -31,7 +31,9 @@ internal class StoreStateMachine(NodeSettings settings, KeyValueTable table)
     protected sealed override async ValueTask PersistAsync(IAsyncBinaryWriter writer, CancellationToken token)
     {
         await DrainAsync(token);
-        await writer.WriteAsync(table.Save(), null, token);
+        using var snapshot = new MemoryStream();
+        table.Save(snapshot);
+        await writer.WriteAsync(snapshot.GetBuffer().AsMemory(0, (int)snapshot.Length), null, token);
     }
 
     protected sealed override async ValueTask RestoreAsync(FileInfo snapshotFile, CancellationToken token)
