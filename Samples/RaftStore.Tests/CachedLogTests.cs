@@ -128,6 +128,21 @@ public sealed class CachedLogTests : IAsyncDisposable
         Assert.Equal((51, 51), (Cache.FirstIndex, Cache.LastIndex));
     }
 
+    [Fact(Timeout = 120_000)]
+    public async Task Snapshots_ThatArriveDuringAFlush_LeaveTheLogUsable()
+    {
+        CancellationToken token = TestContext.Current.CancellationToken;
+        for (int index = 1000; index <= 40_000; index += 1000)
+        {
+            await Log.CommitAsync(await Log.AppendAsync(Write(1, 10), token), token);
+            for (int burst = 0; burst < 30; burst++)
+                await Log.AppendAsync(Write(2, 8000), token);
+            await Log.AppendAsync(new EmptySnapshot(fails: false), index, token);
+        }
+
+        Assert.Equal(1, await Log.CommitAsync(await Log.AppendAsync(Write(1, 10), token), token));
+    }
+
     private static BinaryLogEntry Write(long version, int valueBytes) =>
         new() { Term = 1, Content = new WriteHeader("key", version, valueBytes).CreateCommand(out _) };
 

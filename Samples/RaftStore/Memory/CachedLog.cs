@@ -1,30 +1,17 @@
 using DotNext.IO;
 using DotNext.IO.Log;
 using DotNext.Net.Cluster.Consensus.Raft;
-using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 using MemTrace;
-using LogEntry = MemTrace.LogEntry;
 
 namespace RaftStore;
 
 /// <summary>A write-ahead log that serves recent entries from an <see cref="EntryCache"/>.</summary>
-/// <remarks>
-/// Use it only as <see cref="IPersistentState"/>: the base methods are not virtual and bypass the cache. A decorator is not
-/// possible, because that interface has an internal setter.
-/// </remarks>
-internal sealed class CachedLog(
-    WriteAheadLog.Options options,
-    IStateMachine machine,
-    EntryCache cache,
-    MemoryBudget budget
-) : WriteAheadLog(options, machine), IAuditTrail<IRaftLogEntry>
+internal sealed class CachedLog(NodeSettings settings, StoreStateMachine machine, EntryCache cache, MemoryBudget budget)
+    : StoreLog(settings, machine),
+        IAuditTrail<IRaftLogEntry>
 {
-    private readonly ISnapshotManager _snapshots = machine;
-
     // Entries must enter the cache in the order in which they enter the log.
     private readonly SemaphoreSlim _appending = new(1);
-
-    private long SnapshotIndex => _snapshots.Snapshot?.Index ?? 0;
 
     async ValueTask<TResult> IAuditTrail<IRaftLogEntry>.ReadAsync<TResult>(
         ILogEntryConsumer<IRaftLogEntry, TResult> reader,
@@ -88,7 +75,7 @@ internal sealed class CachedLog(
             using MemoryReservation? room = IsPlain(entry) && entry.Length is { } length ? TryMakeRoom(length) : null;
             if (room is null)
             {
-                await AppendAsync(entry, index, token);
+                await AppendOrInstallAsync(entry, index, token);
                 return index;
             }
 

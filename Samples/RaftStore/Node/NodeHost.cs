@@ -1,7 +1,6 @@
 using System.Net;
 using DotNext.Net.Cluster.Consensus.Raft;
 using DotNext.Net.Cluster.Consensus.Raft.Membership;
-using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 using MemTrace;
 
 namespace RaftStore;
@@ -19,15 +18,15 @@ internal static class NodeHost
             .WebHost.UseKestrelCore()
             .ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, settings.HttpPort));
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true).SetMinimumLevel(LogLevel.Warning);
+        // DotNext warns at every heartbeat that a member misses.
+        builder.Logging.AddFilter("DotNext", LogLevel.Error);
         builder
             .Services.AddRoutingCore()
             .AddSingleton(settings)
-            .AddSingleton(new WriteAheadLog.Options { Location = settings.Folder, ChunkSize = 1 << 20 })
             .AddSingleton<KeyValueTable>()
             .AddSingleton<StoreStateMachine>()
-            .AddSingleton<IStateMachine, SnapshotCleanup>()
-            .AddSingleton<IPersistentState, WriteAheadLog>()
-            .AddSingleton(provider => CreateCluster(settings, provider.GetRequiredService<IPersistentState>()))
+            .AddSingleton<IPersistentState, StoreLog>()
+            .AddSingleton(provider => CreateCluster(settings, provider))
             .AddSingleton<KeyRequests>()
             .AddSingleton<StatusReader>();
         if (settings.LimitBytes is not null)
@@ -84,7 +83,7 @@ internal static class NodeHost
             TaskCreationOptions.LongRunning
         );
 
-    private static RaftCluster CreateCluster(NodeSettings settings, IPersistentState log)
+    private static RaftCluster CreateCluster(NodeSettings settings, IServiceProvider provider)
     {
         var configuration = new RaftCluster.TcpConfiguration(new IPEndPoint(IPAddress.Loopback, settings.RaftPort))
         {
@@ -93,6 +92,7 @@ internal static class NodeHost
             // A candidate waits for every member, so a silent member must time out before the election does.
             RequestTimeout = TimeSpan.FromMilliseconds(280),
             TransmissionBlockSize = 64 << 10,
+            LoggerFactory = provider.GetRequiredService<ILoggerFactory>(),
             ColdStart = false,
             // Null selects static membership, kept in memory.
             ConfigurationStorage = null,
@@ -101,6 +101,6 @@ internal static class NodeHost
         var members = storage.CreateInitialConfigurationBuilder();
         members.UnionWith(settings.MemberPorts.Select(port => new IPEndPoint(IPAddress.Loopback, port)));
         members.Build();
-        return new RaftCluster(configuration) { AuditTrail = log };
+        return new RaftCluster(configuration) { AuditTrail = provider.GetRequiredService<IPersistentState>() };
     }
 }
