@@ -7,6 +7,12 @@
         <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes|\.Hosting)?\.dll$</ModulePath>
       </Include>
     </ModulePaths>
+    <Sources>
+      <Exclude>
+        <!-- What the generators for JSON, logging and configuration write. -->
+        <Source>.*[/\\]Hosting[/\\]obj[/\\].*</Source>
+      </Exclude>
+    </Sources>
     <CollectFromChildProcesses>False</CollectFromChildProcesses>
     <EnableStaticManagedInstrumentation>True</EnableStaticManagedInstrumentation>
     <EnableDynamicManagedInstrumentation>False</EnableDynamicManagedInstrumentation>

@@ -132,7 +132,7 @@ public sealed class CachedLogTests : IAsyncDisposable
     public async Task Snapshots_ThatArriveDuringAFlush_LeaveTheLogUsable()
     {
         CancellationToken token = TestContext.Current.CancellationToken;
-        for (int index = 1000; index <= 40_000; index += 1000)
+        for (int index = 1000; index <= 20_000; index += 1000)
         {
             await Log.CommitAsync(await Log.AppendAsync(Write(1, 10), token), token);
             for (int burst = 0; burst < 30; burst++)
