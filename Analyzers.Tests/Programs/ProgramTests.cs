@@ -14,6 +14,9 @@ public sealed class ProgramTests
         StoredProgram program = StoredProgram.Named(name);
 
         var findings = await program.AnalyzeAsync();
+        // Many programs report a byte count on purpose, so this suggestion is compared only where one is expected.
+        if (!program.Source.Contains("MT1009", StringComparison.Ordinal))
+            findings = findings.RemoveAll(finding => finding.Id == "MT1009");
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
         if (program.IsFaulty)

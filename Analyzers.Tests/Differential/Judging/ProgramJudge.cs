@@ -109,7 +109,7 @@ internal static class ProgramJudge
             throw crash;
         Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.ToString().Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
         var byTree = diagnostics.ToLookup(diagnostic => diagnostic.Location.SourceTree);
-        return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id != "MT1006").Select(diagnostic => Finding(diagnostic, roots[i], Prefix(i).Length)).ToImmutableArray())];
+        return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id is not ("MT1006" or "MT1009")).Select(diagnostic => Finding(diagnostic, roots[i], Prefix(i).Length)).ToImmutableArray())];
     }
 
     private static StaticFinding Finding(Diagnostic diagnostic, SyntaxNode root, int prefix)

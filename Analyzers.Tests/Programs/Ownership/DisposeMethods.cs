@@ -424,7 +424,7 @@ namespace Owner_FieldReportedUnlessNull.Correct
 
 namespace Owner_EarlyReturnThatIsNotAboutTheField.Faulty
 {
-    sealed class Pending(Trace? trace) : IDisposable
+    sealed class Pending(Trace trace, string? name) : IDisposable
     {
         [OwnsMemory]
         private Batch? _batch;
@@ -433,7 +433,7 @@ namespace Owner_EarlyReturnThatIsNotAboutTheField.Faulty
 
         public void Dispose() // MT3004
         {
-            if (trace is null)
+            if (name is null)
                 return;
             if (_batch is not null)
                 trace.Report(_batch);

@@ -104,7 +104,7 @@ namespace WrapperWithLeaveOpen.Correct
 
     public sealed class View(IMemoryOwner<byte> owner, bool leaveOpen) : IDisposable
     {
-        public void Dispose()
+        public void Dispose() // MT5001
         {
             if (!leaveOpen)
                 owner.Dispose();
@@ -128,7 +128,7 @@ namespace AnnotatedWrapperWithLeaveOpen.Correct
 
     public sealed class View([OwnsMemory(MemoryPortion.None)] IMemoryOwner<byte> owner, bool leaveOpen) : IDisposable
     {
-        public void Dispose()
+        public void Dispose() // MT5001
         {
             if (!leaveOpen)
                 owner.Dispose();

@@ -242,6 +242,7 @@ namespace TryAdd_ResultIgnored.Faulty
         {
             var batch = cache.Take(); // MT1002
             budget.TryAdd(batch.TotalBytes);
+            Sink.Use(batch);
         }
     }
 }

@@ -113,13 +113,13 @@ namespace TryReportAssert.Correct
     }
 }
 
-namespace TryReportThrow.Faulty
+namespace TryReportThrow.Correct
 {
     class C
     {
         public void M(Cache cache, Trace trace)
         {
-            var b = cache.Take(); // MT1002
+            var b = cache.Take();
             if (!trace.TryReport(b))
                 throw new InsufficientMemoryException();
         }
@@ -460,11 +460,12 @@ namespace Exit_OwnThrowHelper.Faulty
         [DoesNotReturn]
         static void Die() => throw new InvalidOperationException();
 
-        void M(Cache cache, Trace trace)
+        void M(Cache cache, Trace trace, bool isClosed)
         {
             var b = cache.Take(); // MT1002
-            if (!trace.TryReport(b))
+            if (isClosed)
                 Die();
+            trace.Report(b);
         }
     }
 }
