@@ -21,7 +21,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/presets/Enforce.globalconfig",
             "buildTransitive/presets/None.globalconfig",
             "buildTransitive/presets/Strict.globalconfig",
-            .. Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*.md", SearchOption.AllDirectories)
+            .. Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*", SearchOption.AllDirectories)
                 .Select(page => Path.GetRelativePath(Repository.Folder, page).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),
             "package/services/metadata/core-properties/nuget.psmdcp",
