@@ -25,11 +25,38 @@ public sealed class PoolTests
             """,
             [
                 "'array' (from 'ArrayPool.Rent') is not released. "
-                    + "Release the buffer on every path, or transfer its ownership.",
+                    + "Release it on every path, or transfer its ownership.",
                 "'owner' (from 'MemoryPool.Rent') is not released. "
-                    + "Release the buffer on every path, or transfer its ownership.",
+                    + "Release it on every path, or transfer its ownership.",
             ],
             pools: "TRUE"
+        );
+
+    [Fact]
+    public Task SecondReturn_NamesTheCallThatThrows() =>
+        RuleTest<MT2003ReleasedTwice>.VerifyMessagesAsync(
+            """
+            class C(System.Buffers.ArrayPool<byte> pool)
+            {
+                public void Run(int length)
+                {
+                    var array = pool.Rent(1);
+                    try
+                    {
+                        pool.Return(array);
+                        array = pool.Rent(length);
+                    }
+                    finally
+                    {
+                        {|#0:pool.Return(array)|};
+                    }
+                }
+            }
+            """,
+            [
+                "'array' (from 'ArrayPool.Rent') is released twice when 'pool.Rent(length)' throws. Remove one of the releases.",
+            ],
+            pools: "true"
         );
 
     [Theory]

@@ -21,7 +21,7 @@ internal static class Keepers
                         Copy: { StoredIn: not null, KeptPortion: null, IsPayload: false }
                     }
                 && loss.Kind == verdict.Example?.Kind
-                && loss.Copy.Origin.Site == verdict.Origin!.Site
+                && loss.Copy.Origin.Site == verdict.Example.Copy.Origin.Site
             );
 
     public static Verdict Explain(Verdict verdict, MemberCheck? check, LoweringContext context)

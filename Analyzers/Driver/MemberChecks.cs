@@ -280,6 +280,19 @@ internal sealed class MemberChecks
     private IEnumerable<MemberCheck> CallersOf(Function body) =>
         _checks.Where(other => other.Body != body && other.Seen.Coverage.ContainsKey(body));
 
+    /// <summary>
+    /// Whether an internal member overwrites a field that it never uses. Pooled objects are prepared in this way, and only
+    /// their own project calls them.
+    /// </summary>
+    private static bool MayInitialize(IMethodSymbol method, Verdict verdict) =>
+        method.DeclaredAccessibility == Accessibility.Internal
+        && verdict.Example
+            is {
+                Kind: ViolationKind.Unreleased,
+                IsSelfContained: false,
+                Copy: { IsContent: true, Origin.Source.Layout: CopyLayout }
+            };
+
     private static Verdict NeedingHistory(Verdict verdict) =>
         verdict.Example is { IsSelfContained: false }
             ? verdict with
@@ -309,6 +322,12 @@ internal sealed class MemberChecks
             && verdict.Example is { StaysInOwner: true }
         )
             return NeedingHistory(verdict);
+        if (MayInitialize(check.Method, verdict))
+            return verdict with
+            {
+                Doubt = new(verdict.Site, "it is overwritten, and the field may be empty at every call"),
+                NeedsHistory = false,
+            };
         if (
             check.Nested is not null
             || !check.Method.IsPrivateCode()

@@ -121,6 +121,13 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
             { } undecided
         )
             nowhere = undecided;
+        else if (
+            members.All.FirstOrDefault(check =>
+                check.Seen.Releases.Count > 0 && check.Seen.Loans.ContainsKey(source)
+            ) is
+            { } lender
+        )
+            nowhere = Verdict.Undecided(nowhere.Origin, lender.Seen.Loans[source], source.Site);
         var failures = Disposals
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()

@@ -107,7 +107,7 @@ internal static class Acquiring
     }
 
     /// <summary>A copy that arrives reported is presumed to be counted in the way that its class counts such copies.</summary>
-    private static CopyFlags FlagsOfReported(PathRun path, CopyLayout copy)
+    public static CopyFlags FlagsOfReported(PathRun path, CopyLayout copy)
     {
         var uses =
             copy.Type!.Has(TypeTraits.Reportable) && !copy.Type.Has(TypeTraits.Library)

@@ -151,7 +151,15 @@ internal static class Amounts
                 Borrows.CountByHand(state, input);
             if (symbol is not { Source: SymbolSource.Size, Parent.Source: SymbolSource.Copy })
                 state.Totals |= TotalFlags.Adjusted;
-            if (
+            if (isSubtracted && CopyWithOtherNumber(path, symbol) is { } copy)
+            {
+                if (state[copy].Obligation is { Flags: var flags } && !flags.HasFlag(CopyFlags.NeedsNumber))
+                    path.Abandon(
+                        [copy],
+                        path.DoubtHere($"'{symbol.Field}' is subtracted, which is not its byte count")
+                    );
+            }
+            else if (
                 isSubtracted
                 && symbol.Source != SymbolSource.Size
                 && symbol.Field is not { Kind: FieldKind.Preset }
@@ -161,6 +169,15 @@ internal static class Amounts
                 state.Totals |= TotalFlags.WrittenOff;
         }
     }
+
+    /// <summary>The counted copy that a number was read from, if its class never stores a byte count there.</summary>
+    private static Symbol? CopyWithOtherNumber(PathRun path, Symbol number) =>
+        number is { Source: SymbolSource.Input, Field: not null, Parent: { Type: { } type } copy }
+        && path.State.ObligationOf(copy) is { Resize: null, Layout.NeedsRelease: false } counted
+        && counted.Has(CopyFlags.AsNumber)
+        && !path.Explorer.Options.SizeUses(type).HasFlag(SizeUses.ReleasesStored)
+            ? copy
+            : null;
 
     private static void AccountSizes(PathRun path, Symbol part, (Symbol Symbol, double Factor)[] sizes, Accounting how)
     {

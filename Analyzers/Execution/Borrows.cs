@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Execution;
 /// </remarks>
 internal static class Borrows
 {
+    private static readonly Field s_wrapped = new("<wrapped>");
+
     /// <summary>The result of a <c>[LendsMemory]</c> method of a copy or of another borrow.</summary>
     public static Value Lend(PathRun path, Value lender) =>
         new Symbol(SymbolSource.Input, path.Instruction.Type)
@@ -18,6 +20,13 @@ internal static class Borrows
             Field = Field.Lent,
             Role = InputRole.Result,
         };
+
+    /// <summary>Lets a new object hold the borrows that its constructor got.</summary>
+    public static void Wrap(State state, Symbol wrapper, Value[] arguments)
+    {
+        if (Array.FindAll(arguments, argument => LendersIn(state, argument).Count > 0) is { Length: > 0 } borrows)
+            state.Set(wrapper, s_wrapped, state.Create(HeapObject.Empty.WithItems([.. borrows])));
+    }
 
     /// <summary>A new copy if the source is borrowed, and otherwise the plain result of the call.</summary>
     public static Value CopyPayload(PathRun path, Value source, Value result)

@@ -117,7 +117,7 @@ internal static class Conditions
             return false;
         if (value is not Symbol symbol)
             return type.Has(TypeTraits.Scalar | TypeTraits.Generic)
-                && !path.IsZero(Symbol.Unknown(path.DoubtHere("the type of a number is not tracked")));
+                && ForkOnType(path, value, type, path.DoubtHere("the type of a number is not tracked"));
         if (symbol.Type?.IsSubtypeOf(type) == true)
             return true;
         if (
@@ -125,7 +125,7 @@ internal static class Conditions
             || symbol.Type?.Has(TypeTraits.Generic | TypeTraits.Abstract) != false
                 && symbol.Source == SymbolSource.Created
         )
-            return !path.IsZero(Symbol.Unknown(path.DoubtHere("the type that is tested is not known")));
+            return ForkOnType(path, value, type, path.DoubtHere("the type that is tested is not known"));
         if (symbol.Type is { } declared && (symbol.Source == SymbolSource.Created || !declared.Overlaps(type)))
             return false;
 
@@ -153,14 +153,30 @@ internal static class Conditions
                     ? path.DoubtHere("the type tests may cover all cases")
                     : null
             );
-        var question = Arithmetic.Compute(path, type, [value], null, new(0, 1));
-        path.Fork(
-            other => other.Facts.Assume(question, Interval.Point(0)),
-            doubt,
-            symbol.OwnerField is null ? null : PathRun.WholeOwner
+        return ForkOnType(path, value, type, doubt);
+    }
+
+    private static bool ForkOnType(PathRun path, Value value, IrType type, Doubt? doubt)
+    {
+        // The other path repeats the test, so it must get the same symbol.
+        var formula = new Formula(type, [value]);
+        var question = path.Explorer.Intern(formula, () =>
+            new(SymbolSource.Computed) { Formula = formula, Range = new(0, 1) }
         );
-        path.Facts.Assume(question, Interval.Point(1));
-        return true;
+        if (!path.Facts.RangeOf(question).IsPoint)
+        {
+            path.Fork(
+                other => other.Facts.Assume(question, Interval.Point(0)),
+                doubt,
+                value is Symbol { OwnerField: not null } ? PathRun.WholeOwner : null
+            );
+            path.Facts.Assume(question, Interval.Point(1));
+        }
+        var passed = path.Facts.Is(question, 1);
+        // A type parameter may stand for another type at the next test.
+        if (type.Has(TypeTraits.Generic))
+            path.Facts.All.Remove(question);
+        return passed;
     }
 
     private static bool IsDeclaredNotNull(PathRun path, Symbol symbol) =>

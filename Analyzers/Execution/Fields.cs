@@ -86,6 +86,7 @@ internal static class Fields
         if (Dereference(path, target) is not { } symbol)
             return;
         var state = path.State;
+        var isUnread = state[symbol][field] is null;
         var old = field.Owned is null ? state[symbol][field] : Load(path, symbol, field);
         if (!state.NewLists.IsEmpty)
         {
@@ -94,6 +95,17 @@ internal static class Fields
             return;
         }
 
+        // A struct argument whose field is set without a look at it is usually a slot for the result.
+        if (
+            isUnread
+            && old is not null
+            && symbol.Root is { Role: not InputRole.This, Type: { } slot }
+            && !slot.Has(TypeTraits.Nullable)
+        )
+            path.Abandon(
+                state.CopiesIn(old),
+                path.DoubtHere("it is overwritten, and the caller may have left the field empty")
+            );
         if (field.Owned is not null && value is Symbol { Doubt: not null } unknown)
             path.Abandon(
                 state.Copies.Where(copy =>
@@ -193,7 +205,12 @@ internal static class Fields
             return;
         foreach (var copy in field is { Owned: null } && holder.OwnerField?.Owned is null ? state.CopiesIn(value) : [])
             state.Update(copy, obligation =>
-                obligation.StoredIn is { IsInDisposable: true } ? obligation : obligation with { StoredIn = field }
+                obligation.StoredIn is { } earlier && IsLikelierOwner(earlier, field!)
+                    ? obligation
+                    : obligation with
+                    {
+                        StoredIn = field,
+                    }
             );
         foreach (var size in field?.IsCounter == true ? [] : state.Reach([value], entersOwner: false))
         {
@@ -205,6 +222,15 @@ internal static class Fields
                 state.Flag(copy, CopyFlags.SizeStored);
         }
     }
+
+    /// <summary>A buffer is often stored beside a view of it. The field with the buffer is the one that can release it.</summary>
+    private static bool IsLikelierOwner(Field earlier, Field later) =>
+        (earlier.Type?.Has(TypeTraits.View), later.Type?.Has(TypeTraits.View)) switch
+        {
+            (false, true) => true,
+            (true, false) => false,
+            _ => earlier.IsInDisposable,
+        };
 
     public static Value Clone(PathRun path, Value value, bool isWith)
     {

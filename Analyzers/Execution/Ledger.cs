@@ -190,6 +190,9 @@ internal static class Ledger
                 if (isReleased && state.Unreported(part.Copy!) != Portion.None)
                     Fail(path, ViolationKind.UsedAfterRelease, part);
                 Report(path, part, how.Portion);
+                // A member of the same class counts the copy in the way that the class does.
+                if (isWhole && !copy.Layout.NeedsRelease && Traces.Current(path)?.Holder.Role == InputRole.This)
+                    state.Flag(part, Acquiring.FlagsOfReported(path, copy.Layout));
                 break;
             case OpCode.Transfer:
                 if (isReleased && how.Form == ArgumentForm.Result)

@@ -49,6 +49,7 @@ internal static class OpaqueCalls
                 || callee.Has(CalleeTraits.NeverThrows)
                     && arguments.Any(argument =>
                         state[argument] is { Items: not null, Behavior: null, Obligation: null }
+                        && argument is not Symbol { Type.Element.Range.Max: byte.MaxValue }
                     )
             );
         isContainer |=
@@ -147,6 +148,8 @@ internal static class OpaqueCalls
                 Change(path, callee, argument, argument == receiver, changed);
         }
 
+        if (callee.Has(CalleeTraits.Wraps) && receiver is not null)
+            Borrows.Wrap(state, receiver, arguments);
         path.Advance(result);
     }
 

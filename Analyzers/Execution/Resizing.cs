@@ -57,10 +57,11 @@ internal static class Resizing
             )
         )
             return false;
-        var growth = path.Facts.RangeOf(Amounts.Measure(path, copy, Portion.All).Minus(resize.Charged));
+        var missing = Amounts.Measure(path, copy, Portion.All).Minus(resize.Charged);
+        var growth = path.Facts.RangeOf(missing);
         if (growth is { Min: 0, Max: 0 })
             return false;
-        if (growth.Min == 0 || growth.Max == 0)
+        if ((growth.Min == 0 || growth.Max == 0) && missing.Terms.Sum(term => term.Factor) == 0)
             path.Abandon([copy], new(resize.Site, "it is not known whether this call can both add and remove bytes"));
         else if (state.Totals != TotalFlags.None || obligation.Has(CopyFlags.SizeLent))
             path.Abandon([copy], new(resize.Site, "its size changes, and another number may be the difference"));

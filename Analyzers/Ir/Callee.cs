@@ -93,4 +93,7 @@ internal enum CalleeTraits
 
     /// <summary>It is small, and its text has a <c>throw</c> or ends the process.</summary>
     Throws = 16384,
+
+    /// <summary>A constructor whose object refers to the bytes that it gets.</summary>
+    Wraps = 32768,
 }

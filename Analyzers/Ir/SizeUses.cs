@@ -15,4 +15,7 @@ internal enum SizeUses
 
     /// <summary>It releases the count of a copy that other code passes to it.</summary>
     ReleasesForCallers = 8,
+
+    /// <summary>It releases a count that it stored in a field or collection.</summary>
+    ReleasesStored = 16,
 }

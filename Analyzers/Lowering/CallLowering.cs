@@ -115,7 +115,7 @@ internal sealed class CallLowering(BodyBuilder code)
             return code.Emit(
                 OpCode.CopyPayload,
                 [source, result],
-                ContractLowering.Loaned(code, method, method.ReturnType, Loan.Payload)
+                ContractLowering.Loaned(code, MemberWords.Of(method), method.ReturnType, Loan.Payload)
             );
         return result;
     }

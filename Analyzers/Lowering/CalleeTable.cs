@@ -84,6 +84,12 @@ internal sealed class CalleeTable(LoweringContext context)
                 | If(neverThrows, CalleeTraits.NeverThrows)
                 | If(!method.IsStatic, CalleeTraits.Instance)
                 | If(method.MethodKind == MethodKind.Constructor, CalleeTraits.Constructor)
+                | If(
+                    method.MethodKind == MethodKind.Constructor
+                        && !method.IsInSource()
+                        && ModelTable.Shipped.HasTag("wraps", method.ContainingType.Name, "new"),
+                    CalleeTraits.Wraps
+                )
                 | If(isVirtual, CalleeTraits.Virtual)
                 | If(
                     kind == CalleeKind.Library

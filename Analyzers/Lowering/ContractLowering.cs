@@ -23,12 +23,12 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             : value;
 
     /// <summary>The source of a borrow from a cache, or of a copy of borrowed payload.</summary>
-    public static Acquisition Loaned(BodyBuilder code, IMethodSymbol method, ITypeSymbol type, Loan loan)
+    public static Acquisition Loaned(BodyBuilder code, string origin, ITypeSymbol type, Loan loan)
     {
         return new(
             AcquisitionKind.Call,
             code.Site!,
-            MemberWords.Of(method),
+            origin,
             loan == Loan.Payload ? Portion.All : Portion.None,
             LayoutOf(type)
         )
@@ -127,7 +127,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
 
     private int Lend(ITypeSymbol type) =>
         code.Context.Contracts.IsOfCache(_method)
-            ? code.Emit(OpCode.Acquire, [], Loaned(code, _method, type, Loan.Borrow))
+            ? code.Emit(OpCode.Acquire, [], Loaned(code, MemberWords.Of(_method), type, Loan.Borrow))
             : code.Emit(
                 TypeShapes.IsEnumerator(type) ? OpCode.Enumerate : OpCode.Lend,
                 [call.Operands[0]],

@@ -91,6 +91,7 @@ internal sealed class CreationLowering(BodyBuilder code)
             .. elements.TakeWhile(element => element is not ISpreadOperation).Select(code.Expressions.Copied),
         ];
         var list = code.Emit(OpCode.NewList, first, type: code.TypeOf(type));
+        var spreads = new List<int>();
         foreach (var element in elements.Skip(first.Length))
         {
             if (
@@ -105,11 +106,24 @@ internal sealed class CreationLowering(BodyBuilder code)
                     [list, code.Unsupported("spreading a custom enumerator", [code.Value(custom.Operand)])]
                 );
             else if (element is ISpreadOperation spread)
-                code.Emit(OpCode.Call, [list, code.Expressions.Used(spread.Operand)], ModelTable.Shipped["addRange"]);
+            {
+                spreads.Add(code.Expressions.Used(spread.Operand));
+                code.Emit(OpCode.Call, [list, spreads[spreads.Count - 1]], ModelTable.Shipped["addRange"]);
+            }
             else
                 code.Do(OpCode.Append, [list, code.Expressions.Copied(element)]);
         }
 
+        if (
+            spreads.Count > 0
+            && code.Context.Contracts.HasLenders
+            && TypeShapes.ElementOf(type!)?.SpecialType == SpecialType.System_Byte
+        )
+            return code.Emit(
+                OpCode.CopyPayload,
+                [code.Emit(OpCode.NewList, [.. spreads]), list],
+                ContractLowering.Loaned(code, "", type!, Loan.Payload)
+            );
         return code.TypeOf(type)?.Has(TypeTraits.Set) == true
             ? code.Emit(OpCode.Call, [list], ModelTable.Shipped["distinct"])
             : list;

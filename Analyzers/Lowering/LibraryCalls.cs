@@ -166,6 +166,9 @@ internal static class LibraryCalls
         && (
             element.SpecialType is SpecialType.System_Byte or SpecialType.System_Char
             || (
+                method.Name is "CopyTo" && !element.GetMembers().Any(member => code.Context.Contracts.For(member).Lends)
+            )
+            || (
                 method.Name is "Slice" or "AsSpan" or "Clear"
                 && (!code.Context.Shapes.MayHold(element) || code.Context.Shapes.Of(type).Kind == ShapeKind.Copy)
             )

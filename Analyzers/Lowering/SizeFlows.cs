@@ -150,7 +150,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         if (!flow.IsRelease)
             return SizeUses.Reports;
         if (flow.IsStored)
-            return SizeUses.Releases;
+            return SizeUses.Releases | SizeUses.ReleasesStored;
         var isFromCaller =
             measured is IParameterReferenceOperation { Parameter.ContainingSymbol: var method }
             && !method.IsPrivateCode()

@@ -20,7 +20,7 @@ internal static class FindingMessage
         FindingKind.NotReleasedOnEveryPath => Loss(
             finding,
             Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is reported but"),
-            $"Release the {Noun(finding)} on every path, or transfer its ownership"),
+            $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")} on every path, or transfer its ownership"),
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), Noun(finding)],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {

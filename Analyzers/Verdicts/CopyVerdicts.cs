@@ -39,7 +39,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
         );
         var unreleased = found[ViolationKind.Unreleased].ToLookup(Counts);
         var release = Best(
-            Judge(FindingKind.ReleasedTwice, found[ViolationKind.ReleasedTwice]),
+            ReleasedTwice([.. found[ViolationKind.ReleasedTwice]]),
             Judge(FindingKind.UsedAfterRelease, found[ViolationKind.UsedAfterRelease]),
             Explain(
                 Judge(FindingKind.NotReleasedOnEveryPath, unreleased[true]),
@@ -90,6 +90,21 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
             .OrderBy(verdict => verdict.IsSuggestion)
             .ThenBy(verdict => verdict.Doubt is not null)
             .FirstOrDefault();
+
+    /// <summary>Names the call that throws, if no path without an exception has the fault.</summary>
+    private Verdict? ReleasedTwice(List<Violation> repeats)
+    {
+        var verdict = Judge(FindingKind.ReleasedTwice, repeats);
+        return verdict is not null && repeats.TrueForAll(repeat => LastThrow(repeat) is not null)
+            ? verdict with
+            {
+                Cause = LastThrow(verdict.Example!),
+            }
+            : verdict;
+
+        static Trail? LastThrow(Violation repeat) =>
+            Trail.Between(repeat.Copy.Start, repeat.Trail).FindLast(step => step.Step == TrailStep.Exception);
+    }
 
     private Verdict? Unreported(List<Violation> losses)
     {

@@ -205,3 +205,94 @@ namespace OnlyResetReleases.Correct
         }
     }
 }
+
+namespace SubtractedAfterSwap.Correct
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Table
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly ConcurrentDictionary<string, Item> _items = new();
+
+        [CountsMemory]
+        private long _size;
+
+        public void Replace(string key)
+        {
+            if (!_items.TryGetValue(key, out var prior))
+                return;
+            var item = new Item();
+            _size += item.Size;
+            _size -= _items.TryUpdate(key, item, prior) ? prior.Size : item.Size;
+        }
+    }
+}
+
+namespace SubtractedBeforeSwap.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Table
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly ConcurrentDictionary<string, Item> _items = new();
+
+        [CountsMemory]
+        private long _size;
+
+        public void Replace(string key)
+        {
+            if (!_items.TryGetValue(key, out var prior))
+                return;
+            var item = new Item();
+            _size += item.Size;
+            _size -= prior.Size; // MT2003
+            if (!_items.TryUpdate(key, item, prior))
+                _size -= item.Size;
+        }
+    }
+}
+
+namespace OwnMemberCountsTheCopy.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+    }
+
+    public sealed class Meter
+    {
+        [CountsMemory]
+        private long _size;
+
+        public void Run(bool isExpired)
+        {
+            var item = new Item(); // MT2001
+            Charge(item);
+            if (isExpired)
+                return;
+            _size -= item.Size;
+        }
+
+        private void Charge([ReportsMemory] Item item) => _size += item.Size;
+    }
+}

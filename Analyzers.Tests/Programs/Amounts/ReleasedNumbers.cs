@@ -212,3 +212,44 @@ namespace RefusedCopyIsUsed.Faulty
         }
     }
 }
+
+namespace OtherNumberIsSubtracted.Faulty
+{
+    public sealed class Outbox(MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Message> _sent = new();
+
+        public void Acknowledge() => trace.Subtract(_sent.Dequeue().CompressedSize); // MT2001
+
+        public void Dispose() => trace.Subtract(_sent.Sum(message => message.Size));
+    }
+
+    public sealed class Message
+    {
+        [MemoryBytes]
+        public long Size { get; init; }
+
+        public long CompressedSize { get; init; }
+    }
+}
+
+namespace OnlyAnotherNumberIsSubtracted.Correct
+{
+    public sealed class Sender(MemoryTrace trace)
+    {
+        public void Send([OwnsMemory] Message message)
+        {
+            trace.Add(message.Size);
+            trace.Subtract(message.Weight); // MT5001
+        }
+    }
+
+    public sealed class Message
+    {
+        [MemoryBytes]
+        public long Size => Weight;
+
+        public long Weight { get; init; }
+    }
+}

@@ -135,3 +135,29 @@ namespace ReleaseAfterChange.Faulty
         }
     }
 }
+
+namespace WholeSizeIsAddedAgain.Faulty
+{
+    public sealed class Item
+    {
+        [TracksMemory]
+        public Item() { }
+
+        [MemoryBytes]
+        public long Size { get; private set; }
+
+        [ChangesMemory]
+        public void Resize(int size) => Size = size;
+    }
+
+    public sealed class Builder(MemoryTrace trace)
+    {
+        public void Build()
+        {
+            var item = new Item();
+            trace.Add(item.Size);
+            item.Resize(64); // MT1005
+            trace.Add(item.Size);
+        }
+    }
+}

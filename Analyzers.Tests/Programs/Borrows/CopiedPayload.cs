@@ -71,3 +71,46 @@ namespace ReleaseSkipped.Faulty
         }
     }
 }
+
+namespace SpreadIntoArray.Faulty
+{
+    public sealed class Archive(EntryCache cache)
+    {
+        private readonly List<byte[]> _payloads = [];
+
+        public void Keep(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _payloads.Add([.. entry.Data.Span]); // MT1007
+        }
+    }
+}
+
+namespace SpreadAndReported.Correct
+{
+    public sealed class Shipper(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ShipAsync(long index, Stream peer)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            byte[] payload = [.. entry.Data.Span];
+            trace.Add(payload.Length);
+            await peer.WriteAsync(payload);
+            trace.Subtract(payload.Length);
+        }
+    }
+}
+
+namespace ReturnedInStream.Faulty
+{
+    public sealed class Reader(EntryCache cache)
+    {
+        public Stream? Open(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return null;
+            return new MemoryStream(entry.Data.ToArray()); // MT1007
+        }
+    }
+}

@@ -295,3 +295,31 @@ namespace OwnCacheType.Faulty
         ReadOnlyMemory<byte> this[int page] { get; }
     }
 }
+
+namespace PayloadInNewEntry.Faulty
+{
+    public sealed class Rewriter(EntryCache cache)
+    {
+        private readonly List<LogEntry> _rewritten = [];
+
+        public void Rewrite(long index, long term)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _rewritten.Add(new LogEntry(index, term, entry.Type, entry.Data)); // MT1007
+        }
+    }
+}
+
+namespace NumbersInNewEntry.Correct
+{
+    public sealed class Rewriter(EntryCache cache)
+    {
+        private readonly List<LogEntry> _headers = [];
+
+        public void Note(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                _headers.Add(new LogEntry(index, entry.Term, entry.Type, default));
+        }
+    }
+}

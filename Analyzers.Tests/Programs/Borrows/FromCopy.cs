@@ -94,3 +94,18 @@ namespace OwnerKeepsEntryOfItsCopy.Correct
         public void Dispose() => batch.Dispose();
     }
 }
+
+namespace SpanCopiedIntoArray.Faulty
+{
+    public sealed class Reader(EntryCache cache, MemoryTrace trace)
+    {
+        public LogEntry[] Read(long first, long end)
+        {
+            using var batch = cache.CopyRange(first, end);
+            trace.Report(batch);
+            var entries = new LogEntry[batch.Count];
+            batch.Span.CopyTo(entries);
+            return entries; // MT1007
+        }
+    }
+}

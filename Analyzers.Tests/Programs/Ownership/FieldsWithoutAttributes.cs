@@ -135,3 +135,58 @@ namespace AnnotatedWrapperWithLeaveOpen.Correct
         }
     }
 }
+
+namespace ArrayIsStoredBesideItsView.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Writer
+    {
+        private byte[]? _array;
+        private Memory<byte> _free;
+
+        public Memory<byte> GetMemory()
+        {
+            if (_array is null)
+                Open();
+            return _free;
+        }
+
+        public void Reset()
+        {
+            if (_array is not null)
+                ArrayPool<byte>.Shared.Return(_array);
+            _array = null;
+        }
+
+        private void Open()
+        {
+            _array = ArrayPool<byte>.Shared.Rent(64);
+            _free = _array;
+        }
+    }
+}
+
+namespace HelperFillsPrivateField.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Scratch : IDisposable
+    {
+        private byte[]? _array;
+
+        public void Prepare() => Open();
+
+        public void Dispose()
+        {
+            if (_array is not null)
+                ArrayPool<byte>.Shared.Return(_array);
+        }
+
+        private void Open() => _array ??= ArrayPool<byte>.Shared.Rent(64);
+    }
+}

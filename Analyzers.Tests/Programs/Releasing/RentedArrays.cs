@@ -168,3 +168,158 @@ namespace MemoryOwnerNeedsDisposal.Correct
         }
     }
 }
+
+namespace ResultSlotIsFilled.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Writer
+    {
+        public static void Write(ref Output output, int length) => output.Memory = MemoryPool<byte>.Shared.Rent(length); // MT5001
+    }
+
+    public struct Output
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        public IMemoryOwner<byte>? Memory;
+
+        public readonly void Dispose() => Memory?.Dispose();
+    }
+}
+
+namespace ResultSlotIsGrown.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Writer
+    {
+        public static void Grow(ref Output output)
+        {
+            var larger = MemoryPool<byte>.Shared.Rent(4096);
+            output.Memory!.Memory.CopyTo(larger.Memory);
+            output.Memory = larger; // MT2001
+        }
+    }
+
+    public struct Output
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        public IMemoryOwner<byte>? Memory;
+
+        public readonly void Dispose() => Memory?.Dispose();
+    }
+}
+
+namespace ResultSlotDoesNotOwn.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.MemoryPool<T>.Rent
+    using System.Buffers;
+
+    public sealed class Writer
+    {
+        public static void Write(ref Output output, int length) => output.Memory = MemoryPool<byte>.Shared.Rent(length); // MT2001
+    }
+
+    public struct Output
+    {
+        public IMemoryOwner<byte>? Memory;
+    }
+}
+
+namespace InternalMemberPreparesPooledObject.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Wrapper : IDisposable
+    {
+        private byte[]? _array;
+
+        internal void Prepare(int length) => _array = ArrayPool<byte>.Shared.Rent(length); // MT5001
+
+        public void Dispose()
+        {
+            if (Interlocked.Exchange(ref _array, null) is { } array)
+                ArrayPool<byte>.Shared.Return(array);
+        }
+    }
+}
+
+namespace InternalMemberLosesArrayThatItRead.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Wrapper : IDisposable
+    {
+        private byte[] _array = ArrayPool<byte>.Shared.Rent(16);
+
+        internal void Grow() => _array = ArrayPool<byte>.Shared.Rent(_array.Length * 2); // MT2001
+
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_array);
+    }
+}
+
+namespace ArrayIsRecoveredFromMemory.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Results
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private Memory<(int Status, CachedEntries Output)> _pending;
+
+        public void Complete()
+        {
+            if (
+                System.Runtime.InteropServices.MemoryMarshal.TryGetArray<(int, CachedEntries)>(
+                    _pending,
+                    out var segment
+                )
+            ) // MT5001
+                ArrayPool<(int, CachedEntries)>.Shared.Return(segment.Array!);
+        }
+    }
+}
+
+namespace TestOfGenericType.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Reader<T>
+    {
+        public void Read(object source)
+        {
+            var buffer = ArrayPool<T>.Shared.Rent(16);
+            if (source is T[] items)
+                Console.WriteLine(items.Length);
+            ArrayPool<T>.Shared.Return(buffer);
+        }
+    }
+}
+
+namespace FilledFromConstantBytes.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Frames
+    {
+        public void Heartbeat()
+        {
+            ReadOnlySpan<byte> frame = [8, 0];
+            var buffer = ArrayPool<byte>.Shared.Rent(2);
+            frame.CopyTo(buffer);
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+}
