@@ -161,7 +161,10 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
     private Verdict? Run(Field field, List<IMethodSymbol> methods, string duty)
     {
         var code = new EntryBuilder(context) { Site = field.Owned!.Site };
-        End(code, code.Owner(type, isNew: false), methods, [field]);
+        var self = code.Owner(type, isNew: false);
+        foreach (var flag in DisposalFlags.Of(type, context))
+            code.Store(self, context.Fields.Of(flag), code.Const(0));
+        End(code, self, methods, [field]);
         var (verdicts, seen) = Outcome.Of(
             code.Build(),
             EntryBuilder.SiteOf(methods[0]),

@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Execution;
 /// </remarks>
 internal static class Borrows
 {
+    private const string Held = "held across an await or yield";
+
     private static readonly Field s_wrapped = new("<wrapped>");
 
     /// <summary>The result of a <c>[LendsMemory]</c> method of a copy or of another borrow.</summary>
@@ -98,7 +100,7 @@ internal static class Borrows
     {
         foreach (var lender in values.SelectMany(value => LendersIn(path.State, value)))
         {
-            var kept = new Doubt(path.Site, "held across an await or yield");
+            var kept = new Doubt(path.Site, Held);
             if (path.State[lender].Obligation!.IsBorrow)
                 Fail(path, lender, kept);
             else if (path.State[lender].Obligation!.IsPayload)
@@ -128,6 +130,11 @@ internal static class Borrows
             && (obligation.IsBorrow || IsReleased(path.State, lender))
         )
             Fail(path, lender, kept);
+        else if (
+            obligation is { IsPayload: true, KeptPortion: null, Kept: { Reason: not Held } stored }
+            && path.State[lender].Progress.HasFlag(Progress.Counted)
+        )
+            Fail(path, lender, stored);
     }
 
     /// <summary>The lenders of the borrows in a value. Copied payload is included, because keeping it matters too.</summary>

@@ -139,6 +139,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             ]
             : [];
         var result = NewRegister();
+        // A span is often a view of the buffer that an out or ref parameter gives to the caller.
+        var isResultLast = contract.Tracks is null && context.TypeOf(method.ReturnType).Has(TypeTraits.View);
         Site = site;
         Try(
             () =>
@@ -146,7 +148,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 Move(result, Emit(OpCode.Call, [.. environment, .. arguments], callee));
                 if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
                     Move(result, Emit(OpCode.Await, [result], true));
-                Deliver(result, ResultTypes.Of(method), contract.Tracks, BoundaryOf(contract.Lends));
+                if (!isResultLast)
+                    DeliverResult();
             },
             exception =>
             {
@@ -184,9 +187,13 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 When(!accepted, () => Do(OpCode.Check, [values[parameter.Ordinal]], Boundary.Declined));
         }
 
+        if (isResultLast)
+            DeliverResult();
         if (isPrivate)
             Do(OpCode.Check, visible, Boundary.Visible);
         return result;
+
+        void DeliverResult() => Deliver(result, ResultTypes.Of(method), contract.Tracks, BoundaryOf(contract.Lends));
 
         Boundary BoundaryOf(bool lends) =>
             isPrivate ? Boundary.Returned

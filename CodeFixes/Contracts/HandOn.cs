@@ -30,7 +30,7 @@ internal static class HandOn
             yield break;
         var mark = MarkEdits.Text(KindOf(fault), fault.Subject == SubjectKind.Borrow ? MemoryPortion.All : fault.Portion);
         var (result, parameters) = SignatureOf(declaration);
-        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && CanBeCopy(fault, type))
+        if (result is not null && fault.Source.Model.GetTypeInfo(result, fault.CancellationToken).Type is { SpecialType: not SpecialType.System_Void } type && CanBeCopy(fault, type) && !IsViewOfOutput(type, parameters))
         {
             yield return new SourceEdit(fault.Source).Add(declaration, mark);
             if (BaseDeclarations.Of(fault, declaration) is { Count: > 0 } above)
@@ -55,6 +55,11 @@ internal static class HandOn
         if (outputs.Count > 1)
             yield return Marked(fault, outputs, mark);
     }
+
+    /// <summary>The caller cannot release a span, so the array that comes with it is the copy.</summary>
+    private static bool IsViewOfOutput(ITypeSymbol result, BaseParameterListSyntax? parameters) =>
+        FrameworkTypes.IsSpanOrMemory(result)
+        && parameters?.Parameters.Any(parameter => IsOutput(parameter) && parameter.Type is ArrayTypeSyntax or NullableTypeSyntax { ElementType: ArrayTypeSyntax }) == true;
 
     /// <summary>MT1001 does not say that the copy is returned, so a sequence of numbers is not taken for it.</summary>
     private static bool CanBeCopy(Fault fault, ITypeSymbol result) =>

@@ -114,3 +114,21 @@ namespace ReturnedInStream.Faulty
         }
     }
 }
+
+namespace StoredBeyondItsRelease.Faulty
+{
+    public sealed class Watcher(EntryCache cache, MemoryTrace trace)
+    {
+        private byte[]? _latest;
+
+        public void Note(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            byte[] payload = entry.Data.ToArray();
+            trace.Add(payload.Length);
+            _latest = payload; // MT1007
+            trace.Subtract(payload.Length);
+        }
+    }
+}

@@ -541,3 +541,49 @@ namespace LinkedOwnersAreDisposedInALoop.Correct
         }
     }
 }
+
+namespace FlagThatOnlyDisposeSets.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Window : IDisposable
+    {
+        private readonly byte[] _bytes = ArrayPool<byte>.Shared.Rent(64);
+        private bool _disposed;
+
+        public int Position { get; set; }
+
+        public void Dispose()
+        {
+            if (_disposed)
+                return;
+            _disposed = true;
+            ArrayPool<byte>.Shared.Return(_bytes);
+        }
+    }
+}
+
+namespace FlagThatAnotherMemberSets.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Window : IDisposable
+    {
+        private readonly byte[] _bytes = ArrayPool<byte>.Shared.Rent(64);
+        private bool _disposed;
+
+        public void Abort() => _disposed = true;
+
+        public void Dispose() // MT3004
+        {
+            if (_disposed)
+                return;
+            _disposed = true;
+            ArrayPool<byte>.Shared.Return(_bytes);
+        }
+    }
+}

@@ -323,3 +323,19 @@ namespace FilledFromConstantBytes.Correct
         }
     }
 }
+
+namespace SpanOfOutParameter.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Scratch
+    {
+        public static Span<byte> Take(int length, [TracksMemory(MemoryPortion.None)] out byte[] rented)
+        {
+            rented = ArrayPool<byte>.Shared.Rent(length);
+            return rented.AsSpan(0, length);
+        }
+    }
+}
