@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
@@ -20,6 +21,7 @@ internal static class Keepers
                         Kind: ViolationKind.Unreported or ViolationKind.Unreleased or ViolationKind.Exposed,
                         Copy: { StoredIn: not null, KeptPortion: null, IsPayload: false }
                     }
+                && !IsDroppedWithPrivateHolder(loss)
                 && loss.Kind == verdict.Example?.Kind
                 && loss.Copy.Origin.Site == verdict.Example.Copy.Origin.Site
             );
@@ -50,6 +52,12 @@ internal static class Keepers
         );
         return verdict with { Keeper = keeper };
     }
+
+    /// <summary>A private type is followed, so a scope object that is never disposed is a fault, and needs no attribute.</summary>
+    private static bool IsDroppedWithPrivateHolder(Violation loss) =>
+        loss.Kind != ViolationKind.Exposed
+        && !loss.Copy.Has(CopyFlags.InOuterObject)
+        && ((ISymbol)loss.Copy.StoredIn!.Member!).ContainingType.IsPrivateCode();
 
     private static IParameterSymbol? KeepingParameter(Callee callee, int argument, LoweringContext context) =>
         callee is MethodCallee { Method: var method }

@@ -192,6 +192,8 @@ internal static class Fields
             state.Update(copy, obligation =>
                 obligation.StoredIn == field ? obligation with { StoredIn = null } : obligation
             );
+        foreach (var copy in value is null || isLocal || field?.Owned is not null ? [] : state.CopiesIn(value))
+            state.Flag(copy, CopyFlags.InOuterObject);
         if (
             value is null
             || (

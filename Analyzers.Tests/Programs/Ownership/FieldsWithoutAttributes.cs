@@ -190,3 +190,47 @@ namespace HelperFillsPrivateField.Correct
         private void Open() => _array ??= ArrayPool<byte>.Shared.Rent(64);
     }
 }
+
+namespace PrivateScopeIsDropped.Faulty
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Reader
+    {
+        public int Read()
+        {
+            var scope = new Scope(ArrayPool<byte>.Shared.Rent(16)); // MT2001
+            return scope.Length;
+        }
+
+        private sealed class Scope(byte[] array) : IDisposable
+        {
+            public int Length => array.Length;
+
+            public void Dispose() => ArrayPool<byte>.Shared.Return(array);
+        }
+    }
+}
+
+namespace PrivateScopeIsKept.Correct
+{
+    // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
+    // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
+    using System.Buffers;
+
+    public sealed class Reader : IDisposable
+    {
+        private readonly List<Scope> _open = [];
+
+        public void Open() => _open.Add(new Scope(ArrayPool<byte>.Shared.Rent(16)));
+
+        public void Dispose() => _open.ForEach(scope => scope.Dispose());
+
+        private sealed class Scope(byte[] array) : IDisposable
+        {
+            public void Dispose() => ArrayPool<byte>.Shared.Return(array);
+        }
+    }
+}
