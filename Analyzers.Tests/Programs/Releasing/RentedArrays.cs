@@ -269,6 +269,7 @@ namespace ArrayIsRecoveredFromMemory.Correct
     // annotation: TracksMemory(None) ; System.Buffers.ArrayPool<T>.Rent
     // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
     using System.Buffers;
+    using System.Runtime.InteropServices;
 
     public sealed class Results
     {
@@ -277,12 +278,7 @@ namespace ArrayIsRecoveredFromMemory.Correct
 
         public void Complete()
         {
-            if (
-                System.Runtime.InteropServices.MemoryMarshal.TryGetArray<(int, CachedEntries)>(
-                    _pending,
-                    out var segment
-                )
-            ) // MT5001
+            if (MemoryMarshal.TryGetArray<(int, CachedEntries)>(_pending, out var segment)) // MT5001
                 ArrayPool<(int, CachedEntries)>.Shared.Return(segment.Array!);
         }
     }
