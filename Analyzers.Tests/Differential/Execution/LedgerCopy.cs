@@ -33,6 +33,9 @@ public class LedgerCopy
     /// <summary>It was used after its release.</summary>
     public bool IsUsedAfterRelease { get; private set; }
 
+    /// <summary>Its report was refused, and it was not used since.</summary>
+    public bool IsRefused { get; private set; }
+
     /// <summary>A private method returned it: what becomes of it its callers decide.</summary>
     public bool IsInCallersHands { get; internal set; }
 
@@ -54,7 +57,13 @@ public class LedgerCopy
     }
 
     /// <summary>The copy is used: its release must not have happened.</summary>
-    internal void Use() => IsUsedAfterRelease |= _isReleased;
+    internal void Use()
+    {
+        IsUsedAfterRelease |= _isReleased;
+        IsRefused = false;
+    }
+
+    internal void Refuse() => IsRefused = true;
 
     /// <inheritdoc/>
     public override string ToString()

@@ -28,7 +28,10 @@ public class Trace
     public bool TryReport([ReportsMemory(When = true)] Batch batch)
     {
         if (Ledger.Current.Choices.Next(2) == 1)
+        {
+            batch?.Refuse();
             return false;
+        }
         batch?.Report(MemoryPortion.All);
         return true;
     }
