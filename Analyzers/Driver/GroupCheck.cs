@@ -56,7 +56,7 @@ internal static class GroupCheck
                         settled = history.Settle(verdict) ?? (check?.Nested is null ? null : verdict)
                     );
                 if (settled is not null)
-                    findings.Add((settled, check));
+                    findings.Add((ConfirmNumber(settled, members), check));
             }
         }
         foreach (var check in members.All)
@@ -66,6 +66,39 @@ internal static class GroupCheck
                     .Select(verdict => (verdict, (MemberCheck?)check))
             );
         return findings;
+    }
+
+    /// <summary>
+    /// A copy with its own release owes a number only if it was reported as one. For a field's content, the members that fill
+    /// the field must show that.
+    /// </summary>
+    private static Verdict ConfirmNumber(Verdict verdict, MemberChecks members)
+    {
+        if (
+            verdict
+                is not {
+                    Doubt: null,
+                    Example:
+                    {
+                        Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed,
+                        Copy:
+                        { IsContent: true, Origin.Source.Portion: Portion.None, Layout.NeedsRelease: true } content
+                    }
+                }
+            || !content.Has(CopyFlags.NeedsNumber)
+        )
+            return verdict;
+        var isCounted = members
+            .All.SelectMany(check => check.Seen.Ends)
+            .Any(end =>
+                end.Copy.KeptBy == content.Origin.Source && !end.Copy.IsContent && end.Copy.Has(CopyFlags.NeedsNumber)
+            );
+        return isCounted
+            ? verdict
+            : verdict with
+            {
+                Doubt = new(verdict.Site, "it is not known whether it was reported as a number"),
+            };
     }
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>

@@ -83,9 +83,11 @@ internal static class Acquiring
                     Obligation = new(origin, copy)
                     {
                         Start = path.Trail,
-                        Flags = origin.Source is { Portion: Portion.None, Loan: Loan.None }
-                            ? FlagsOfReported(path, copy)
-                            : CopyFlags.None,
+                        Flags =
+                            origin.Source is { Portion: Portion.None, Loan: Loan.None }
+                            && (!copy.NeedsRelease || origin.Source.Kind == AcquisitionKind.Field)
+                                ? FlagsOfReported(path, copy)
+                                : CopyFlags.None,
                     },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper

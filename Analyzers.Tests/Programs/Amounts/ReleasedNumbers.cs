@@ -253,3 +253,50 @@ namespace OnlyAnotherNumberIsSubtracted.Correct
         public long Weight { get; init; }
     }
 }
+
+namespace ReportedCopyIsDisposedBesideNumbers.Correct
+{
+    public sealed class Reader(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Lease _pinned = cache.RentReported();
+
+        public void Count()
+        {
+            var lease = cache.Rent();
+            trace.Add(lease.TotalBytes);
+            trace.Subtract(lease.TotalBytes);
+        }
+
+        public void Read()
+        {
+            using var lease = cache.RentReported();
+        }
+
+        public void Dispose() => _pinned.Dispose(); // MT5001
+    }
+}
+
+namespace CountedCopyIsOnlyDisposed.Faulty
+{
+    public sealed class Backlog(Cache cache, Trace trace)
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Lease> _leases = new();
+
+        public void Add()
+        {
+            var lease = cache.Rent();
+            trace.Add(lease.TotalBytes);
+            _leases.Enqueue(lease);
+        }
+
+        public void Finish()
+        {
+            using var lease = _leases.Dequeue();
+            trace.Subtract(lease.TotalBytes);
+        }
+
+        public void Skip() => _leases.Dequeue().Dispose(); // MT2001
+    }
+}
