@@ -111,8 +111,8 @@ internal enum CopyFlags
     /// <summary>Its borrows need no more checks.</summary>
     BorrowsCounted = 16384,
 
-    /// <summary>It was stored in an object from outside the call.</summary>
-    InOuterObject = 32768,
+    /// <summary>It was stored in an object that the analyzed member did not create.</summary>
+    InExistingObject = 32768,
 }
 
 /// <summary>What has happened to some bytes.</summary>

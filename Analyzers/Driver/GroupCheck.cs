@@ -56,7 +56,7 @@ internal static class GroupCheck
                         settled = history.Settle(verdict) ?? (check?.Nested is null ? null : verdict)
                     );
                 if (settled is not null)
-                    findings.Add((ConfirmNumber(settled, members), check));
+                    findings.Add((ConfirmMissingSubtraction(settled, members), check));
             }
         }
         foreach (var check in members.All)
@@ -69,10 +69,10 @@ internal static class GroupCheck
     }
 
     /// <summary>
-    /// A copy with its own release owes a number only if it was reported as one. For a field's content, the members that fill
-    /// the field must show that.
+    /// Disposing a field's copy is enough, unless its size was reported as a number. A missing subtraction is therefore
+    /// undecided if no member reports that size and stores the copy in the field.
     /// </summary>
-    private static Verdict ConfirmNumber(Verdict verdict, MemberChecks members)
+    private static Verdict ConfirmMissingSubtraction(Verdict verdict, MemberChecks members)
     {
         if (
             verdict
@@ -89,10 +89,8 @@ internal static class GroupCheck
         )
             return verdict;
         var isCounted = members
-            .All.SelectMany(check => check.Seen.Ends)
-            .Any(end =>
-                end.Copy.KeptBy == content.Origin.Source && !end.Copy.IsContent && end.Copy.Has(CopyFlags.NeedsNumber)
-            );
+            .CopiesKeptBy(content.Origin.Source)
+            .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber));
         return isCounted
             ? verdict
             : verdict with
@@ -111,12 +109,8 @@ internal static class GroupCheck
         )
         {
             var reports = members
-                .All.SelectMany(check => check.Seen.Ends)
-                .Select(end => end.Copy)
-                .Where(copy =>
-                    copy.KeptBy == release.Copy.Origin.Source
-                    && (copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
-                )
+                .CopiesKeptBy(release.Copy.Origin.Source)
+                .Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
                 .Select(copy => copy.Trace)
                 .ToList();
             if (reports.Count > 0 && reports.TrueForAll(other => other?.Field is not null && other.DiffersFrom(trace)))

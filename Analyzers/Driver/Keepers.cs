@@ -53,10 +53,13 @@ internal static class Keepers
         return verdict with { Keeper = keeper };
     }
 
-    /// <summary>A private type is followed, so a scope object that is never disposed is a fault, and needs no attribute.</summary>
+    /// <summary>
+    /// The copy is lost with a new object of a private type. The analysis sees all the code of that type, so this is a leak and
+    /// not a missing attribute.
+    /// </summary>
     private static bool IsDroppedWithPrivateHolder(Violation loss) =>
         loss.Kind != ViolationKind.Exposed
-        && !loss.Copy.Has(CopyFlags.InOuterObject)
+        && !loss.Copy.Has(CopyFlags.InExistingObject)
         && ((ISymbol)loss.Copy.StoredIn!.Member!).ContainingType.IsPrivateCode();
 
     private static IParameterSymbol? KeepingParameter(Callee callee, int argument, LoweringContext context) =>

@@ -39,6 +39,10 @@ internal sealed class MemberChecks
 
     public IReadOnlyList<MemberCheck> All => _checks;
 
+    /// <summary>The copies that the checked members leave in an owned field.</summary>
+    public IEnumerable<Obligation> CopiesKeptBy(Acquisition field) =>
+        _checks.SelectMany(check => check.Seen.Ends).Select(end => end.Copy).Where(copy => copy.KeptBy == field);
+
     public ExecutionOptions OptionsFor(INamedTypeSymbol type) =>
         _options with
         {

@@ -83,11 +83,7 @@ internal static class Acquiring
                     Obligation = new(origin, copy)
                     {
                         Start = path.Trail,
-                        Flags =
-                            origin.Source is { Portion: Portion.None, Loan: Loan.None }
-                            && (!copy.NeedsRelease || origin.Source.Kind == AcquisitionKind.Field)
-                                ? FlagsOfReported(path, copy)
-                                : CopyFlags.None,
+                        Flags = InitialFlags(path, origin.Source, copy),
                     },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper
@@ -107,6 +103,16 @@ internal static class Acquiring
 
         return symbol;
     }
+
+    /// <summary>
+    /// A copy that has its own release method is presumed to be counted as a number only if it comes from a field. There, the
+    /// members that fill the field can confirm it.
+    /// </summary>
+    private static CopyFlags InitialFlags(PathRun path, Acquisition source, CopyLayout copy) =>
+        source is { Portion: Portion.None, Loan: Loan.None }
+        && (!copy.NeedsRelease || source.Kind == AcquisitionKind.Field)
+            ? FlagsOfReported(path, copy)
+            : CopyFlags.None;
 
     /// <summary>A copy that arrives reported is presumed to be counted in the way that its class counts such copies.</summary>
     public static CopyFlags FlagsOfReported(PathRun path, CopyLayout copy)

@@ -192,8 +192,6 @@ internal static class Fields
             state.Update(copy, obligation =>
                 obligation.StoredIn == field ? obligation with { StoredIn = null } : obligation
             );
-        foreach (var copy in value is null || isLocal || field?.Owned is not null ? [] : state.CopiesIn(value))
-            state.Flag(copy, CopyFlags.InOuterObject);
         if (
             value is null
             || (
@@ -205,15 +203,20 @@ internal static class Fields
             )
         )
             return;
-        foreach (var copy in field is { Owned: null } && holder.OwnerField?.Owned is null ? state.CopiesIn(value) : [])
-            state.Update(copy, obligation =>
-                obligation.StoredIn is { } earlier && IsLikelierOwner(earlier, field!)
-                    ? obligation
-                    : obligation with
-                    {
-                        StoredIn = field,
-                    }
-            );
+        foreach (var copy in field?.Owned is null ? state.CopiesIn(value) : [])
+        {
+            if (!isLocal)
+                state.Flag(copy, CopyFlags.InExistingObject);
+            if (field is not null && holder.OwnerField?.Owned is null)
+                state.Update(copy, obligation =>
+                    obligation.StoredIn is { } earlier && IsLikelierOwner(earlier, field)
+                        ? obligation
+                        : obligation with
+                        {
+                            StoredIn = field,
+                        }
+                );
+        }
         foreach (var size in field?.IsCounter == true ? [] : state.Reach([value], entersOwner: false))
         {
             if (

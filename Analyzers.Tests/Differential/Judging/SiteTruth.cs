@@ -57,7 +57,7 @@ internal sealed class SiteTruth
         // That an opaque call throws in the middle of a loop says nothing of the copies whose round never came: only paths with exceptions = all ask for them.
         var counts = !outcome.IsBeforeItsTurn && outcome.Unwound.All(blocks => blocks.Any(block => touched.Contains((block, copy.Site))));
         var mayCount = counts || outcome.EndsByThrow || outcome.Unwound.All(blocks => blocks.Any(block => touched.Contains((block, copy.Site)) || idle.Contains(block)));
-        // A refused copy may be dropped. A run does not see that it is stored, so a warning is allowed too.
+        // A refused copy may be dropped. A run cannot tell dropping from storing, so a warning is allowed but not required.
         counts &= !copy.IsRefused || copy.IsTouched;
         _isEverReported |= dangling || copy.NonDangling > 0;
         _isEverReturned |= copy.IsInCallersHands;
