@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Reporters;
@@ -66,6 +67,12 @@ internal sealed class Fault
 
     /// <summary>Whether a field or parameter without <c>[OwnsMemory]</c> keeps the copy. A release here would come too early.</summary>
     public bool IsKept => Diagnostic.Properties.ContainsKey(FindingProperties.Keeper);
+
+    /// <summary>Where the copy is stored, returned or passed to an owner. No fix may release it on such a path.</summary>
+    public KeptOn KeptOn => Enum.TryParse(Property(FindingProperties.KeptOn), out KeptOn paths) ? paths : KeptOn.NoPath;
+
+    /// <summary>Whether another path reports the copy twice. One more report cannot settle that.</summary>
+    public bool IsAlsoReportedTwice => Diagnostic.Properties.ContainsKey(FindingProperties.AlsoReportedTwice);
 
     public SubjectKind Subject => Enum.TryParse(Property(FindingProperties.Subject), out SubjectKind kind) ? kind : SubjectKind.Copy;
 

@@ -15,6 +15,9 @@ internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceE
     /// <summary>An edit may settle one of several paths (or calls): then the next one is settled in the same way, until the finding is gone.</summary>
     public bool MayTakeSeveral { get; init; }
 
+    /// <summary>A report may show that the copy also needs a release. The fix then adds that too, or changes nothing.</summary>
+    public bool MayNeedRelease { get; init; }
+
     /// <summary>The check cannot tell whether the edit is safe, so Fix All never applies it.</summary>
     public bool NeedsReview { get; init; }
 

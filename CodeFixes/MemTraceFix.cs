@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Options;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes;
 
@@ -37,7 +38,7 @@ public abstract class MemTraceFix : CodeFixProvider
             foreach (var proposal in ProposalsFor(document, diagnostic, context.CancellationToken))
             {
                 // Two ways may lead to the same text; one of them is enough to choose from.
-                var changes = proposal.Edits.First(static edit => edit.IsPossible).Changes;
+                var changes = proposal.Edits.First().Changes;
                 if (offered.Exists(other => other.SequenceEqual(changes)))
                     continue;
                 offered.Add(changes);
@@ -52,11 +53,29 @@ public abstract class MemTraceFix : CodeFixProvider
         if (Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
             return [];
         var onlyAttributes = BuildProperties.FixesOnlyAttributes(document.Document.Project.AnalyzerOptions);
-        return Propose(fault).Where(proposal => (proposal.EditsOnlyAttributes || !onlyAttributes) && proposal.Edits.Any(static edit => edit.IsPossible));
+        var purity = new Purity(document, cancellationToken);
+        return Propose(fault)
+            .Where(proposal => proposal.EditsOnlyAttributes || !onlyAttributes)
+            .Select(proposal => proposal with { Edits = Distinct(proposal.Edits).Where(edit => edit.IsPossible && !purity.DropsEffect(edit)) })
+            .Where(static proposal => proposal.Edits.Any());
     }
 
     /// <summary>What the fix would do, the best first; none where it knows nothing to do.</summary>
     private protected abstract IEnumerable<FixProposal> Propose(Fault fault);
+
+    /// <summary>Each edit that is tried costs an analysis of the file, so none is tried twice.</summary>
+    private static IEnumerable<SourceEdit> Distinct(IEnumerable<SourceEdit> edits)
+    {
+        var seen = new List<ImmutableArray<TextChange>>();
+        foreach (var edit in edits)
+        {
+            var changes = edit.Changes;
+            if (edit.Others.Count == 0 && seen.Exists(other => other.SequenceEqual(changes)))
+                continue;
+            seen.Add(changes);
+            yield return edit;
+        }
+    }
 
     private async Task<Solution> ApplyAsync(AnalyzedDocument document, Diagnostic diagnostic, string key, CancellationToken cancellationToken)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using MemTrace.Analyzers.Tests.Differential.Judging;
 
 namespace MemTrace.Analyzers.Tests.Differential;
@@ -9,15 +8,12 @@ public sealed class DifferentialSurvey(ITestOutputHelper output)
     [Fact(Explicit = true)]
     public async Task ManyPrograms_GetNoFalseWarning_AndFewFaultsAreSilent()
     {
-        var generators = DifferentialTests.Generators.Values.ToArray();
-        var programs = Enumerable
-            .Range(Setting("MEMTRACE_SURVEY_FIRST", 0), Setting("MEMTRACE_SURVEY_PROGRAMS", 20_000))
-            .Select(number => generators[number % generators.Length](1 + number / generators.Length));
+        var programs = SurveyPrograms.Generate(defaultCount: 20_000);
         var (run, faulty, warned, silent, falseWarnings) = (0, 0, 0, 0, 0);
         await Parallel.ForEachAsync(programs.Chunk(48), TestContext.Current.CancellationToken, async (batch, token) =>
         {
             var judgements = await ProgramJudge.JudgeAsync(batch, token);
-            lock (generators)
+            lock (programs)
             {
                 foreach (Judgement judgement in judgements.Where(judgement => judgement.Truth is not null))
                 {
@@ -38,9 +34,4 @@ public sealed class DifferentialSurvey(ITestOutputHelper output)
         output.WriteLine(figures);
         Assert.True(faulty > 0 && falseWarnings == 0 && silent <= faulty / 200, figures);
     }
-
-    private static int Setting(string name, int otherwise) =>
-        Environment.GetEnvironmentVariable(name) is { } value
-            ? int.Parse(value, CultureInfo.InvariantCulture)
-            : otherwise;
 }

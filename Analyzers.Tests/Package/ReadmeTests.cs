@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using MemTrace.Tour.Sdk;
@@ -18,6 +19,19 @@ public sealed partial class ReadmeTests(Consumers consumers)
         Assert.Equal(
             $"{finding.Location.FileName}({finding.Location.Line},{finding.Location.Column}): {finding.Level} {finding.RuleId}: {finding.Message}",
             shown);
+    }
+
+    [Fact]
+    public void Readme_Example_HasATextForEachStepInTheSarifLog()
+    {
+        using JsonDocument log = JsonDocument.Parse(File.ReadAllText(Path.Combine(consumers.Folder(Consumers.Readme), "findings.sarif")));
+        JsonElement finding = log.RootElement.GetProperty("runs")[0].GetProperty("results").EnumerateArray()
+            .Single(result => result.GetProperty("ruleId").GetString() == "MT1002");
+        JsonElement texts = finding.GetProperty("properties").GetProperty("customProperties");
+
+        Assert.Equal(
+            ["it comes from 'EntryCache.CopyRange'", "'trackApplies' is false", "the path leaves here"],
+            finding.GetProperty("relatedLocations").EnumerateArray().Select((_, index) => texts.GetProperty($"step{index + 1}").GetString()));
     }
 
     /// <summary>The code of the example.</summary>

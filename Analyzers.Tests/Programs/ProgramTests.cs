@@ -19,6 +19,7 @@ public sealed class ProgramTests
             findings = findings.RemoveAll(finding => finding.Id == "MT1009");
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
+        Assert.All(findings, finding => MessageWords.AssertKnownToTheReader(finding, program));
         if (program.IsFaulty)
             Assert.NotEmpty(findings);
         else

@@ -1,4 +1,6 @@
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 
@@ -57,9 +59,76 @@ public sealed class FixActionTests
     }
 
     [Theory]
+    [InlineData("private readonly Trace _trace = new(); public Trace Trace => _trace;")]
+    [InlineData("private readonly Trace _trace = new(); public Trace Trace { get { return this._trace; } }")]
     [InlineData(
-        "class C { void Run(Cache cache, Trace? trace) { var batch = cache.Take(); } }",
-        "it would cause CS8602: "
+        "private readonly Trace _trace; public C(Trace trace) => Trace = _trace = trace; public Trace Trace { get; }"
+    )]
+    public async Task TwoNamesOfOneTrace_GetOneAction(string members)
+    {
+        (_, IReadOnlyList<CodeAction> actions) = await OpenAsync(
+            $$"""class C { {{members}} public void Run(Cache cache) { using var lease = cache.Rent(); } }"""
+        );
+
+        Assert.Equal("MemTrace.MT1001.Report", Assert.Single(actions).EquivalenceKey);
+    }
+
+    [Fact]
+    public async Task CopyThatAQueueTakes_IsOfferedNoReleaseOnEveryPath()
+    {
+        (_, IReadOnlyList<CodeAction> actions) = await OpenAsync(
+            """
+            class C(Cache cache)
+            {
+                private readonly Channel<Lease> _held = Channel.CreateBounded<Lease>(1);
+                public bool Offer() { var lease = cache.RentReported(); return _held.Writer.TryWrite(lease); }
+                public void Drain() { while (_held.Reader.TryRead(out var held)) held.Dispose(); }
+            }
+            """
+        );
+
+        Assert.Equal(["Release 'lease' on the path that misses it"], actions.Select(action => action.Title));
+    }
+
+    [Theory]
+    [InlineData("Last = lease;", "stores it")]
+    [InlineData("All.Add(lease);", "stores it")]
+    [InlineData("Sink.Use(lease);", null)]
+    public async Task ReleaseOfACopyThatIsKept_IsRefusedWhateverTheRulesSay(string use, string? reason)
+    {
+        // No rule objects to a released copy in a public field, because no code in sight uses it.
+        string source = $$"""
+            public class C(Cache cache)
+            {
+                public Lease? Last;
+                public List<Lease> All = [];
+                public void Run() { var lease = cache.RentReported(); {{use}} }
+            }
+            """;
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([source]);
+        CancellationToken token = TestContext.Current.CancellationToken;
+        int declaration = source.IndexOf("var lease", StringComparison.Ordinal);
+        var fixer = new DocumentFixer(
+            (file, _) => [new("Add 'using'", "Test", [new SourceEdit(file).Insert(declaration, "using ")])],
+            mayEditOtherFiles: false,
+            token
+        );
+
+        (_, string? failure) = await fixer.FixAsync(
+            (await AnalyzedDocument.OfAsync(workspace.Document(0), token))!,
+            await workspace.FindingsAsync()
+        );
+
+        if (reason is null)
+            Assert.Null(failure);
+        else
+            Assert.Contains(reason, failure, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(
+        "class C { void Run(Cache cache) { Trace trace; var batch = cache.Take(); trace = new(); Sink.Use(trace); } }",
+        "it would cause CS0165: "
     )]
     [InlineData(
         "class C { void Run(Cache cache, bool early) { var lease = cache.RentReported(); if (early) lease.Dispose(); Sink.Flag(); lease.Dispose(); } }",

@@ -1,5 +1,6 @@
 using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -81,18 +82,21 @@ public sealed class FixAllTests
     }
 
     [Fact]
-    public async Task FindingThatAFixCreates_IsNotFixed()
+    public async Task FindingThatAFixReveals_IsFixedOnlyInASelectedFile()
     {
+        const string Unselected = "public class D(C c) { public Batch Third() => c.Second(); }";
         FixWorkspace workspace = await FixWorkspace.CreateAsync([
             "public class C(Cache cache) { public Batch First() => cache.Take(); public Batch Second() => First(); }",
+            Unselected,
         ]);
 
         await workspace.FormatAsync("MT3001");
 
         Assert.Equal(
-            "public class C(Cache cache) { [TracksMemory] public Batch First() => cache.Take(); public Batch Second() => First(); }",
+            "public class C(Cache cache) { [TracksMemory] public Batch First() => cache.Take(); [TracksMemory] public Batch Second() => First(); }",
             await workspace.TextAsync()
         );
+        Assert.Equal(Unselected, await workspace.TextAsync(1));
     }
 
     [Theory]
@@ -162,6 +166,28 @@ public sealed class FixAllTests
 
         await workspace.ApplyAsync((await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync())))[0]);
         Assert.Empty(await workspace.FindingsAsync());
+    }
+
+    [Fact]
+    public async Task MethodThatMayRefuseTheCopy_BecomesItsOwnerOnlyFromTheLightBulb()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            """
+            public class Mailbox
+            {
+                private readonly Channel<Lease> _queue = Channel.CreateBounded<Lease>(1);
+                public bool Post(Lease lease) => _queue.Writer.TryWrite(lease);
+            }
+            public class C(Cache cache, Mailbox mailbox) { public bool Run() => mailbox.Post(cache.RentReported()); }
+            """,
+        ]);
+
+        Assert.False(await workspace.FormatAsync("MT2001"));
+
+        IReadOnlyList<CodeAction> actions = await workspace.ActionsAsync(
+            Assert.Single(await workspace.FindingsAsync())
+        );
+        Assert.Equal("Add [OwnsMemory] to 'lease'", Assert.Single(actions).Title);
     }
 
     [Theory]

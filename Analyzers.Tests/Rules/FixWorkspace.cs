@@ -138,6 +138,16 @@ internal sealed class FixWorkspace
         return await ApplyAllAsync(rule, key, FixAllScope.Solution, isSelected, _solution.GetDocument(first.Location.SourceTree));
     }
 
+    /// <summary>One run of <c>dotnet format</c>: each rule that has a warning at the start is fixed once, on what the rules before it left.</summary>
+    public async Task FormatAllAsync()
+    {
+        foreach (var rule in (await FindingsAsync()).Where(finding => finding.Severity == DiagnosticSeverity.Warning).Select(finding => finding.Id).Distinct())
+        {
+            if (FixOf(rule) is not null && (await FindingsAsync()).Any(finding => finding.Id == rule))
+                await FormatAsync(rule);
+        }
+    }
+
     /// <summary>The warnings that the preview of an applied action shows.</summary>
     public async Task<IReadOnlyList<string?>> WarningsAsync() =>
         [.. (await Document(0).GetSyntaxRootAsync())!.GetAnnotatedTokens(WarningAnnotation.Kind).SelectMany(token => token.GetAnnotations(WarningAnnotation.Kind)).Select(WarningAnnotation.GetDescription)];

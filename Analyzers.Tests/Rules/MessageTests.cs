@@ -1,6 +1,7 @@
 using System.Globalization;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -39,7 +40,7 @@ public sealed class MessageTests
     [InlineData(
         "var batch = cache.Take(); trace.Add(batch.Count);",
         "The amount is not the number of bytes in 'batch' (from 'Cache.Take'): "
-            + "it does not come from a [MemoryBytes] member. Use the copy itself or its current byte count."
+            + "it does not come from a byte count of the copy. Use the copy itself or its current byte count."
     )]
     [InlineData(
         "var batch = cache.Take(); await Task.Yield(); trace.Report(batch);",
@@ -85,7 +86,7 @@ public sealed class MessageTests
     [InlineData(
         "[OwnsMemory] private Batch _batch = cache.Take(); public void Dispose() { }",
         "'_batch' does not keep its memory contract: it is not reported on every path of 'Dispose'. "
-            + "Do what its attribute promises on every path, or change the attribute."
+            + "Do what the contract promises on every path, or change the contract."
     )]
     [InlineData(
         "[OwnsMemory] private Batch? _batch; public void Load() => _batch = cache.Take(); "
@@ -96,6 +97,35 @@ public sealed class MessageTests
         "public void Charge(Batch batch) => trace.Report(batch);",
         "Parameter 'batch' is reported but lacks [ReportsMemory]. "
             + "Add the attribute so that callers do not report it again."
+    )]
+    [InlineData(
+        "[OwnsMemory(MemoryPortion.None)] private readonly Channel<Lease> _held = Channel.CreateBounded<Lease>(1); "
+            + "public bool Offer() { var lease = cache.RentReported(); return _held.Writer.TryWrite(lease); } "
+            + "public void Dispose() { while (_held.Reader.TryRead(out var held)) held.Dispose(); }",
+        "'lease' (from 'Cache.RentReported') is reported but not released when '_held.Writer.TryWrite(lease)' returns false. "
+            + "Release the copy on every path, or transfer its ownership."
+    )]
+    [InlineData(
+        "public sealed class Pump(Cache cache, List<Lease> held) { public void Load() => held.Add(cache.RentReported()); }",
+        "'cache.RentReported()' (from 'Cache.RentReported') is reported but not released: it is stored in 'held', "
+            + "which does not own it. Add [OwnsMemory(MemoryPortion.None)] to 'held', which must then release the copy."
+    )]
+    [InlineData(
+        "private Lease? _lease; public void Load() { _lease?.Dispose(); _lease = cache.RentReported(); } "
+            + "public void Dispose() { if (Sink.Flag()) _lease?.Dispose(); }",
+        "'_lease' does not keep its memory contract: it is not released on every path of 'Dispose'. The field owns its "
+            + "content, because its class reports or releases it. Do that on every path when the object's life ends."
+    )]
+    [InlineData(
+        "private Lease? _last; public void Load() { using var lease = cache.RentReported(); _last = lease; } "
+            + "public int Count => _last?.Count ?? 0;",
+        "'lease' (from 'Cache.RentReported') is used after its release: it stays in '_last', where a later call reads it. "
+            + "Move the release after the last use."
+    )]
+    [InlineData(
+        "private Batch? Last { get; set => field = value; } public void Load() => Last = cache.Take();",
+        "'cache.Take()' (from 'Cache.Take') is never reported: it is stored in 'Store.Last', which does not own it. "
+            + "Add [OwnsMemory] to 'Last', or report the copy here."
     )]
     public async Task FaultInAClass_NamesTheMemberTheFaultAndTheRemedy(string members, string message) =>
         Assert.Equal(message, (await FindAsync(members)).GetMessage(CultureInfo.InvariantCulture));
@@ -110,6 +140,54 @@ public sealed class MessageTests
         Assert.Equal(
             ["cache.Take()", "flag"],
             finding.AdditionalLocations.Take(2).Select(step => step.SourceTree!.GetText().ToString(step.SourceSpan))
+        );
+    }
+
+    [Fact]
+    public async Task EachStepOfThePath_HasAText()
+    {
+        Diagnostic finding = await FindAsync(
+            "private readonly Channel<Lease> _held = Channel.CreateBounded<Lease>(1); "
+                + "public void Offer() { var lease = cache.RentReported(); if (!_held.Writer.TryWrite(lease)) return; } "
+                + "public void Dispose() { while (_held.Reader.TryRead(out var held)) held.Dispose(); }"
+        );
+
+        Assert.Equal(
+            [
+                "it comes from 'Cache.RentReported'",
+                "'_held.Writer.TryWrite(lease)' returns false",
+                "the path leaves here",
+            ],
+            finding.AdditionalLocations.Select((_, index) => finding.Properties[$"step{index + 1}"])
+        );
+    }
+
+    [Fact]
+    public async Task KeeperInAProjectWithoutTheAttributes_AsksForThePackage()
+    {
+        CSharpCompilation queues = CSharpCompilation.Create(
+            "Queues",
+            [
+                CSharpSyntaxTree.ParseText(
+                    "public class Outbox { public object Last; }",
+                    cancellationToken: TestContext.Current.CancellationToken
+                ),
+            ],
+            [MetadataReference.CreateFromFile(typeof(object).Assembly.Location)],
+            new(OutputKind.DynamicallyLinkedLibrary)
+        );
+        CSharpCompilation program = TestCompilation
+            .Create(
+                "public class Store(Cache cache) { public void Run(Outbox box) => box.Last = cache.RentReported(); }"
+            )
+            .Compilation.AddReferences(queues.ToMetadataReference());
+
+        Diagnostic finding = Assert.Single(await AllAnalyzers.RunAsync(program, new AnalyzerOptions([])));
+
+        Assert.EndsWith(
+            "'Queues' cannot use the attribute yet: add the MemTrace.Analyzers package to that project, or use an annotation file.",
+            finding.GetMessage(CultureInfo.InvariantCulture),
+            StringComparison.Ordinal
         );
     }
 

@@ -90,9 +90,9 @@ public sealed class PoolTests
             """,
             [
                 "'body' (from 'ArrayPool.Rent') is not released: it is stored in 'C.Body', which does not own it. "
-                    + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', or release the buffer here.",
+                    + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', which must then release the buffer.",
                 "'head' (from 'ArrayPool.Rent') is not released: it is passed to 'data' of 'C.Send', which does not own it. "
-                    + "Add [OwnsMemory(MemoryPortion.None)] to 'data', or release the buffer here.",
+                    + "Add [OwnsMemory(MemoryPortion.None)] to 'data', which must then release the buffer.",
             ]
         );
 

@@ -18,12 +18,14 @@ internal static class Engine
         Assert.DoesNotContain(model.GetDiagnostics(null, token), problem =>
             problem.Severity == DiagnosticSeverity.Error
         );
-        var findings = FlowAnalysis.Analyze(
-            FileGroup.Of(model, token),
-            MemoryContracts.TryCreate(compilation, [], token)!,
-            options ?? FlowOptions.Default,
-            token
-        );
+        var findings = FlowAnalysis
+            .Analyze(
+                FileGroup.Of(model, token),
+                MemoryContracts.TryCreate(compilation, [], token)!,
+                options ?? FlowOptions.Default,
+                token
+            )
+            .Findings;
         Assert.DoesNotContain(findings, finding => finding.Reason.Contains(Failures.Prefix, StringComparison.Ordinal));
         return findings;
     }

@@ -53,6 +53,13 @@ namespace Vocabulary
         [ReleasesMemory] public void Dispose() { }
     }
 
+    /// <summary>A copy that is not disposable. The trace releases it.</summary>
+    public class Page
+    {
+        [MemoryBytes] public long TotalBytes => 0;
+        public int Count => 0;
+    }
+
     public class Cache
     {
         [TracksMemory] public Batch Take() => null!;
@@ -70,6 +77,7 @@ namespace Vocabulary
         [TracksMemory] public Lease Rent() => null!;
         [TracksMemory] public Lease? RentOrNull() => null;
         [TracksMemory] public Task<Lease> RentAsync() => null!;
+        [TracksMemory] public Page TakePage() => null!;
         public Batch Peek() => null!;
         public long FirstIndex => 0;
     }
@@ -80,6 +88,8 @@ namespace Vocabulary
         public void Subtract([ReleasesMemory] long bytes) { }
         public void Report([ReportsMemory] Batch batch) { }
         public void Report([ReportsMemory] Lease lease) { }
+        public void Charge([ReportsMemory] Page page) { }
+        public void Refund([ReleasesMemory] Page page) { }
         public void ReportDangling([ReportsMemory(MemoryPortion.Dangling)] Batch batch) { }
         public void ReportNonDangling([ReportsMemory(MemoryPortion.NonDangling)] Batch batch) { }
         public bool TryReport([ReportsMemory(When = true)] Batch batch) => false;

@@ -51,6 +51,14 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
     public bool IsContent => Origin.Source.Kind == AcquisitionKind.Field;
 
+    /// <summary>Whether this path stored the copy, returned it or passed it to an owner. Staying in its field does not count.</summary>
+    public bool IsHandedOff =>
+        Has(CopyFlags.HandedOff | CopyFlags.Transferred | CopyFlags.InExistingObject)
+        || (KeptPortion is not null && !IsContent);
+
+    /// <summary>Other code has the copy, and no contract makes that code release it.</summary>
+    public bool IsKeptWithoutOwner => IsHandedOff && KeptPortion is null && !Has(CopyFlags.Transferred);
+
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
 
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
@@ -113,6 +121,9 @@ internal enum CopyFlags
 
     /// <summary>It was stored in an object that the analyzed member did not create.</summary>
     InExistingObject = 32768,
+
+    /// <summary>It was returned, or left in an object that outlives the call.</summary>
+    HandedOff = 65536,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -58,6 +58,9 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
     /// <summary>How many reads lead from the root to the value.</summary>
     public int Depth => Parent is null ? 0 : Parent.Depth + 1;
 
+    /// <summary>Whether it is the receiver or an argument of the analyzed member.</summary>
+    public bool IsArgument => this is { Source: SymbolSource.Input, Parent: null, Site: not null };
+
     public Symbol Root => Parent?.Root ?? this;
 
     /// <summary>The field of the analyzed object through which the value was reached.</summary>

@@ -11,6 +11,8 @@ internal sealed class Trail(Trail? previous, TrailStep step, Site site)
 
     public Site Site { get; } = site;
 
+    public bool IsResult => Step is TrailStep.ReturnedTrue or TrailStep.ReturnedFalse;
+
     /// <summary>The steps after <paramref name="start"/>, oldest first.</summary>
     public static List<Trail> Between(Trail? start, Trail? end)
     {
@@ -28,4 +30,10 @@ internal enum TrailStep
     False,
     Exception,
     Leave,
+
+    /// <summary>A call that got a copy returned true.</summary>
+    ReturnedTrue,
+
+    /// <summary>A call that got a copy returned false.</summary>
+    ReturnedFalse,
 }

@@ -10,32 +10,42 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Finds the private fields that own their content without an attribute, because their class reports or releases it.</summary>
-/// <remarks>Only a field that would cause a finding is tried, so code without such findings is analyzed once.</remarks>
+/// <remarks>Only a field in which a path leaves a copy is tried, so code that stores no copy is analyzed once.</remarks>
 internal static class FieldInference
 {
     /// <summary>The fields, each with the portion that its class is left to report.</summary>
     public static List<KeyValuePair<ISymbol, MemoryPortion>> Find(
         LoweringContext context,
+        MemberChecks members,
         IEnumerable<(Verdict Verdict, MemberCheck? Check)> findings
     )
     {
-        var candidates = findings
+        var lost = findings
             .SelectMany(found => Keepers.StoredLosses(found.Verdict, found.Check))
+            .Select(loss =>
+                (loss.Copy, Unreported: loss.Kind == ViolationKind.Unreleased ? Portion.None : loss.Portion)
+            );
+
+        // A copy that is released and stays in its field causes no finding until the field is known to own it.
+        var released = members
+            .All.SelectMany(check => check.Seen.HandOffs)
+            .Where(path => path is { IsReleased: true, Copy: { StoredIn: not null, KeptPortion: null } })
+            .Select(path => (path.Copy, Unreported: Portion.None));
+        var candidates = lost.Concat(released.Where(stored => stored.Copy.Has(CopyFlags.InExistingObject)))
             .GroupBy(
-                loss => (ISymbol)loss.Copy.StoredIn!.Member!,
+                stored => (ISymbol)stored.Copy.StoredIn!.Member!,
+                stored => stored.Unreported,
                 (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default
             )
             .Where(field =>
                 field.Key.IsPrivateCode() && field.Key.IsInSource() && context.OwnershipOf(field.Key) is null
             );
         var owned = new List<KeyValuePair<ISymbol, MemoryPortion>>();
-        foreach (var losses in candidates)
+        foreach (var portions in candidates)
         {
-            var unreported = losses
-                .Where(loss => loss.Kind != ViolationKind.Unreleased)
-                .Aggregate(Portion.None, (all, loss) => all | loss.Portion);
-            if (WorkOn(losses.Key, context.Owning([new(losses.Key, (MemoryPortion)unreported)])) is { } done)
-                owned.Add(new(losses.Key, (MemoryPortion)(unreported & (Portion)done)));
+            var unreported = portions.Aggregate((all, portion) => all | portion);
+            if (WorkOn(portions.Key, context.Owning([new(portions.Key, (MemoryPortion)unreported)])) is { } done)
+                owned.Add(new(portions.Key, (MemoryPortion)(unreported & (Portion)done)));
         }
         return owned;
     }

@@ -19,7 +19,7 @@ internal static class FlowAnalysis
 
     private static readonly ConditionalWeakTable<MemoryContracts, TypeShapes> s_shapes = new();
 
-    public static ImmutableArray<Finding> Analyze(
+    public static GroupFindings Analyze(
         FileGroup group,
         MemoryContracts contracts,
         FlowOptions options,
@@ -27,7 +27,7 @@ internal static class FlowAnalysis
     )
     {
         if (!contracts.HasOwningBases && !group.Files.Any(file => contracts.MayMatter(file.Root)))
-            return [];
+            return GroupFindings.None;
         var context = new LoweringContext(
             group.Files[0].Model.Compilation,
             contracts,
@@ -36,13 +36,33 @@ internal static class FlowAnalysis
         );
         foreach (var file in group.Files)
             context.Use(file.Model);
-        var findings = GroupCheck.Run(group, context, options);
-        for (
-            var pass = 0;
-            pass < InferencePasses && FieldInference.Find(context, findings) is { Count: > 0 } owned;
-            pass++
-        )
-            findings = GroupCheck.Run(group, context = context.Owning(owned), options);
+        for (var pass = 0; ; pass++)
+        {
+            var members = new MemberChecks(context, options.AllExceptions);
+            var verdicts = GroupCheck.Run(group, context, members);
+            if (pass == InferencePasses || FieldInference.Find(context, members, verdicts) is not [_, ..] owned)
+                return new(Findings(verdicts, context), ReleasesOfKeptCopies(members));
+            context = context.Owning(owned);
+        }
+    }
+
+    private static ImmutableArray<Location> ReleasesOfKeptCopies(MemberChecks members) =>
+        [
+            .. members
+                .All.SelectMany(check => check.Seen.HandOffs)
+                .Where(path => path.IsReleased)
+                .Select(path => path.Copy.LastEvent)
+                .Distinct()
+                .OfType<SourceSite>()
+                .Select(site => site.Location),
+        ];
+
+    private static ImmutableArray<Finding> Findings(
+        List<(Verdict Verdict, MemberCheck? Check)> findings,
+        LoweringContext context
+    )
+    {
+        var cancellationToken = context.Cancellation;
 
         // All copies that are lost to one field or parameter have one cause.
         var keepers = new HashSet<ISymbol>(SymbolEqualityComparer.Default);

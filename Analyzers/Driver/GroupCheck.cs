@@ -13,10 +13,9 @@ internal static class GroupCheck
     public static List<(Verdict Verdict, MemberCheck? Check)> Run(
         FileGroup group,
         LoweringContext context,
-        FlowOptions options
+        MemberChecks members
     )
     {
-        var members = new MemberChecks(context, options.AllExceptions);
         foreach (var method in group.Files.SelectMany(file => Candidates.Members(file, context)))
             members.Check(method);
         var verdicts = members
@@ -39,33 +38,29 @@ internal static class GroupCheck
                 verdicts.Add((failure, type, null));
         }
 
+        var histories = new Dictionary<ISymbol, OwnerHistory>(SymbolEqualityComparer.Default);
         var findings = new List<(Verdict Verdict, MemberCheck? Check)>();
-        foreach (
-            var ofType in verdicts.GroupBy(
-                found => found.Type,
-                (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
-            )
-        )
+        foreach (var (verdict, type, check) in verdicts)
         {
-            var history = new OwnerHistory(context, ofType.Key, members);
-            foreach (var (verdict, type, check) in ofType)
-            {
-                var settled = verdict;
-                if (verdict.NeedsHistory && context.Fields.OwnedBy(type).Count > 0)
-                    Failures.Catch(verdict.Site, () =>
-                        settled = history.Settle(verdict) ?? (check?.Nested is null ? null : verdict)
-                    );
-                if (settled is not null)
-                    findings.Add((ConfirmMissingSubtraction(settled, members), check));
-            }
+            var settled = verdict;
+            if (verdict.NeedsHistory && context.Fields.OwnedBy(type).Count > 0)
+                Failures.Catch(verdict.Site, () =>
+                    settled = HistoryOf(type).Settle(verdict) ?? (check?.Nested is null ? null : verdict)
+                );
+            if (settled is not null)
+                findings.Add((ConfirmMissingSubtraction(settled, members), check));
         }
-        foreach (var check in members.All)
+        foreach (var check in members.All.ToList())
             findings.AddRange(
                 WrongTraces(check.Seen, members)
                     .Concat(NumberReports(check.Seen))
+                    .Concat(StaleFields.Check(check, context, HistoryOf(check.Method.ContainingType)))
                     .Select(verdict => (verdict, (MemberCheck?)check))
             );
         return findings;
+
+        OwnerHistory HistoryOf(INamedTypeSymbol type) =>
+            histories.TryGetValue(type, out var known) ? known : histories[type] = new(context, type, members);
     }
 
     /// <summary>

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 
@@ -62,16 +63,37 @@ internal static class Keepers
         && !loss.Copy.Has(CopyFlags.InExistingObject)
         && ((ISymbol)loss.Copy.StoredIn!.Member!).ContainingType.IsPrivateCode();
 
+    /// <summary>The parameter of the callee, or of an implementation of it in this project, that keeps its argument.</summary>
     private static IParameterSymbol? KeepingParameter(Callee callee, int argument, LoweringContext context) =>
         callee is MethodCallee { Method: var method }
-        && method.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1) is { } parameter
-        && context.Contracts.For(method).Parameter(parameter.Ordinal) == ParameterContract.None
-        && (
-            callee.Body is { } body
-                ? EffectSummaries.Takes(body, argument)
-                : callee.Has(CalleeTraits.Constructor)
-                    && context.TypeOf(method.ContainingType).Has(TypeTraits.Disposable)
-        )
-            ? parameter.OriginalDefinition
+            ? (callee.Has(CalleeTraits.Virtual) ? Implementations(method, context).Prepend(method) : [method])
+                .Select(target => KeepingParameter(target, argument, context))
+                .FirstOrDefault(parameter => parameter is not null)
             : null;
+
+    private static IParameterSymbol? KeepingParameter(IMethodSymbol method, int argument, LoweringContext context)
+    {
+        var parameter = method.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1);
+        if (parameter is null || context.Contracts.For(method).Parameter(parameter.Ordinal) != ParameterContract.None)
+            return null;
+
+        // Without source, only the constructor of a disposable type is presumed to keep what it gets.
+        var keeps = context.Callees.Lower(method) is { } member
+            ? EffectSummaries.Takes(member.Body, argument)
+            : method.MethodKind == MethodKind.Constructor
+                && context.TypeOf(method.ContainingType).Has(TypeTraits.Disposable);
+        return keeps ? parameter.OriginalDefinition : null;
+    }
+
+    private static IEnumerable<IMethodSymbol> Implementations(IMethodSymbol method, LoweringContext context)
+    {
+        return context
+            .Compilation.GetSymbolsWithName(method.Name, SymbolFilter.Member, context.Cancellation)
+            .OfType<IMethodSymbol>()
+            .Where(Implements)
+            .OrderBy(other => other.ToDisplayString(), StringComparer.Ordinal);
+
+        bool Implements(ISymbol member) =>
+            BaseMembers.Of(member).Any(above => SymbolFacts.Same(above, method) || Implements(above));
+    }
 }

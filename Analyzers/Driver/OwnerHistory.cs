@@ -24,9 +24,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
     {
         for (var calls = 1; calls <= MaxCalls; calls++)
         {
-            if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > _options.Steps)
-                return suspect;
-            if ((_lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls)) is not { } life)
+            if (LivesOf(calls) is not { } life)
                 return suspect;
             var related = life.Verdicts.FindAll(verdict => verdict.Origin?.Source.Kind == AcquisitionKind.Field);
             if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
@@ -49,6 +47,34 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
         }
 
         return null;
+    }
+
+    /// <summary>The same for a copy that stays in a field after its release. It is a fault if a later call uses it.</summary>
+    public Verdict? SettleLaterUse(Verdict suspect)
+    {
+        var isPossible = false;
+        for (var calls = 1; calls <= MaxCalls; calls++)
+        {
+            if (LivesOf(calls) is not { Seen.RanOutOfBudget: false } life)
+                return suspect;
+            var related = life.Verdicts.FindAll(verdict =>
+                verdict.Origin?.Source == suspect.Origin!.Source
+                && verdict.Kind is FindingKind.UsedAfterRelease or FindingKind.Undecided
+            );
+            if (related.Exists(verdict => verdict.Doubt is null))
+                return suspect with { Doubt = null };
+            isPossible |= related.Count > 0;
+        }
+
+        return isPossible ? suspect : null;
+    }
+
+    /// <summary>The outcome of all lives with up to that many calls. Null if there are too many to run.</summary>
+    private Outcome? LivesOf(int calls)
+    {
+        if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > _options.Steps)
+            return null;
+        return _lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls);
     }
 
     /// <summary>A member that counts, such as <c>AddReference</c>, may need a matching call that a short history lacks.</summary>
@@ -146,7 +172,8 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             {
                 code.If(code.Emit(OpCode.Input, []), () =>
                 {
-                    if (isOptional && !fields.Exists(context.Callees.Of(method).MayAccess) && Counts(method))
+                    var skipsOwnedFields = fields.Count > 0 && !fields.Exists(context.Callees.Of(method).MayAccess);
+                    if (isOptional && skipsOwnedFields && Counts(method))
                         code.Do(OpCode.Doubt, [], "the member may need a matching call");
                     code.Call(method, self);
                     code.Do(OpCode.Check, [self], isOptional ? Boundary.Idle : Boundary.Constructed);

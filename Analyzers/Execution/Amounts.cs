@@ -156,7 +156,7 @@ internal static class Amounts
                 if (state[copy].Obligation is { Flags: var flags } && !flags.HasFlag(CopyFlags.NeedsNumber))
                     path.Abandon(
                         [copy],
-                        path.DoubtHere($"'{symbol.Field}' is subtracted, which is not its byte count")
+                        path.DoubtHere($"{symbol.Field!.Words} is subtracted, which is not its byte count")
                     );
             }
             else if (
@@ -295,7 +295,7 @@ internal static class Amounts
         foreach (var input in summand.Inputs)
         {
             var reason =
-                input.Source != SymbolSource.Size ? "it does not come from a [MemoryBytes] member"
+                input.Source != SymbolSource.Size ? "it does not come from a byte count of the copy"
                 : summand.Formula!.Function is "narrow" ? "it is narrowed without an overflow check"
                 : "it is scaled or rounded";
             var copies = input.Copy is { } whole

@@ -112,7 +112,7 @@ internal static class Arithmetic
         var symbols = operands.SelectMany(operand => operand.Terms).Select(term => term.Symbol).ToList();
         if (symbols.TrueForAll(symbol => symbol.Source == SymbolSource.Created || symbol.Doubt is not null))
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
-                ?? path.DoubtHere($"'{function}' has no model") with
+                ?? path.DoubtHere($"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model") with
                 {
                     IsConstant = symbols.Count == 0,
                 };

@@ -88,7 +88,7 @@ internal static class Borrows
                                 path.Site,
                                 field is null
                                     ? "stored in a collection that outlives the call"
-                                    : $"stored in '{field.Name}'"
+                                    : $"stored in {field.Words}"
                             ),
                     }
                 );

@@ -17,6 +17,7 @@ internal static class Boundaries
                 break;
             case Boundary.Exposed or Boundary.Lent:
                 KeepForOwners(state);
+                HandOffs.Mark(state, values);
                 Borrows.Return(path, values[0], mayLend: boundary == Boundary.Lent);
                 path.Abandon(
                     state
@@ -45,6 +46,7 @@ internal static class Boundaries
                 break;
             case Boundary.Returned:
                 KeepForOwners(state);
+                HandOffs.Mark(state, values);
                 Borrows.Return(path, values[0], mayLend: true);
                 var returned = state.CopiesBehind(values, entersOwner: false);
                 path.Seen.LeavesCopies |=
@@ -94,7 +96,7 @@ internal static class Boundaries
             case Boundary.Constructed or Boundary.Idle:
                 var isFilled = OwnedCopies(state, values[0]).Count > 0;
                 path.Seen.FillsOwner |= isFilled;
-                if (!isFilled && boundary == Boundary.Idle)
+                if (boundary == Boundary.Idle && !isFilled && state.CopiesBehind(values).Count == 0)
                     path.Doubt("the owner may not be meant for use after this call");
                 state.HasChangedOwner = false;
                 foreach (var (field, copy) in OwnedCopies(state, values[0]))

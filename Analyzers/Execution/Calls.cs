@@ -12,6 +12,7 @@ internal static class Calls
 
     private static readonly Callee s_unknownDelegate = new OpaqueCallee("a delegate", CalleeKind.Public)
     {
+        Words = "a delegate",
         Traits = CalleeTraits.Instance,
     };
 
@@ -134,7 +135,7 @@ internal static class Calls
             Escapes.Escape(
                 path,
                 arguments,
-                path.DoubtHere($"the call of '{callee.Name}' is nested too deeply, or its target is not known")
+                path.DoubtHere($"the call of {callee.Words} is nested too deeply, or its target is not known")
             );
         path.Seen.Skipped.Add(callee);
         path.Seen.WasCoarse |=
@@ -152,6 +153,8 @@ internal static class Calls
         }
 
         Leave(path, result);
+        if (!frame.Function.IsAsync && frame.Enumerator is null)
+            NoteAnswer(path, result);
         if (frame.Enumerator is not null)
             path.Advance(Value.Zero);
         else
@@ -193,6 +196,23 @@ internal static class Calls
 
             state.Update(copy, _ => obligation with { Origin = new(obligation.Origin.Source, site, caller.Depth) });
         }
+    }
+
+    /// <summary>The <c>bool</c> result of a call that gets a copy usually says whether the call took it.</summary>
+    private static void NoteAnswer(PathRun path, Value result)
+    {
+        var state = path.State;
+        if (path.Instruction is not { Site: not null, Type: { } type } || !type.Has(TypeTraits.Boolean))
+            return;
+        if (path.Facts.RangeOf(result) is { IsPoint: true } answer && path.Arguments().Any(IsOffered))
+            path.NoteResult(answer.Min != 0);
+
+        // The collection that is called, and the variable behind an out argument, only hold copies.
+        bool IsOffered(Value argument) =>
+            state[argument]
+                is { Items: null, Fields: not [{ Field.Kind: FieldKind.Reference }] }
+                    or { Obligation: not null }
+            && state.CopiesIn(argument).Count > 0;
     }
 
     private static void Enter(PathRun path, Function body, Value[] arguments, bool isOptional)

@@ -31,7 +31,7 @@ internal static class Fields
     public static Value Load(PathRun path, Value target, Field field)
     {
         if (Dereference(path, target) is not { } symbol)
-            return Symbol.Unknown(path.DoubtHere($"'{field.Name}' has no model"), field.Type);
+            return Symbol.Unknown(path.DoubtHere($"{field.Words} has no model"), field.Type);
         var state = path.State;
         var content = state[symbol];
         path.Seen.TouchesOwnedFields |=
@@ -116,7 +116,7 @@ internal static class Fields
         if (field.Kind == FieldKind.Computed && symbol.Type?.Has(TypeTraits.Library) != false)
             path.Abandon(
                 state.CopiesBehind([value, old ?? Value.Null]),
-                path.DoubtHere($"the setter of '{field.Name}' has no model")
+                path.DoubtHere($"the setter of {field.Words} has no model")
             );
         if (!value.Equals(old))
         {
@@ -124,7 +124,7 @@ internal static class Fields
             Replace(path, symbol, old, value, field);
         }
         if (field.Kind == FieldKind.Computed && state.CopiesBehind([value]).Count == 0)
-            OpaqueCalls.Invalidate(path, symbol, path.DoubtHere($"the setter of '{field.Name}' is not followed"), _ =>
+            OpaqueCalls.Invalidate(path, symbol, path.DoubtHere($"the setter of {field.Words} is not followed"), _ =>
                 true
             );
         state.Set(symbol, field, value);
@@ -336,7 +336,7 @@ internal static class Fields
                 && path.Facts.Mentions(earlier)
             )
         )
-            doubt ??= path.DoubtHere($"the value of '{field.Name}' is not tracked") with
+            doubt ??= path.DoubtHere($"the value of {field.Words} is not tracked") with
             {
                 IsConstant = field.Kind == FieldKind.Preset,
             };

@@ -23,7 +23,7 @@ internal static class ForeignValues
             Fail(path, ViolationKind.ReleasedTwice, value, how.Argument);
         else
             path.Seen.Releases.Add((path.Site, path.Node));
-        path.Seen.ReleasesArguments |= value is { Parent: null, Source: SymbolSource.Input, Site: not null };
+        path.Seen.ReleasesArguments |= value.IsArgument;
         state.Heap[value] = state[value] with { Progress = Progress.Released };
     }
 

@@ -98,6 +98,7 @@ internal static class Interpreter
             ),
             OpCode.Length => Lists.Length(path, first),
             OpCode.Size => Value.Of(Sampling.Items(path, first).Length),
+            OpCode.Reorders => Lists.Reorders(path, first),
             OpCode.Item => Lists.Item(path, first, second),
             OpCode.RemoveAt => Lists.RemoveAt(path, first, second),
             OpCode.Find or OpCode.FindKey => Value.Of(
@@ -159,6 +160,9 @@ internal static class Interpreter
                 break;
             case OpCode.Leave:
                 path.Note(TrailStep.Leave, path.Site);
+                break;
+            case OpCode.Answer:
+                path.NoteResult(instruction.Get<bool>());
                 break;
             default:
                 throw new InvalidOperationException($"{instruction.Op} needs a result");

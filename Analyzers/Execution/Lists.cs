@@ -40,6 +40,16 @@ internal static class Lists
         return count;
     }
 
+    /// <summary>Copies from one place share a verdict, so the order matters only among copies from several places.</summary>
+    public static Value Reorders(PathRun path, Value list)
+    {
+        var state = path.State;
+        var places = state.CopiesIn(list).Select(copy => state[copy].Obligation!.Origin.Site).Distinct();
+        return state[list].Items is { Length: > 1 } && places.Skip(1).Any()
+            ? Symbol.Unknown(path.DoubtHere("the order after a sort is not known"))
+            : Value.Zero;
+    }
+
     public static Value Item(PathRun path, Value value, Value index)
     {
         if (value is not Symbol list || IsPlain(path, list, index))

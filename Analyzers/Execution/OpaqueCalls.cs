@@ -18,15 +18,15 @@ internal static class OpaqueCalls
                 && property.Type?.Element?.Has(TypeTraits.Scalar) == false
                 && state[receiver] is { Items: not null, Obligation: null }
             )
-                Escapes.Escape(path, [receiver], path.DoubtHere($"'{callee.Name}' has no model"));
+                Escapes.Escape(path, [receiver], path.DoubtHere($"{callee.Words} has no model"));
             path.Advance(Fields.Load(path, arguments is [var target] ? target : state.Statics, property));
             return;
         }
 
         var doubt = path.DoubtHere(
             callee.Kind == CalleeKind.Library
-                ? $"it is passed to '{callee.Name}', which has no model"
-                : $"it is passed to '{callee.Name}', whose code is not followed"
+                ? $"it is passed to {callee.Words}, which has no model"
+                : $"it is passed to {callee.Words}, whose code is not followed"
         );
         var hasCallback = Escapes.EscapeBehaviors(path, arguments, doubt);
         var copies = callee.Has(CalleeTraits.Annotated) ? [] : state.CopiesBehind(arguments, entersOwner: false);
@@ -60,7 +60,7 @@ internal static class OpaqueCalls
         if (hasCallback && callee.Kind == CalleeKind.Library && arguments[0] is Symbol { Doubt: not null })
             path.Abandon(state.Copies.Where(copy => path.LoanOf(copy) is not null), doubt);
         if (callee.Has(CalleeTraits.CallsBack) && receiver?.Role == InputRole.This)
-            path.Doubt($"'{callee.Name}' may call an override");
+            path.Doubt($"{callee.Words} may call an override");
         var wrapper = arguments
             .Select(argument => state[argument] is { Obligation.Layout.IsWrapper: true } content ? content.Doubt : null)
             .FirstOrDefault(known => known is not null);
@@ -81,6 +81,8 @@ internal static class OpaqueCalls
             if (state.ObligationOf(arguments[i] as Symbol) is { } passed)
                 path.Seen.Passes.Add((passed.Origin.Source, callee, i));
         }
+        if (callee.Has(CalleeTraits.Constructor))
+            HandOffs.Mark(state, arguments);
         var sizes =
             copies.Count == 0
                 ? []
@@ -100,7 +102,7 @@ internal static class OpaqueCalls
             Exceptions.MayThrow(path, callee);
         BackgroundUses.Pass(path, callee, arguments);
         if (callee.Has(CalleeTraits.Unknown) && receiver is { Copy: null, Role: not InputRole.This })
-            state.Heap[receiver] = state[receiver] with { Doubt = path.DoubtHere($"'{callee.Name}' has no model") };
+            state.Heap[receiver] = state[receiver] with { Doubt = path.DoubtHere($"{callee.Words} has no model") };
         var result = Result(
             path,
             callee,
@@ -127,7 +129,7 @@ internal static class OpaqueCalls
         {
             if (!callee.Has(CalleeTraits.Annotated))
                 ForeignValues.ForgetStored(state);
-            var changed = path.DoubtHere($"'{callee.Name}' may change a value that is tested later");
+            var changed = path.DoubtHere($"{callee.Words} may change a value that is tested later");
             var passed = arguments
                 .OfType<Symbol>()
                 .Where(argument => argument == receiver || !callee.Has(CalleeTraits.ReadsArguments))
@@ -270,7 +272,7 @@ internal static class OpaqueCalls
         )
         {
             doubt ??= path.DoubtHere(
-                isLibrary ? $"'{callee.Name}' has no model" : $"the code of '{callee.Name}' is not followed"
+                isLibrary ? $"{callee.Words} has no model" : $"the code of {callee.Words} is not followed"
             );
         }
 
@@ -349,7 +351,7 @@ internal static class OpaqueCalls
                 Escapes.Escape(
                     path,
                     [held],
-                    path.DoubtHere($"it is passed by reference to '{callee.Name}', whose code is not followed")
+                    path.DoubtHere($"it is passed by reference to {callee.Words}, whose code is not followed")
                 );
             var value = new Symbol(SymbolSource.Input, cell.Type)
             {
@@ -418,7 +420,7 @@ internal static class OpaqueCalls
                 Unread = Unread.Input,
                 Doubt =
                     callee.Has(CalleeTraits.Constructor) && isReceiver
-                        ? path.DoubtHere($"the code of '{callee.Name}' is not followed")
+                        ? path.DoubtHere($"the code of {callee.Words} is not followed")
                         : content.Doubt,
             };
     }

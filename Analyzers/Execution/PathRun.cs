@@ -73,6 +73,9 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
 
     public void Note(TrailStep step, Site site) => Trail = new(Trail, step, site);
 
+    /// <summary>Notes what the current call has returned.</summary>
+    public void NoteResult(bool result) => Note(result ? TrailStep.ReturnedTrue : TrailStep.ReturnedFalse, Site);
+
     public Doubt? LoanOf(Symbol copy) =>
         State[copy].Obligation is { } obligation && Seen.Loans.TryGetValue(obligation.Origin.Source, out var loan)
             ? loan

@@ -37,6 +37,6 @@ internal static class Traces
 
     public static string? Contrast(TraceId reported, TraceId released) =>
         (reported.Field, released.Field) is ({ } one, { } other)
-            ? $"it is added to '{one.Name}' and subtracted from '{other.Name}'"
+            ? $"it is added to {one.Words} and subtracted from {other.Words}"
             : null;
 }

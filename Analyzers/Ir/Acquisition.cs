@@ -12,6 +12,9 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
 {
     public Loan Loan { get; init; }
 
+    /// <summary>The field has no attribute. It is owned because its class reports or releases its content.</summary>
+    public bool IsInferred { get; init; }
+
     public bool Equals(Acquisition? other) => other is not null && Site == other.Site && Name == other.Name;
 
     public override int GetHashCode() => Site.GetHashCode();

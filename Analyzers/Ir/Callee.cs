@@ -5,6 +5,9 @@ internal abstract class Callee(string name, CalleeKind kind)
 {
     public string Name { get; } = name;
 
+    /// <summary>The callee in a message.</summary>
+    public string Words { get; init; } = $"'{name}'";
+
     public CalleeKind Kind { get; } = kind;
 
     public CalleeTraits Traits { get; init; }

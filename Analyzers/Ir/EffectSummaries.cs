@@ -121,6 +121,7 @@ internal sealed class EffectSummaries
             or OpCode.IsType
             or OpCode.Length
             or OpCode.Size
+            or OpCode.Reorders
             or OpCode.Item
             or OpCode.Load
             or OpCode.Use

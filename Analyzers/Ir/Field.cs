@@ -10,12 +10,15 @@ internal sealed class Field(string name, IrType? type = null)
     public static readonly Field Current = new("Current");
 
     /// <summary>The length of a list.</summary>
-    public static readonly Field Count = new("<count>");
+    public static readonly Field Count = new("<count>") { Words = "the number of elements" };
 
     /// <summary>The source of a borrow that a method returned.</summary>
     public static readonly Field Lent = new("<lent>") { Lends = true };
 
     public string Name { get; } = name;
+
+    /// <summary>The field in a message. Those of the engine and the models have names that the user's code does not contain.</summary>
+    public string Words { get; init; } = "a part of another value";
 
     /// <summary>The compiler's symbol. Null for a field of a model or of the .NET libraries.</summary>
     public object? Member { get; init; }

@@ -70,6 +70,9 @@ internal enum OpCode
     /// <summary>(list). The number of elements that represent the list on this path.</summary>
     Size,
 
+    /// <summary>(list). Whether a sort changes the order in a way that matters to a verdict. A test of the result is inexact.</summary>
+    Reorders,
+
     /// <summary>(list, index).</summary>
     Item,
 
@@ -165,6 +168,9 @@ internal enum OpCode
 
     /// <summary>Records a <c>return</c>, <c>break</c> or <c>continue</c> for the path of a finding.</summary>
     Leave,
+
+    /// <summary>Records the result of a call that may refuse a copy, for the path of a finding. Data: <see cref="bool"/>.</summary>
+    Answer,
 
     Jump,
 

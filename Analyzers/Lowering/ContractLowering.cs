@@ -221,13 +221,13 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 ? [value]
                 : [value, call.Operands[0]];
         if (part.Reports is { } reports)
-            When(
+            Offer(
                 reports.When,
                 () => code.Do(OpCode.Report, operands, how with { Portion = (Portion)reports.Portion }),
                 () => code.Do(OpCode.Refuse, [value])
             );
         if (part.Owns is { } owns)
-            When(owns.When, () =>
+            Offer(owns.When, () =>
                 code.Do(
                     OpCode.Transfer,
                     [value],
@@ -243,6 +243,17 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             );
         else if (part.Releases)
             code.Do(OpCode.Release, operands, how);
+    }
+
+    /// <summary>The same as <see cref="When"/>, for an argument that the call may refuse. A finding names the refusal.</summary>
+    private void Offer(bool? accepted, Action effect, Action? refusal = null) =>
+        When(accepted, () => Answer(accepted, effect), () => Answer(!accepted, refusal));
+
+    private void Answer(bool? result, Action? effect)
+    {
+        if (result is not null && ResultTypes.IsBoolean(_method))
+            code.Do(OpCode.Answer, [], result);
+        effect?.Invoke();
     }
 
     private void When(bool? expected, Action effect, Action? otherwise = null)

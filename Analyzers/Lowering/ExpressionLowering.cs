@@ -164,7 +164,7 @@ internal sealed class ExpressionLowering(BodyBuilder code)
         return code.Emit(
             OpCode.Call,
             [code.Value(subscription.HandlerValue)],
-            new OpaqueCallee("an event", CalleeKind.Library) { Traits = CalleeTraits.NeverThrows }
+            new OpaqueCallee("an event", CalleeKind.Library) { Words = "an event", Traits = CalleeTraits.NeverThrows }
         );
     }
 

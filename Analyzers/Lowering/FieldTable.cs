@@ -48,8 +48,10 @@ internal sealed class FieldTable(LoweringContext context)
         var declaration = SourceSite.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member);
         var site =
             declaration is not null && context.Compilation.ContainsSyntaxTree(declaration.Tree) ? declaration : use;
-        return new(member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name, context.TypeOf(type))
+        var fullName = member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name;
+        return new(fullName, context.TypeOf(type))
         {
+            Words = $"'{fullName}'",
             Kind = kind,
             Member =
                 member.IsLibrary() || member.ContainingType.IsTupleType || member.ContainingType.IsAnonymousType
@@ -68,6 +70,9 @@ internal sealed class FieldTable(LoweringContext context)
                         (Portion)owns.Portion,
                         context.Layouts.OfField(type, (Portion)owns.Portion, kind == FieldKind.Mutable)
                     )
+                    {
+                        IsInferred = context.Contracts.For(member).Owns is null,
+                    }
                     : null,
         };
     }

@@ -90,7 +90,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT3001UnmarkedHandOut = Create(
         "MT3001", RuleCategory.Contracts, "Member returns a copy but lacks [TracksMemory]",
-        "{0} returns a {1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked.",
+        "{0} returns a {1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked{3}.",
         "Callers of a member without [TracksMemory] are not told that they must report and release its result.");
 
     public static readonly DiagnosticDescriptor MT3002ContractChanged = Create(
@@ -105,12 +105,12 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT3004ContractNotKept = Create(
         "MT3004", RuleCategory.Contracts, "Member does not keep its memory contract",
-        "{0} does not keep its memory contract{1}. Do what its attribute promises on every path, or change the attribute.",
+        "{0} does not keep its memory contract{1}. {2}.",
         "Callers rely on a member's attributes. An owner that does not report or release what it was given leaves the trace wrong.");
 
     public static readonly DiagnosticDescriptor MT3005UnmentionedReport = Create(
         "MT3005", RuleCategory.Contracts, "Member reports a parameter that its contract does not mention",
-        "Parameter {0} is reported but lacks [ReportsMemory]{1}. Add the attribute so that callers do not report it again.",
+        "Parameter {0} is reported but lacks [ReportsMemory]{1}. Add the attribute so that callers do not report it again{2}.",
         "Callers cannot see that the member reports its argument, so they must report it too. The bytes are then counted twice.");
 
     public static readonly DiagnosticDescriptor MT4001UnreadableAnnotation = Create(

@@ -31,7 +31,16 @@ internal sealed record Finding(
     /// <summary>The field, property or parameter that gets the copy and lacks <c>[OwnsMemory]</c>.</summary>
     public ISymbol? Keeper { get; init; }
 
+    /// <summary>The copy is stored in the keeper, not passed to it. A parameter of a primary constructor can be either.</summary>
+    public bool IsStoredInKeeper { get; init; }
+
     public SubjectKind SubjectKind { get; init; }
+
+    /// <summary>The project that needs an attribute for this finding and cannot use the attributes yet. Null if there is none.</summary>
+    public string? ProjectWithoutAttributes { get; init; }
+
+    /// <summary>The subject is a field that owns its content without <c>[OwnsMemory]</c>.</summary>
+    public bool IsInferredOwner { get; init; }
 }
 
 /// <summary>Decides the words of a message.</summary>
@@ -48,12 +57,21 @@ internal enum SubjectKind
     Resized,
 }
 
-internal readonly record struct PathStep(PathStepKind Kind, Location Location);
+/// <param name="Kind">What happens.</param>
+/// <param name="Location">Where it happens.</param>
+/// <param name="Text">The same in words, such as <c>'applied' is true</c>.</param>
+internal readonly record struct PathStep(PathStepKind Kind, Location Location, string Text);
 
 internal enum PathStepKind
 {
     Acquisition,
     Branch,
+
+    /// <summary>A call that got the copy returned true.</summary>
+    ReturnedTrue,
+
+    /// <summary>A call that got the copy returned false.</summary>
+    ReturnedFalse,
     Exception,
     Report,
     Exit,

@@ -14,8 +14,6 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>Gives a verdict its locations and words.</summary>
 internal static class FindingBuilder
 {
-    private const int MaxSteps = 6;
-
     /// <param name="verdict">The verdict.</param>
     /// <param name="method">The function that was checked. Null for the check of an owner.</param>
     public static Finding Create(Verdict verdict, IMethodSymbol? method)
@@ -30,8 +28,14 @@ internal static class FindingBuilder
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add(FindingProperties.Portion, portion.ToString())
             .Add(FindingProperties.HasReleaseHalf, example?.Copy.Layout.NeedsRelease == true ? "true" : "false");
-        properties = properties.Add(FindingProperties.Subject, KindOf(example).ToString());
-        var keeper = (verdict.Keeper is IFieldSymbol field ? CapturedParameters.In(field) : null)
+        properties = properties
+            .Add(FindingProperties.Subject, KindOf(example).ToString())
+            .Add(FindingProperties.KeptOn, verdict.KeptOn.ToString());
+        if (verdict.IsAlsoReportedTwice)
+            properties = properties.Add(FindingProperties.AlsoReportedTwice, "true");
+        var keeper = (
+            verdict.Keeper is IFieldSymbol field ? field.AssociatedSymbol ?? CapturedParameters.In(field) : null
+        )
             ?? verdict.Keeper as ISymbol;
         if (keeper is not null)
             properties = properties
@@ -48,12 +52,18 @@ internal static class FindingBuilder
             source?.Kind == AcquisitionKind.Call ? source.Name : "",
             portion,
             verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict),
-            [.. PathOf(verdict, location)],
+            [.. FindingPath.Of(verdict, location)],
             variable is null ? properties : properties.Add(FindingProperties.Local, variable)
         )
         {
             Keeper = keeper,
+            IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(example),
+            ProjectWithoutAttributes =
+                (keeper ?? method)?.ContainingAssembly is { } project && !project.HasMemoryAttributes()
+                    ? project.Name
+                    : null,
+            IsInferredOwner = source?.IsInferred == true,
             IsContent =
                 source?.Kind == AcquisitionKind.Field
                 && (
@@ -107,49 +117,4 @@ internal static class FindingBuilder
         method is not null && MemberWords.Of(method) is { Length: > 0 } name
             ? name
             : site.Node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "lambda";
-
-    private static IEnumerable<PathStep> PathOf(Verdict verdict, Location shown)
-    {
-        if (verdict.Report is SourceSite report)
-            yield return new(PathStepKind.Report, report.Location);
-        if (verdict.Origin?.Site is not SourceSite start)
-            yield break;
-        yield return new(PathStepKind.Acquisition, start == verdict.Site ? shown : start.Location);
-        if (verdict.Example is not { } example)
-            yield break;
-        var steps = Trail.Between(example.Copy.Start, example.Trail);
-        foreach (
-            var step in steps
-                .Where(step => step.Step != TrailStep.Leave)
-                .Reverse()
-                .GroupBy(step => step.Site)
-                .Select(same => same.First())
-                .Take(MaxSteps)
-                .Reverse()
-        )
-            yield return new(
-                step.Step == TrailStep.Exception ? PathStepKind.Exception : PathStepKind.Branch,
-                ((SourceSite)step.Site).Location
-            );
-        if (example.Kind == ViolationKind.HeldAcrossSuspension || example.Copy.RemovedAt == example.Site)
-            yield return new(PathStepKind.Exit, ((SourceSite)example.Site).Location);
-        else if (
-            example.Kind is ViolationKind.Unreported or ViolationKind.Unreleased or ViolationKind.Exposed
-            && ExitOf(start, steps, verdict.Cause) is { } exit
-        )
-            yield return new(PathStepKind.Exit, exit);
-    }
-
-    /// <summary>The first jump after the cause, or else the block that has the acquisition.</summary>
-    private static Location? ExitOf(SourceSite start, List<Trail> steps, Trail? cause)
-    {
-        var block = start.Node.FirstAncestorOrSelf<BlockSyntax>()
-            ?? start.Node.FirstAncestorOrSelf<BaseMethodDeclarationSyntax>()?.Body;
-        var jump = steps
-            .Skip(cause is null ? 0 : steps.IndexOf(cause))
-            .FirstOrDefault(step =>
-                step.Step == TrailStep.Leave && (block is null || SourceSite.Of(block).Contains(step.Site))
-            );
-        return (jump?.Site as SourceSite)?.Location ?? block?.GetLocation();
-    }
 }

@@ -9,11 +9,12 @@ internal static class FindingDiagnostic
     public static Diagnostic Create(DiagnosticDescriptor descriptor, Finding finding)
     {
         var kinds = string.Join(",", finding.Path.Select(static step => step.Kind.ToString()));
+        var texts = finding.Path.Select(static (step, index) => new KeyValuePair<string, string?>(FindingProperties.Step + (index + 1), step.Text));
         return Diagnostic.Create(
             descriptor,
             finding.Location,
             finding.Path.Select(static step => step.Location),
-            (finding.Properties ?? ImmutableDictionary<string, string?>.Empty).SetItem(FindingProperties.PathKinds, kinds),
+            (finding.Properties ?? ImmutableDictionary<string, string?>.Empty).SetItem(FindingProperties.PathKinds, kinds).SetItems(texts),
             FindingMessage.Arguments(finding));
     }
 }

@@ -31,25 +31,36 @@ internal static class FindingMessage
         FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
         FindingKind.Undecided => [Copy(finding), Reason(finding)],
-        FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding)],
-        FindingKind.ContractNotKept or FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding)],
+        FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
+        FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
+        FindingKind.ContractNotKept => [Quoted(finding.Subject), Reason(finding), finding.IsInferredOwner
+            ? "The field owns its content, because its class reports or releases it. Do that on every path when the object's life ends"
+            : "Do what the contract promises on every path, or change the contract"],
         _ => [CopyWithVerb(finding), Reason(finding)],
     };
 
     private static object[] Loss(Finding finding, string subject, string advice)
     {
-        var (portion, verb) = finding.Kind == FindingKind.NotReleasedOnEveryPath ? (MemoryPortion.None, "release") : (finding.Portion, "report");
+        // The keeper may still use the copy, so a release at this place would be bad advice.
+        var (portion, alternative) = finding.Kind == FindingKind.NotReleasedOnEveryPath
+            ? (MemoryPortion.None, $"which must then release the {Noun(finding)}")
+            : (finding.Portion, $"or report the {Noun(finding)} here");
         var attribute = portion == MemoryPortion.All ? "[OwnsMemory]" : $"[OwnsMemory(MemoryPortion.{portion})]";
         var place = finding.Keeper switch
         {
             null => null,
+            IParameterSymbol parameter when finding.IsStoredInKeeper => "stored in " + Quoted(parameter.Name),
             IParameterSymbol parameter => $"passed to {Quoted(parameter.Name)} of {Quoted(MemberWords.Of(parameter.ContainingSymbol))}",
             var member => "stored in " + Quoted(MemberWords.Of(member)),
         };
         return place is null
             ? [subject, Reason(finding), advice]
-            : [subject, $": it is {place}, which does not own it", $"Add {attribute} to {Quoted(finding.Keeper!.Name)}, or {verb} the {Noun(finding)} here"];
+            : [subject, $": it is {place}, which does not own it", $"Add {attribute} to {Quoted(finding.Keeper!.Name)}, {alternative}{MissingPackage(finding)}"];
     }
+
+    private static string MissingPackage(Finding finding) => finding.ProjectWithoutAttributes is { } project
+        ? $". {Quoted(project)} cannot use the attribute yet: add the MemTrace.Analyzers package to that project, or use an annotation file"
+        : "";
 
     private static string Noun(Finding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
 

@@ -15,6 +15,15 @@ internal static class FindingProperties
     /// <summary>Names of the <c>PathStepKind</c> of each additional location, separated by commas.</summary>
     public const string PathKinds = "path";
 
+    /// <summary>With a number from 1 appended: the text of that additional location. The compiler's SARIF log has no other place for it.</summary>
+    public const string Step = "step";
+
+    /// <summary>The name of a <c>KeptOn</c>.</summary>
+    public const string KeptOn = "keptOn";
+
+    /// <summary>Present if the copy lacks a report on one path and has two on another.</summary>
+    public const string AlsoReportedTwice = "alsoReportedTwice";
+
     /// <summary>The documentation ID of the field or property that should own the copy, or of the member that has <see cref="KeeperParameter"/>.</summary>
     public const string Keeper = "keeper";
 

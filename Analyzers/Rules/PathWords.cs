@@ -1,4 +1,6 @@
 using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -21,19 +23,36 @@ internal static class PathWords
                 is { } call
         )
             return $": {Quote(((SourceSite)call.Site).Node)} may throw";
-        if (verdict.Cause is not { Site: SourceSite { Node: var node } } cause)
-            return "";
-        var holds = cause.Step == TrailStep.True;
-        return "when "
-            + node switch
-            {
-                _ when cause.Step == TrailStep.Exception =>
-                    $"{Quote(node.Parent is ConditionalAccessExpressionSyntax whole ? whole : node)} throws",
-                _ when SwitchedOn(node) is { } subject => $"{Quote(subject)} is {(holds ? "" : "not ")}{Quote(node)}",
-                _ when IsTestedForNull(node) => $"{Quote(node)} is {(holds ? "" : "not ")}null",
-                _ => $"{Quote(node)} is {(holds ? "true" : "false")}",
-            };
+        if (verdict is { Cause: null, Example: { Kind: ViolationKind.Unreleased, Copy.IsKeptWithoutOwner: true } })
+            return ": it is left to an object that does not own it";
+        return verdict.Cause is { } cause ? "when " + Decision(cause) : "";
     }
+
+    /// <summary>Such as <c>'applied' is true</c>.</summary>
+    public static string Decision(Trail step)
+    {
+        var node = ((SourceSite)step.Site).Node;
+        var call = node.Parent is ConditionalAccessExpressionSyntax whole ? whole : node;
+        var holds = step.Step is TrailStep.True or TrailStep.ReturnedTrue;
+        return step switch
+        {
+            { Step: TrailStep.Exception } => $"{Quote(call)} throws",
+            { IsResult: true } => $"{Quote(call)} returns {(holds ? "true" : "false")}",
+            _ when SwitchedOn(node) is { } subject => $"{Quote(subject)} is {(holds ? "" : "not ")}{Quote(node)}",
+            _ when IsTestedForNull(node) => $"{Quote(node)} is {(holds ? "" : "not ")}null",
+            _ => $"{Quote(node)} is {(holds ? "true" : "false")}",
+        };
+    }
+
+    /// <summary>The first step of a path.</summary>
+    public static string Source(Acquisition source) =>
+        source switch
+        {
+            { Kind: AcquisitionKind.Field } => $"'{source.Name}' holds it",
+            { Kind: AcquisitionKind.Parameter } => $"'{source.Name}' receives it",
+            { Name.Length: > 0 } => $"it comes from '{source.Name}'",
+            _ => "it comes from here",
+        };
 
     /// <summary>Source text on one line.</summary>
     public static string Short(SyntaxNode node)

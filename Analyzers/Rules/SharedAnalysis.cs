@@ -22,7 +22,7 @@ internal sealed class SharedAnalysis
     private readonly bool _checksPools;
     private readonly CancellableLazy<ProjectAnnotations> _annotations;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
-    private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<ImmutableArray<Finding>>> _findings = new();
+    private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<GroupFindings>> _findings = new();
 
     private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, bool checksPools)
     {
@@ -64,12 +64,16 @@ internal sealed class SharedAnalysis
 
     /// <summary>What the flow analysis finds in a file and in the others of its group.</summary>
     public ImmutableArray<Finding> Findings(SemanticModel model, FlowOptions options, CancellationToken cancellationToken) =>
+        OfGroup(model, options, cancellationToken).Findings;
+
+    /// <summary>The same, with what only the code fixes need.</summary>
+    public GroupFindings OfGroup(SemanticModel model, FlowOptions options, CancellationToken cancellationToken) =>
         (_findings.TryGetValue((model.SyntaxTree, options), out var findings) ? findings : Begin(FileGroup.Of(model, cancellationToken), options)).Get(cancellationToken);
 
     /// <summary>Whichever files of a group are asked for at once, its first one decides who analyses it.</summary>
-    private CancellableLazy<ImmutableArray<Finding>> Begin(FileGroup group, FlowOptions options)
+    private CancellableLazy<GroupFindings> Begin(FileGroup group, FlowOptions options)
     {
-        var findings = new CancellableLazy<ImmutableArray<Finding>>(token => Contracts(token) is { } contracts ? FlowAnalysis.Analyze(group, contracts, options, token) : []);
+        var findings = new CancellableLazy<GroupFindings>(token => Contracts(token) is { } contracts ? FlowAnalysis.Analyze(group, contracts, options, token) : GroupFindings.None);
         foreach (var file in group.Files)
             findings = _findings.GetOrAdd((file.Model.SyntaxTree, options), findings);
         return findings;

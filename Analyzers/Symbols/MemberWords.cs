@@ -10,6 +10,7 @@ internal static class MemberWords
     public static string Of(ISymbol member) => member switch
     {
         IMethodSymbol { MethodKind: MethodKind.Constructor, ContainingType: { } type } => "new " + type.Name,
+        IMethodSymbol { Name: WellKnownMemberNames.TopLevelStatementsEntryPointMethodName } main => main.ContainingType.Name,
         IMethodSymbol { MethodKind: MethodKind.DelegateInvoke } invoke => invoke.ContainingType.Name,
         IMethodSymbol { MethodKind: MethodKind.LambdaMethod } => string.Empty,
         IMethodSymbol { MethodKind: MethodKind.LocalFunction } function => function.Name,

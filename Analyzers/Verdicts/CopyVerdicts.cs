@@ -50,10 +50,11 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
                 : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported]),
             allExceptions ? Judge(FindingKind.NotReleasedOnException, unreleased[false]) : null
         );
+        var twice = Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]);
         Verdict?[] verdicts =
         [
-            report,
-            Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]),
+            report is null ? null : report with { IsAlsoReportedTwice = twice is { Doubt: null } },
+            twice,
             release,
             report is null
             && Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.HeldAcrossSuspension]) is { } held
@@ -156,6 +157,8 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
     {
         if (verdict is not { Example: { } loss, Reason: null })
             return verdict;
+        if (!HasProgress(verdict, progress) && RefusalOn(loss, verdict) is { } refusal)
+            return verdict with { Cause = refusal };
         if (!HasProgress(verdict, progress))
             return loss.Copy.Has(CopyFlags.LeftInField)
                 ? verdict with
@@ -196,6 +199,12 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
             Trail.Between(start, end).FindAll(step => step.Step != TrailStep.Leave);
     }
 
+    /// <summary>The call that did not take the copy on this path, if other paths store it. That holds even where no path is correct.</summary>
+    private static Trail? RefusalOn(Violation loss, Verdict verdict) =>
+        loss is { Kind: ViolationKind.Unreleased, Copy.IsHandedOff: false } && verdict.KeptOn != KeptOn.NoPath
+            ? Trail.Between(loss.Copy.Start, loss.Trail).FindLast(step => step.IsResult)
+            : null;
+
     private Verdict? Judge(FindingKind kind, IEnumerable<Violation> violations)
     {
         var all = violations.ToList();
@@ -229,13 +238,20 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
 
     private Verdict JudgeTogether(FindingKind kind, List<Violation> violations)
     {
-        var example = violations.OrderBy(violation => violation.Exception is not null).First();
+        var example = violations
+            .OrderBy(violation => violation.Exception is not null)
+            .ThenBy(violation => violation is { Kind: ViolationKind.Unreleased, Copy.IsKeptWithoutOwner: true })
+            .First();
         var origin = example.Copy.Origin;
         var verdict = new Verdict(kind, example.Site, origin)
         {
             Example = example,
             Reason = example.Reason,
             Variable = seen.NameOf(origin),
+            KeptOn =
+                violations.Exists(violation => violation.Copy.IsKeptWithoutOwner) ? KeptOn.FaultyPath
+                : seen.HandOffs.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
+                : KeptOn.NoPath,
         };
         HashSet<PathNode> acquisitions =
             example.Kind == ViolationKind.NotDisposed

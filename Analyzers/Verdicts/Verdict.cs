@@ -33,6 +33,11 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>The compiler's symbol for the field or parameter that gets the copy and does not own it.</summary>
     public object? Keeper { get; init; }
 
+    public KeptOn KeptOn { get; init; }
+
+    /// <summary>A report is missing on one path, and another path reports the same copy twice.</summary>
+    public bool IsAlsoReportedTwice { get; init; }
+
     public bool IsSuggestion =>
         Kind
             is FindingKind.HeldAcrossSuspension
@@ -42,6 +47,18 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
         new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
+}
+
+/// <summary>The paths on which the copy of a verdict is stored, returned or passed to an owner.</summary>
+internal enum KeptOn
+{
+    NoPath,
+
+    /// <summary>Paths that do not have the fault, or on which an owner takes over the release.</summary>
+    OtherPaths,
+
+    /// <summary>A path that has the fault, and on which no owner takes over.</summary>
+    FaultyPath,
 }
 
 /// <summary>Each kind belongs to one rule.</summary>

@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Verdicts;
-using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -70,7 +71,7 @@ internal sealed class AnalyzedDocument
         var compilation = Model.Compilation.References.OfType<CompilationReference>().Select(static reference => reference.Compilation).Prepend(Model.Compilation)
             .FirstOrDefault(candidate => candidate.ContainsSyntaxTree(tree));
         return compilation is not null && Document.Project.Solution.GetDocument(tree) is { } other and not SourceGeneratedDocument
-            && (compilation == Model.Compilation || MarkEdits.AreAttributesAvailable(compilation))
+            && (compilation == Model.Compilation || compilation.Assembly.HasMemoryAttributes())
             ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), compilation.GetSemanticModel(tree), Contracts)
             : null;
     }
@@ -79,6 +80,10 @@ internal sealed class AnalyzedDocument
     public SyntaxNode MemberAt(int position) => Root.FindToken(position).Parent!.AncestorsAndSelf().FirstOrDefault(static node =>
         node is MemberDeclarationSyntax and not BaseTypeDeclarationSyntax and not BaseNamespaceDeclarationSyntax and not GlobalStatementSyntax
             or LocalFunctionStatementSyntax) ?? Root;
+
+    /// <summary>Whether the compiler would warn that this expression may be null at the position.</summary>
+    public bool MayBeNull(string expression, int position) =>
+        Model.GetSpeculativeTypeInfo(position, SyntaxFactory.ParseExpression(expression), SpeculativeBindingOption.BindAsExpression).Nullability.FlowState == NullableFlowState.MaybeNull;
 
     /// <summary>What the rules find, as the project configures them; without what the source suppresses. MT5001 is always included.</summary>
     public async Task<ImmutableArray<Diagnostic>> FindingsAsync(CancellationToken cancellationToken)
@@ -101,12 +106,20 @@ internal sealed class AnalyzedDocument
         return _problems;
     }
 
+    /// <summary>The releases in this file on a path that also stores the copy, returns it or passes it to an owner.</summary>
+    public IEnumerable<Location> ReleasesOfKeptCopies(CancellationToken cancellationToken) =>
+        Analysis(cancellationToken).ReleasesOfKeptCopies.Where(release => release.SourceTree == Model.SyntaxTree);
+
+    private GroupFindings Analysis(CancellationToken cancellationToken)
+    {
+        var options = Document.Project.AnalyzerOptions;
+        return SharedAnalysis.Of(Model.Compilation, options).OfGroup(Model, AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken);
+    }
+
     /// <summary>The undecided copies of this file. Each is placed where it is made, because it may be lost in another member or file.</summary>
     private IEnumerable<Diagnostic> Undecided(CancellationToken cancellationToken)
     {
-        var options = Document.Project.AnalyzerOptions;
-        return SharedAnalysis.Of(Model.Compilation, options)
-            .Findings(Model, AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken)
+        return Analysis(cancellationToken).Findings
             .Where(static finding => finding.Kind == FindingKind.Undecided)
             .Select(finding => finding is { IsContent: false, Path: [var made] } && made.Location.SourceTree == Model.SyntaxTree ? finding with { Location = made.Location } : finding)
             .Where(finding => finding.Location.SourceTree == Model.SyntaxTree)

@@ -25,7 +25,7 @@ internal sealed class DiagnosticChanges(AnalyzedDocument source, IEnumerable<Tex
         return position;
     }
 
-    public SyntaxNode OldMember(Diagnostic diagnostic) => source.MemberAt(OldStart(diagnostic.Location));
+    public SyntaxNode OldMember(Location location) => source.MemberAt(OldStart(location));
 
     /// <summary>
     /// Matches diagnostics by position first. An edit can move a diagnostic, so the rest are matched within their member.

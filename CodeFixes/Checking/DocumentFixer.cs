@@ -1,6 +1,6 @@
-using System.Globalization;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -9,8 +9,9 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.CodeFixes.Checking;
 
 /// <summary>
-/// Fixes findings in one document. An edit is kept if its finding is gone and neither the compiler nor a rule reports
-/// anything new. A check analyzes the whole file, so edits that do not overlap are checked together.
+/// Fixes findings in one document. An edit is kept if its finding is gone, neither the compiler nor a rule reports anything
+/// new, and it releases no copy that other code keeps. A check analyzes the whole file, so edits that do not overlap are
+/// checked together.
 /// </summary>
 /// <param name="propose">Returns the proposals to try for a finding, in order.</param>
 /// <param name="mayEditOtherFiles">Whether an edit may also change another file.</param>
@@ -36,10 +37,10 @@ internal sealed class DocumentFixer(
         {
             var sites = selected.Select(finding => new FixSite(source, finding, Proposals)).ToList();
             var document = source;
-            while (sites.Where(site => site.Candidate is not null).ToList() is { Count: > 0 } open)
-                document = await FixBatchAsync(document, open, sites).ConfigureAwait(false);
+            while (WithReleases(sites) is var all && all.FindAll(site => site.Candidate is not null) is [_, ..] open)
+                document = await FixBatchAsync(document, open, all).ConfigureAwait(false);
 
-            failure ??= sites.Find(site => site.Finding is not null)?.Failure;
+            failure ??= sites.Find(site => !site.IsFixed)?.Failure;
             if (!sites.Exists(site => site.IsPartlyFixed))
                 return (document.Document.Project.Solution, failure);
 
@@ -47,6 +48,15 @@ internal sealed class DocumentFixer(
             selected = [.. selected.Where((_, index) => !sites[index].IsPartlyFixed)];
         }
     }
+
+    private static List<FixSite> WithReleases(List<FixSite> sites) =>
+        [.. sites, .. sites.SelectMany(site => site.Releases)];
+
+    /// <summary>A report is completed by a change of code, never by an attribute that leaves the release to others.</summary>
+    private IEnumerable<FixProposal> ReleaseProposals(AnalyzedDocument source, Diagnostic leak) =>
+        new MT2001ReleaseFix()
+            .ProposalsFor(source, leak, cancellationToken)
+            .Where(proposal => proposal is { EditsOnlyAttributes: false, NeedsReview: false });
 
     private IEnumerable<FixProposal> Proposals(AnalyzedDocument source, Diagnostic finding) =>
         propose(source, finding)
@@ -76,7 +86,7 @@ internal sealed class DocumentFixer(
 
             // The compiler goes first: it is faster, and the rules skip a body that has errors.
             var problems = changes.Compare(source.Problems(cancellationToken), edited.Problems(cancellationToken), []);
-            if (RejectCauses(batch, changes, problems.Added))
+            if (RejectCauses(batch, changes, problems.Added.Select(Objection.To)))
                 continue;
 
             var before = await source.FindingsAsync(cancellationToken).ConfigureAwait(false);
@@ -86,11 +96,13 @@ internal sealed class DocumentFixer(
                 after,
                 [.. batch.Select(site => site.Finding!)]
             );
+            var leaks = findings.Added.ToLookup(added => SiteThatReleases(batch, changes, added));
+            var harms = leaks[null].Where(added => !IsAdvice(added) && IsHarm(batch, changes, added));
             if (
                 RejectCauses(
                     batch,
                     changes,
-                    [.. findings.Added.Where(added => !IsAdvice(added) && IsHarm(batch, changes, added))]
+                    NewReleasesOfKeptCopies(batch, changes, source, edited).Concat(harms.Select(Objection.To))
                 )
             )
                 continue;
@@ -103,6 +115,8 @@ internal sealed class DocumentFixer(
 
             foreach (var site in sites.Where(site => site.Finding is not null))
                 site.MoveTo(edited, findings.After(site.Finding!), wasEdited: batch.Contains(site));
+            foreach (var site in batch)
+                site.Releases.AddRange(leaks[site].Select(leak => new FixSite(edited, leak, ReleaseProposals)));
             return edited;
         }
 
@@ -141,6 +155,32 @@ internal sealed class DocumentFixer(
         return source.EditedAsync(SourceEdit.Apply(solution, others), cancellationToken);
     }
 
+    /// <summary>The site that expects this new diagnostic and will add the release for it. Null if there is none.</summary>
+    private static FixSite? SiteThatReleases(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
+        added.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
+            ? Suspects(batch, changes, Objection.To(added)).Find(site => site.Candidate!.IsReleasedNext)
+            : null;
+
+    /// <summary>
+    /// Other code may still use a copy that is stored, returned or passed to an owner. No rule may notice that, because the
+    /// other code can be out of sight.
+    /// </summary>
+    private IEnumerable<Objection> NewReleasesOfKeptCopies(
+        List<FixSite> batch,
+        DiagnosticChanges changes,
+        AnalyzedDocument source,
+        AnalyzedDocument edited
+    )
+    {
+        if (batch[0].Candidate!.Proposal.EditsOnlyAttributes)
+            return [];
+        var old = source.ReleasesOfKeptCopies(cancellationToken).Select(release => release.SourceSpan.Start).ToList();
+        return edited
+            .ReleasesOfKeptCopies(cancellationToken)
+            .Where(release => !old.Remove(changes.OldStart(release)))
+            .Select(Objection.ToReleaseOfKeptCopy);
+    }
+
     /// <summary>A fix reports a number only where it cannot report the copy, so MT1009 does not count against it.</summary>
     private static bool IsAdvice(Diagnostic added) => added.Id == Descriptors.MT1009ReportedAsNumber.Id;
 
@@ -148,7 +188,7 @@ internal sealed class DocumentFixer(
     private static bool IsHarm(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
         batch[0].Candidate!.Proposal.Reach == FixReach.File
         || added.Id == Descriptors.MT3003AttributeDoesNotApply.Id
-        || (batch.Exists(site => site.Member == changes.OldMember(added)) && !IsRevealed(added));
+        || (batch.Exists(site => site.Member == changes.OldMember(added.Location)) && !IsRevealed(added));
 
     /// <summary>With the right attribute too, a copy may be undecided or need an owner, or the old value of a <c>ref</c> parameter may be lost.</summary>
     private static bool IsRevealed(Diagnostic added) =>
@@ -159,31 +199,36 @@ internal sealed class DocumentFixer(
             && parameter.Modifiers.Any(SyntaxKind.RefKeyword)
         );
 
-    /// <summary>Rejects the candidates that caused the new diagnostics. Returns false if there are none.</summary>
-    private static bool RejectCauses(List<FixSite> batch, DiagnosticChanges changes, IReadOnlyList<Diagnostic> added)
+    /// <summary>Rejects the candidates that caused the objections. Returns false if there are none.</summary>
+    private static bool RejectCauses(List<FixSite> batch, DiagnosticChanges changes, IEnumerable<Objection> objections)
     {
         var blamed = new HashSet<FixSite>();
-        foreach (var (diagnostic, suspects) in added.Select(one => (one, Suspects(batch, changes, one))).ToList())
+        foreach (var (objection, suspects) in objections.Select(one => (one, Suspects(batch, changes, one))).ToList())
         {
             if (suspects.Exists(blamed.Contains))
                 continue;
             blamed.UnionWith(suspects);
             if (suspects is [var cause])
-                cause.Reject($"it would cause {diagnostic.Id}: {diagnostic.GetMessage(CultureInfo.InvariantCulture)}");
+                cause.Reject(objection);
             else
                 batch.RemoveAll(suspects.Skip(suspects.Count / 2).Contains); // The next check narrows it down.
         }
 
-        return added.Count > 0;
+        return blamed.Count > 0;
     }
 
-    /// <summary>The sites that a new diagnostic points at, or else those in its member, or else all.</summary>
-    private static List<FixSite> Suspects(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added)
+    /// <summary>The sites whose finding or new text an objection points at, or else those in its member, or else all.</summary>
+    private static List<FixSite> Suspects(List<FixSite> batch, DiagnosticChanges changes, Objection objection)
     {
-        var member = changes.OldMember(added);
+        var member = changes.OldMember(objection.Location);
         var near = batch.FindAll(site => site.Member == member);
-        var starts = added.AdditionalLocations.Take(1).Append(added.Location).Select(changes.OldStart).ToList();
+        var starts = (objection.Diagnostic?.AdditionalLocations ?? [])
+            .Take(1)
+            .Append(objection.Location)
+            .Select(changes.OldStart)
+            .ToList();
         var named = near.FindAll(site => starts.Contains(site.Finding!.Location.SourceSpan.Start));
-        return new[] { named, near, [.. batch] }.First(sites => sites.Count > 0);
+        var writing = near.FindAll(site => site.Candidate!.Changes.Any(change => starts.Contains(change.Span.Start)));
+        return new[] { named, writing, near, [.. batch] }.First(sites => sites.Count > 0);
     }
 }

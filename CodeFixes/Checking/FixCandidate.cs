@@ -9,4 +9,7 @@ internal sealed record FixCandidate(FixProposal Proposal, SourceEdit Edit, Immut
 {
     /// <summary>Whether it is enough that the edit fixes the path which the finding shows.</summary>
     public bool IsStep { get; init; }
+
+    /// <summary>Whether the edit may cause MT2001, because a release is added next.</summary>
+    public bool IsReleasedNext { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
@@ -15,10 +16,11 @@ internal sealed class FixSite
     private AnalyzedDocument _source;
     private IEnumerator<FixCandidate> _candidates;
 
-    // The first edit that fixed one of several paths. It is used if no edit fixes them all.
+    // The first edit that did a part of the job: one of several paths, or a report without its release. It is used if no edit does it all.
     private FixCandidate? _firstStep;
     private string? _key;
     private int _steps;
+    private string? _failure;
 
     public FixSite(
         AnalyzedDocument source,
@@ -38,17 +40,22 @@ internal sealed class FixSite
     public FixCandidate? Candidate { get; private set; }
 
     /// <summary>Why the first candidate was rejected.</summary>
-    public string? Failure { get; private set; }
+    public string? Failure => Releases.Find(release => release.Finding is not null)?.Failure ?? _failure;
+
+    /// <summary>The missing releases that this site's report has revealed. They are part of its fix.</summary>
+    public List<FixSite> Releases { get; } = [];
 
     public SyntaxNode Member => _source.MemberAt(Finding!.Location.SourceSpan.Start);
 
-    public bool IsPartlyFixed => _steps > 0 && Finding is not null;
+    public bool IsFixed => Finding is null && Releases.TrueForAll(release => release.IsFixed);
+
+    public bool IsPartlyFixed => _steps > 0 && !IsFixed;
 
     /// <summary>Whether the candidate did its job, given what is left of the finding.</summary>
     public bool IsProgress(Diagnostic? left) => left is null || (Candidate!.IsStep && HasOtherPath(left));
 
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
-    public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old);
+    public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old);
 
     /// <summary>An MT5001 without an acquisition is about every copy of its member.</summary>
     private bool LeavesCopyUnchecked(Diagnostic old) =>
@@ -58,15 +65,39 @@ internal sealed class FixSite
         && _source.MemberAt(old.Location.SourceSpan.Start) == Member;
 
     private bool IsForbiddenLeak(Diagnostic old) =>
-        Candidate!.Edit.MustNotLeak
-        && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
-        && old.AdditionalLocations is [var acquisition, ..]
+        Candidate!.Edit.MustNotLeak && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id && IsAboutSameCopy(old);
+
+    /// <summary>
+    /// A copy gets one finding for a rule, however many paths break it. If a warning about its reports stays after an edit of
+    /// its reports, the check cannot see whether that edit broke more paths. The same holds for its releases. A second
+    /// report or release can hide any other fault of its path.
+    /// </summary>
+    private bool MayHideHarm(Diagnostic old) =>
+        Candidate is { IsStep: false, Proposal.EditsOnlyAttributes: false }
+        && old.DefaultSeverity == DiagnosticSeverity.Warning
+        && (old.Descriptor.Category == Finding!.Descriptor.Category || IsRepeat(old))
+        && (IsAboutSameCopy(old) || IsRepeatOfSameVariable(old));
+
+    /// <summary>One variable can hold copies from several places. Only one of them is named where they are reported or released twice.</summary>
+    private bool IsRepeatOfSameVariable(Diagnostic other) =>
+        IsRepeat(other)
+        && Finding!.Properties.TryGetValue(FindingProperties.Local, out var variable)
+        && other.Properties.Contains(FindingProperties.Local, variable)
+        && _source.MemberAt(other.Location.SourceSpan.Start) == Member;
+
+    private static bool IsRepeat(Diagnostic finding) =>
+        finding.Id == Descriptors.MT1004ReportedTwice.Id || finding.Id == Descriptors.MT2003ReleasedTwice.Id;
+
+    private bool IsAboutSameCopy(Diagnostic other) =>
+        other.AdditionalLocations is [var acquisition, ..]
         && Finding!.AdditionalLocations.FirstOrDefault()?.SourceSpan == acquisition.SourceSpan;
 
-    public void Reject(string reason)
+    public void Reject(Objection objection)
     {
-        Failure ??= reason;
-        Next();
+        var lacksRelease = objection.Diagnostic?.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id;
+        if (lacksRelease && Candidate is { Proposal.MayNeedRelease: true, IsReleasedNext: false })
+            _firstStep ??= Candidate with { IsReleasedNext = true };
+        Reject(objection.Reason);
     }
 
     public void RejectUnfixed(Diagnostic left)
@@ -82,11 +113,17 @@ internal sealed class FixSite
         if (wasEdited)
             (_key, _steps) = (Candidate!.Proposal.Key, _steps + 1);
         // A site that had no edit may have one now. One whose edits all failed is not tried again.
-        var isOpen = left is not null && (Candidate is not null || Failure is null);
+        var isOpen = left is not null && (Candidate is not null || _failure is null);
         (_source, Finding, Candidate) = (edited, left, null);
         if (!isOpen)
             return;
         _candidates = Candidates().GetEnumerator();
+        Next();
+    }
+
+    private void Reject(string reason)
+    {
+        _failure ??= reason;
         Next();
     }
 
@@ -97,7 +134,7 @@ internal sealed class FixSite
         foreach (var proposal in _propose(_source, Finding!).Where(proposal => _key is null || proposal.Key == _key))
         {
             _firstStep = null;
-            foreach (var edit in proposal.Edits.Where(edit => edit.IsPossible).Take(MaximumEdits))
+            foreach (var edit in proposal.Edits.Take(MaximumEdits))
                 yield return new FixCandidate(proposal, edit, edit.Changes);
             if (_firstStep is not null)
                 yield return _firstStep;

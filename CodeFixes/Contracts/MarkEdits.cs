@@ -20,6 +20,8 @@ internal static class MarkEdits
     {
         var here = edit.At(declaration);
         var source = here.Source;
+        if (!source.Model.Compilation.Assembly.HasMemoryAttributes())
+            return edit;
         var layout = source.Layout;
         var start = AnchorOf(declaration).SpanStart;
         var isOnLine = declaration is ParameterSyntax or AnonymousFunctionExpressionSyntax || !layout.IsFirstOnLine(start);
@@ -86,10 +88,6 @@ internal static class MarkEdits
         var first = unit.AttributeLists.Select(static list => list.SpanStart).Concat(documentation.Select(static trivia => trivia.FullSpan.Start)).Append(unit.Members[0].SpanStart).First();
         return edit.InsertOnce(first, directive + layout.EndOfLine);
     }
-
-    /// <summary>Whether the project declares, generates or references the attributes.</summary>
-    public static bool AreAttributesAvailable(Compilation compilation) => compilation.GetTypesByMetadataName("MemTrace.OwnsMemoryAttribute")
-        .Any(type => type.DeclaredAccessibility == Accessibility.Public || SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly));
 
     private static int ConditionDepth(CompilationUnitSyntax unit, int position) => unit.DescendantTrivia().TakeWhile(trivia => trivia.SpanStart < position)
         .Sum(static trivia => trivia.Kind() switch { SyntaxKind.IfDirectiveTrivia => 1, SyntaxKind.EndIfDirectiveTrivia => -1, _ => 0 });

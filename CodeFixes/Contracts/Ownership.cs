@@ -23,7 +23,23 @@ internal static class Ownership
             Key,
             [AddTo(new SourceEdit(fault.Source), fault, PortionOf(fault))],
             FixReach.Member
-        );
+        )
+        {
+            NeedsReview = NeedsReview(fault),
+        };
+
+    /// <summary>
+    /// A method that returns <c>bool</c> may leave the copy to its caller, who then goes on using it. Only the name of a
+    /// <c>Try…</c> method says which result means that.
+    /// </summary>
+    public static bool NeedsReview(Fault fault) =>
+        KeepersOf(fault).Take(1).Any(keeper => MayRefuse(keeper) && !IsOfTryMethod(keeper));
+
+    private static bool MayRefuse(ISymbol keeper) =>
+        keeper is IParameterSymbol { ContainingSymbol: IMethodSymbol method } && ResultTypes.IsBoolean(method);
+
+    private static bool IsOfTryMethod(ISymbol parameter) =>
+        MemberNames.LastPart(parameter.ContainingSymbol.Name).StartsWith("Try", StringComparison.Ordinal);
 
     /// <summary>Adds the attribute as part of another edit.</summary>
     public static SourceEdit AddTo(SourceEdit edit, Fault fault, MemoryPortion portion) =>
@@ -51,11 +67,15 @@ internal static class Ownership
         from reference in keeper.DeclaringSyntaxReferences.Take(1)
         where
             fault.Source.Beside(reference.SyntaxTree) is { } file
-            && MarkEdits.AreAttributesAvailable(file.Model.Compilation)
+            && file.Model.Compilation.Assembly.HasMemoryAttributes()
         let syntax = reference.GetSyntax(fault.CancellationToken)
         let node = syntax is VariableDeclaratorSyntax ? syntax.Parent!.Parent : syntax
         where node is FieldDeclarationSyntax or BasePropertyDeclarationSyntax or ParameterSyntax
-        select new Declaration(node, keeper is IPropertySymbol && node is ParameterSyntax ? "property: " : "");
+        select new Declaration(
+            node,
+            keeper is IPropertySymbol && node is ParameterSyntax ? "property: " : "",
+            When: MayRefuse(keeper) && IsOfTryMethod(keeper) ? true : null
+        );
 
     private static bool IsOwner(MemoryContracts contracts, ISymbol keeper) =>
         (
@@ -89,9 +109,9 @@ internal static class Ownership
     private static IEnumerable<ISymbol> WithBases(ISymbol member) =>
         BaseMembers.Of(member).SelectMany(WithBases).Prepend(member).Distinct<ISymbol>(SymbolEqualityComparer.Default);
 
-    private sealed record Declaration(SyntaxNode Node, string AttributeTarget)
+    private sealed record Declaration(SyntaxNode Node, string AttributeTarget, bool? When)
     {
         public SourceEdit Annotate(SourceEdit edit, MemoryPortion portion) =>
-            edit.Add(Node, MarkEdits.Text(MemoryAttributeKind.Owns, portion), AttributeTarget);
+            edit.Add(Node, MarkEdits.Text(MemoryAttributeKind.Owns, portion, When), AttributeTarget);
     }
 }

@@ -18,4 +18,8 @@ internal sealed record CopyPlace(
     int Position,
     bool MayBeNull,
     Func<NewStatement[], SourceEdit> Write,
-    Func<NewStatement[], SourceEdit>? WriteUsing = null);
+    Func<NewStatement[], SourceEdit>? WriteUsing = null)
+{
+    /// <summary>The compiler would warn there that the copy may be null.</summary>
+    public bool NeedsNullTest { get; init; }
+}

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Copies;
@@ -138,7 +139,7 @@ internal sealed class CopyPlaces(Fault fault)
         var symbol = _model.GetSymbolInfo(assignment.Left, fault.CancellationToken).Symbol;
         if (symbol is ILocalSymbol local && fault.Source.Shapes.Of(local.Type).Kind == ShapeKind.Task)
             return Awaits(local, assignment);
-        if (symbol is null || !Effects.IsPure(assignment.Left))
+        if (symbol is null || !Effects.IsPure(assignment.Left) || HasComputedIndex(assignment.Left))
             return OfNested(value);
         if (assignment.Parent is not null && Bodies.OfExpression(assignment) is { } body && _model.GetEnclosingSymbol(assignment.SpanStart, fault.CancellationToken) is IMethodSymbol method)
         {
@@ -154,6 +155,10 @@ internal sealed class CopyPlaces(Fault fault)
             ? AfterStatement(assignment.Left.ToString(), symbol, type, statement, assignment, static edit => edit, mayBeNull: MayBeNull(value))
             : [];
     }
+
+    /// <summary>The assignment may change such an index, as in <c>map[map.Count] = copy</c>, so the element cannot be read back.</summary>
+    private static bool HasComputedIndex(ExpressionSyntax target) =>
+        target is ElementAccessExpressionSyntax element && !element.ArgumentList.Arguments.All(static index => index.Expression is IdentifierNameSyntax or LiteralExpressionSyntax);
 
     private IEnumerable<CopyPlace> OfDeconstruction(AssignmentExpressionSyntax assignment)
     {
@@ -325,9 +330,9 @@ internal sealed class CopyPlaces(Fault fault)
     /// <summary>A name for a value; whether it may be null, the value tells better than the type of a local does.</summary>
     private CopyPlace Bound(
         string name, ISymbol? symbol, ITypeSymbol type, ExpressionSyntax value, int position, Func<NewStatement[], SourceEdit> write, Func<NewStatement[], SourceEdit>? writeUsing = null) =>
-        new(name, symbol, type, position, MayBeNull(value), write, IsDisposable(type) ? writeUsing : null);
+        new(name, symbol, type, position, MayBeNull(value), write, IsDisposable(type) && fault.KeptOn == KeptOn.NoPath ? writeUsing : null);
 
-    private static bool IsDisposable(ITypeSymbol type) =>
+    public static bool IsDisposable(ITypeSymbol type) =>
         type.IsRefLikeType || type is ITypeParameterSymbol || type.AllInterfaces.Append(type).Any(static candidate => candidate.SpecialType == SpecialType.System_IDisposable);
 
     private bool MayBeNull(ExpressionSyntax value)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Editing;
 
@@ -38,10 +39,16 @@ internal static class EachCopy
                 foreach (var statements in write(name, type, symbol))
                     yield return statements;
                 break;
-            case ShapeKind.Collection when shape.Inner is { } inner && TypeShapes.SequenceElement(type) is { } element && !IsPair(element):
+            case ShapeKind.Collection when shape.Inner is { } inner && TypeShapes.SequenceElement(type) is { } element:
                 var each = NewNames.For(inner.Type, fault.Acquisition);
-                foreach (var way in Ways(fault, each, element, null, write, inside))
-                    yield return [NewStatement.Block("foreach (var " + each + " in " + name + ")", way)];
+                var (elements, elementType) = ValueOfPair(element) is { } value ? (name + ".Values", value) : (name, element);
+                foreach (var way in Ways(fault, each, elementType, null, write, inside))
+                {
+                    // An array is not full yet when an exception interrupts the code that fills it.
+                    var body = type is IArrayTypeSymbol { ElementType.IsReferenceType: true } && IsFilledHere(fault, symbol) ? [NewStatement.Block("if (" + each + " is not null)", way)] : way;
+                    yield return [NewStatement.Block("foreach (var " + each + " in " + elements + ")", body)];
+                }
+
                 break;
             case ShapeKind.Tuple:
                 var parts = shape.Parts.Where(static part => part.Shape.HasCopies)
@@ -53,5 +60,9 @@ internal static class EachCopy
         }
     }
 
-    private static bool IsPair(ITypeSymbol element) => element.MetadataName == "KeyValuePair`2";
+    private static ITypeSymbol? ValueOfPair(ITypeSymbol element) => element is INamedTypeSymbol { MetadataName: "KeyValuePair`2", TypeArguments: [_, var value] } ? value : null;
+
+    /// <summary>Whether the member or its class creates the array with empty elements.</summary>
+    private static bool IsFilledHere(Fault fault, ISymbol? array) =>
+        array?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken) is VariableDeclaratorSyntax { Initializer.Value: ArrayCreationExpressionSyntax { Initializer: null } };
 }

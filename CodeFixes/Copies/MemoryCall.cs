@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Copies;
 
@@ -28,10 +28,18 @@ internal sealed record MemoryCall(InvocationExpressionSyntax Node, IMethodSymbol
     /// <summary>The copy is reported, or released, under the name that it has at a place.</summary>
     public bool IsOf(CopyPlace place) => (Argument?.Expression ?? Receiver)?.ToString().TrimEnd('!') == place.Name;
 
-    /// <summary>The name of the trace: the receiver, or else the method. It is empty for a copy that reports itself.</summary>
-    public string Trace => Argument is null ? string.Empty
-        : (Receiver ?? (Node.Parent as ConditionalAccessExpressionSyntax)?.Expression) is { } receiver and not ThisExpressionSyntax ? TraceChoice.NameOf(receiver.ToString())
-        : Method.Name;
+    /// <summary>Whether the call runs only if the variable is not null.</summary>
+    public bool IsGuardedFor(string variable) => Node.Ancestors().Any(outer => outer switch
+    {
+        ConditionalAccessExpressionSyntax access => access.Expression.ToString() == variable,
+        IfStatementSyntax test => test.Condition.DescendantNodesAndSelf().Any(part => IsNullTest(part, variable)),
+        _ => false,
+    });
+
+    private static bool IsNullTest(SyntaxNode test, string variable) =>
+        test is BinaryExpressionSyntax or IsPatternExpressionSyntax
+        && test.ChildNodes().First().ToString() == variable
+        && test.GetLastToken().IsKind(SyntaxKind.NullKeyword);
 
     /// <summary>What it is called on; null for a member of the type itself.</summary>
     public ExpressionSyntax? Receiver => (Node.Expression as MemberAccessExpressionSyntax)?.Expression;

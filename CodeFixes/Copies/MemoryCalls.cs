@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.Operations;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Copies;
 
@@ -14,6 +15,7 @@ internal sealed class MemoryCalls
 {
     private readonly Fault _fault;
     private readonly HashSet<ISymbol> _names = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<ISymbol> _mixed = new(SymbolEqualityComparer.Default);
     private readonly SyntaxNode _member;
 
     public MemoryCalls(Fault fault)
@@ -40,7 +42,10 @@ internal sealed class MemoryCalls
     public ImmutableArray<MemoryCall> Releases { get; }
 
     /// <summary>The traces that the copy is reported to.</summary>
-    public IReadOnlyList<string> Traces => [.. Reports.Select(static report => report.Trace).Distinct()];
+    public IReadOnlyList<TraceName> Traces => field ??= [.. Reports.Select(TraceOf).Distinct()];
+
+    /// <summary>Some paths report the copy itself and others subtract its byte count. No release suits all of them.</summary>
+    public bool MixesCopyAndNumber => Reports.Any(static report => !report.IsAmount) && Releases.Any(static release => release.IsAmount);
 
     private SemanticModel Model => _fault.Source.Model;
 
@@ -50,10 +55,30 @@ internal sealed class MemoryCalls
             fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol { ReducedFrom: null, Parameters: [var first, ..] } method
             && fits(first.Type, fault.Source.Contracts.For(method).Parameter(0)));
 
+    /// <summary>The trace of a call: its receiver, or else the method.</summary>
+    public TraceName TraceOf(MemoryCall call)
+    {
+        if (call.Argument is null)
+            return new TraceName(string.Empty);
+        var receiver = call.Receiver ?? (call.Node.Parent as ConditionalAccessExpressionSyntax)?.Expression;
+        if (receiver is null or ThisExpressionSyntax)
+            return new TraceName(call.Method.Name);
+        return call.Method.IsStatic ? new TraceName(receiver.ToString()) : new TraceIdentities(_fault).NameOf(receiver);
+    }
+
     /// <summary>Whether the copy, or something computed from it, is named in the node.</summary>
-    public bool Mentions(SyntaxNode node) => node.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name =>
-        _names.Any(known => known.Name == name.Identifier.ValueText)
-        && Model.GetSymbolInfo(name, _fault.CancellationToken).Symbol is { } symbol && _names.Contains(symbol));
+    public bool Mentions(SyntaxNode node) => Mentions(node, _names);
+
+    /// <summary>The same, without the numbers and flags that were computed from it earlier.</summary>
+    public bool Reads(SyntaxNode node) =>
+        Mentions(node, new HashSet<ISymbol>(_names.Where(static name => name is not ILocalSymbol local || !PlainTypes.IsScalar(local.Type)), SymbolEqualityComparer.Default));
+
+    /// <summary>Whether the call names a variable that is made of this copy and of other copies too. It may then be about another one.</summary>
+    public bool MayBeOfAnotherCopy(MemoryCall call) => Mentions(call.Host, _mixed);
+
+    private bool Mentions(SyntaxNode node, HashSet<ISymbol> names) => node.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name =>
+        names.Any(known => known.Name == name.Identifier.ValueText)
+        && Model.GetSymbolInfo(name, _fault.CancellationToken).Symbol is { } symbol && names.Contains(symbol));
 
     /// <summary>Whether an argument is the number that the finding points at. An estimate does not mention the copy.</summary>
     private bool IsWrongAmount(ArgumentSyntax argument) =>
@@ -103,9 +128,9 @@ internal sealed class MemoryCalls
             _names.Add(collection);
 
         // What is computed from it, and what that is copied to.
-        for (var count = -1; count != _names.Count;)
+        for (var count = -1; count != _names.Count + _mixed.Count;)
         {
-            count = _names.Count;
+            count = _names.Count + _mixed.Count;
             foreach (var node in _member.DescendantNodes())
                 AddComputed(node);
         }
@@ -137,9 +162,15 @@ internal sealed class MemoryCalls
         if (target is null || source is null || !Mentions(source))
             return;
         var symbol = target is IdentifierNameSyntax ? Model.GetSymbolInfo(target, _fault.CancellationToken).Symbol : Model.GetDeclaredSymbol(target, _fault.CancellationToken);
-        if (symbol is ILocalSymbol)
-            _names.Add(symbol);
+        if (symbol is not ILocalSymbol)
+            return;
+        _names.Add(symbol);
+        if (Mentions(source, _mixed) || source.DescendantNodes().OfType<IdentifierNameSyntax>().Any(IsOtherCopy))
+            _mixed.Add(symbol);
     }
+
+    private bool IsOtherCopy(IdentifierNameSyntax name) =>
+        Model.GetSymbolInfo(name, _fault.CancellationToken).Symbol is ILocalSymbol local && !_names.Contains(local) && _fault.Source.Shapes.Of(local.Type).HasCopies;
 
     private IEnumerable<ISymbol> Declared(SyntaxNode member) => member.DescendantNodesAndSelf()
         .Where(static node => node is VariableDeclaratorSyntax or SingleVariableDesignationSyntax or ForEachStatementSyntax or ParameterSyntax)

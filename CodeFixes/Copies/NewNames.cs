@@ -13,10 +13,11 @@ internal static class NewNames
     /// <param name="type">The type.</param>
     /// <param name="near">The node.</param>
     /// <param name="kind">What tells it from another of its type, <c>old</c>, where that has the plain name.</param>
-    public static string For(ITypeSymbol? type, SyntaxNode near, string kind = "") => For(Stem(type), near, kind);
+    /// <param name="isKindNeeded">The same edit declares the plain name.</param>
+    public static string For(ITypeSymbol? type, SyntaxNode near, string kind = "", bool isKindNeeded = false) => For(Stem(type), near, kind, isKindNeeded);
 
     /// <summary>The same for a given stem.</summary>
-    public static string For(string stem, SyntaxNode near, string kind = "")
+    public static string For(string stem, SyntaxNode near, string kind = "", bool isKindNeeded = false)
     {
         var member = Bodies.Member(near);
         var holder = member.AncestorsAndSelf().OfType<TypeDeclarationSyntax>().FirstOrDefault();
@@ -27,7 +28,7 @@ internal static class NewNames
         var taken = new HashSet<string>(
             tokens.Where(static token => token.IsKind(SyntaxKind.IdentifierToken)).Select(static token => token.ValueText), StringComparer.Ordinal);
         var name = stem;
-        if (kind.Length != 0 && taken.Contains(name))
+        if (kind.Length != 0 && (isKindNeeded || taken.Contains(name)))
             name = stem = kind + char.ToUpperInvariant(stem[0]) + stem.Substring(1);
         for (var number = 2; taken.Contains(name) || SyntaxFacts.GetKeywordKind(name) != SyntaxKind.None; number++)
             name = stem + number;

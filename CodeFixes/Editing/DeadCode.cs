@@ -152,7 +152,5 @@ internal sealed class DeadCode
     };
 
     /// <summary>Queries, sizes and arithmetic do nothing but compute.</summary>
-    private bool IsPure(ExpressionSyntax expression) => Effects.IsPure(expression, call =>
-        _source.Model.GetSymbolInfo(call, _cancellationToken).Symbol is IMethodSymbol method
-        && (method.ContainingType is { Name: "Enumerable" or "Math" or "MemoryExtensions" } || _source.Contracts.For(method.ReducedFrom ?? method) is { Bytes: not null } or { SharesReceiver: true }));
+    private bool IsPure(ExpressionSyntax expression) => new Purity(_source, _cancellationToken).IsPure(expression);
 }

@@ -1,6 +1,7 @@
 using System.Composition;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -19,7 +20,12 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
         var reports = fault.Calls.Reports.IsEmpty
             ? MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null)
             : fault.Calls.Reports.Select(report => report.Node);
-        var traces = reports.Select(report => TraceOf(report)?.ToString()).Except([wrong.ToString()]);
+        var identities = new TraceIdentities(fault);
+        var traces = reports
+            .Select(TraceOf)
+            .GroupBy(receiver => receiver is null ? null : identities.NameOf(receiver))
+            .Where(names => names.Key != identities.NameOf(wrong))
+            .Select(names => names.First()?.ToString());
         return traces.ToList() is [{ } trace]
             ?
             [

@@ -99,18 +99,28 @@ internal sealed class OwnedLosses(Fault fault, Func<Fault, CopyPlace, IEnumerabl
 
     private IEnumerable<NewStatement> Under(ExpressionSyntax loss, Func<string, string> test, ITypeSymbol type)
     {
-        var name = NewNames.For(type, loss, "old");
+        var name = NewNames.For(type, loss, "old", isKindNeeded: loss is AssignmentExpressionSyntax assignment && MakesCall(assignment.Right));
         var place = new CopyPlace(name, null, type, loss.SpanStart, MayBeNull: false, static _ => throw new InvalidOperationException("A place that is only named."));
         return ways(fault, place).Select(way => NewStatement.Block("if (" + test(name) + ")", way));
     }
 
     private SourceEdit Before(ExpressionSyntax loss, NewStatement[] statements)
     {
+        // A call that computes the new value may read the old one, or throw and leave it in place.
+        if (loss is AssignmentExpressionSyntax assignment && MakesCall(assignment.Right) && StatementHost.Of(loss, fault) is { Returns: false } host && host.Expression == loss)
+        {
+            var name = NewNames.For(_model.GetTypeInfo(assignment.Right, fault.CancellationToken).Type, loss, "new");
+            return host.Replace([NewStatement.Line($"var {name} = {assignment.Right};"), .. statements, NewStatement.Line($"{assignment.Left} = {name};")]);
+        }
+
         if (Bodies.OfExpression(loss) is { } body && _model.GetEnclosingSymbol(loss.SpanStart, fault.CancellationToken) is IMethodSymbol method)
             return new SourceEdit(fault.Source).ToBlock(body, [.. statements, Bodies.Last(method, loss.ToString())]);
         var edit = new SourceEdit(fault.Source);
         return loss.FirstAncestorOrSelf<StatementSyntax>() is { } statement ? edit.InsertBefore(statement, statements) : edit;
     }
+
+    private static bool MakesCall(ExpressionSyntax value) =>
+        value.DescendantNodesAndSelf(static node => node is not AnonymousFunctionExpressionSyntax).Any(static node => node is InvocationExpressionSyntax or AwaitExpressionSyntax or ThrowExpressionSyntax);
 
     /// <summary>Nobody asks for the result of the expression.</summary>
     private bool IsWholeStatement(ExpressionSyntax loss) =>

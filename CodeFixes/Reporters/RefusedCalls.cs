@@ -1,76 +1,149 @@
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
-using MemTrace.CodeFixes.Copies;
-using MemTrace.CodeFixes.Editing;
+using static MemTrace.CodeFixes.Editing.NewStatement;
 
 namespace MemTrace.CodeFixes.Reporters;
 
-/// <summary>Edits of calls that take a copy only where they return one of the two values, and whose result nobody looks at.</summary>
-internal static class RefusedCalls
+/// <summary>Edits for a copy that a call such as <c>TryWrite</c> refuses, where no <c>if</c> tests the result yet.</summary>
+/// <param name="fault">The finding.</param>
+/// <param name="ways">Writes the statements that report or release the refused copy.</param>
+internal sealed class RefusedCalls(Fault fault, Func<Fault, CopyPlace, IEnumerable<NewStatement[]>> ways)
 {
-    /// <summary>Reports the copy where the call refuses it.</summary>
-    public static IEnumerable<SourceEdit> Edits(Fault fault)
+    public IEnumerable<SourceEdit> Edits() =>
+        from refusal in Refusals()
+        let host = StatementHost.Of(refusal.Test, fault)
+        where host is not null
+        from copy in NamedIn(host)
+        from way in ways(fault, copy.Place).Take(2)
+        let edit = Write(host, refusal, copy, way)
+        where edit is not null
+        select edit;
+
+    /// <summary>The calls on the finding's path that returned without the copy, the last one first.</summary>
+    private IEnumerable<Refusal> Refusals()
     {
-        foreach (var call in Bodies.Member(fault.Acquisition).DescendantNodes().OfType<InvocationExpressionSyntax>())
+        var function = Bodies.Around(fault.Acquisition);
+        foreach (var (kind, location) in fault.Path.Reverse())
         {
-            if (Host(call) is not { } host || fault.Source.Model.GetOperation(call, fault.CancellationToken) is not IInvocationOperation operation)
+            var node = fault.NodeAt(location);
+            if (node is null || Bodies.Around(node) != function)
                 continue;
-            var contract = fault.Source.Contracts.For(operation.TargetMethod);
-            foreach (var argument in operation.Arguments)
-            {
-                if (argument.Parameter is not { } parameter)
-                    continue;
-                var part = contract.Parameter(parameter.Ordinal);
-                if ((part.Owns?.When ?? part.Reports?.When ?? TakenBy(fault, operation)) is not { } taken || argument.Syntax.FirstAncestorOrSelf<ArgumentSyntax>() is not { Expression: { } value } syntax)
-                    continue;
-                if (fault.Acquisition.Span == value.Span)
-                {
-                    foreach (var edit in Named(fault, host, call, value, taken))
-                        yield return edit;
-                }
-                else if (value is IdentifierNameSyntax && fault.Calls.Mentions(syntax) && host is ExpressionStatementSyntax statement
-                    && CopyPlaces.Of(fault).FirstOrDefault(static place => place.Symbol is not null) is { } place)
-                {
-                    foreach (var way in ReportWriter.Ways(fault, place with { Position = host.SpanStart, MayBeNull = false }).Take(2))
-                        yield return new SourceEdit(fault.Source).ReplaceStatement(statement, Refused(call.ToString(), taken, way));
-                }
-            }
+            if (kind is PathStepKind.ReturnedTrue or PathStepKind.ReturnedFalse && node is ExpressionSyntax call)
+                yield return new Refusal(call, kind == PathStepKind.ReturnedTrue).Widened();
+
+            // In 'return isOpen && queue.TryAdd(copy);' the path may not reach the call.
+            if (kind == PathStepKind.Exit && node is ReturnStatementSyntax { Expression: { } result } && MayKeep(result))
+                yield return new Refusal(result, Result: false);
         }
     }
 
-    /// <summary>A copy that is made in the call gets a name first.</summary>
-    private static IEnumerable<SourceEdit> Named(Fault fault, SyntaxNode host, InvocationExpressionSyntax call, ExpressionSyntax value, bool taken)
+    private bool MayKeep(ExpressionSyntax result) =>
+        fault.KeptOn == KeptOn.OtherPaths
+        && result.IsKind(SyntaxKind.LogicalAndExpression)
+        && fault.Calls.Mentions(result);
+
+    /// <summary>The copy under its own name. One that is made inside the host gets a name first.</summary>
+    private IEnumerable<NamedCopy> NamedIn(StatementHost host)
     {
-        if (fault.Source.Model.GetTypeInfo(value, fault.CancellationToken).Type is not { } type)
-            yield break;
-        var name = NewNames.For(type, value);
-        var text = call.ToString();
-        var start = value.SpanStart - call.SpanStart;
-        var renamed = text.Substring(0, start) + name + text.Substring(start + value.Span.Length);
-        var place = new CopyPlace(name, null, type, host.SpanStart, MayBeNull: false, _ => new SourceEdit(fault.Source));
-        foreach (var way in ReportWriter.Ways(fault, place).Take(2))
+        var position = host.Expression.SpanStart;
+        if (fault.Acquisition is not ExpressionSyntax made || !host.Expression.Contains(made))
+            return ReportingStatements.NamedPlace(fault) is { } named ? [new(named with { Position = position }, null)] : [];
+        var value = ValueOf.Outermost(made, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken);
+        return CopyPlaces
+            .Of(fault)
+            .Where(place => place.Symbol is null)
+            .Take(1)
+            .Select(place => new NamedCopy(place with { Position = position }, value));
+    }
+
+    /// <summary>Null if the result goes somewhere that leaves no room for a statement.</summary>
+    private SourceEdit? Write(StatementHost host, Refusal refusal, NamedCopy copy, NewStatement[] way)
+    {
+        var (test, whole) = (refusal.Test, host.Expression);
+        if (host.Returns && whole == test)
+            return Split(Literal(!refusal.Result), Literal(refusal.Result));
+        if (host.Returns && whole is ConditionalExpressionSyntax choice && choice.Condition == test)
+            return refusal.Result
+                ? Split(copy.TextOf(choice.WhenFalse), copy.TextOf(choice.WhenTrue))
+                : Split(copy.TextOf(choice.WhenTrue), copy.TextOf(choice.WhenFalse), choice.WhenFalse);
+        if (host is { Returns: false, Node: not LocalDeclarationStatementSyntax } && IsDiscarded(test, whole))
+            return host.Replace([.. copy.Declaration, Block($"if ({Condition(refusal.Result)})", way)]);
+        if (VariableOf(test) is { } variable && host.Node is StatementSyntax statement)
         {
-            NewStatement[] statements = [NewStatement.Line("var " + name + " = " + value + ";"), Refused(renamed, taken, way)];
-            yield return host is ExpressionStatementSyntax statement
-                ? new SourceEdit(fault.Source).ReplaceStatement(statement, statements)
-                : new SourceEdit(fault.Source).ToBlock(host, statements);
+            var refused = Block($"if ({(refusal.Result ? "" : "!")}{variable})", way);
+            return copy.Value is null
+                ? new SourceEdit(fault.Source).InsertAfter(statement, refused)
+                : host.Replace([.. copy.Declaration, Line(copy.TextOf(statement)), refused]);
         }
+        return null;
+
+        string Condition(bool result) =>
+            copy.TextOf(result ? test.ToString() : Negation.Of(test));
+
+        SourceEdit Split(string accepted, string refused, ExpressionSyntax? last = null) =>
+            host.Replace([
+                .. copy.Declaration,
+                Block($"if ({Condition(!refusal.Result)})", Line($"return {accepted};")),
+                .. last is not null && fault.Calls.Reads(last)
+                    ? LateReturn.Statements(last, refused, way)
+                    : [.. way, Line($"return {refused};")],
+            ]);
     }
 
-    /// <summary>What a collection's own method returns where it takes the copy: an owned one needs no mark for that.</summary>
-    private static bool? TakenBy(Fault fault, IInvocationOperation call) =>
-        call.TargetMethod is { Name: "TryAdd" or "TryWrite", ReturnType.SpecialType: SpecialType.System_Boolean } && fault.Source.Shapes.Of(call.Instance?.Type).HasCopies ? true : null;
+    private static string Literal(bool value) => value ? "true" : "false";
 
-    private static NewStatement Refused(string call, bool taken, NewStatement[] report) => NewStatement.Block("if (" + (taken ? "!" : string.Empty) + call + ")", report);
+    private static bool IsDiscarded(ExpressionSyntax test, ExpressionSyntax whole) =>
+        whole == test
+        || (whole == test.Parent && whole is AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" } });
 
-    /// <summary>The statement, or the body of a member without a result, that is nothing but the call.</summary>
-    private static SyntaxNode? Host(InvocationExpressionSyntax call) => call.Parent switch
+    private static string? VariableOf(ExpressionSyntax test) =>
+        test.Parent switch
+        {
+            EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable } => variable.Identifier.Text,
+            AssignmentExpressionSyntax { Left: IdentifierNameSyntax variable } assignment
+                when assignment.IsKind(SyntaxKind.SimpleAssignmentExpression) => variable.Identifier.Text,
+            _ => null,
+        };
+
+    /// <summary>An expression, and the value that it has when the copy is refused.</summary>
+    private sealed record Refusal(ExpressionSyntax Test, bool Result)
     {
-        ExpressionStatementSyntax statement => statement,
-        AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" }, Parent: ExpressionStatementSyntax statement } => statement,
-        ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax { ReturnType: PredefinedTypeSyntax { Keyword.RawKind: (int)SyntaxKind.VoidKeyword } } } arrow => arrow,
-        _ => null,
-    };
+        /// <summary>The outermost expression whose value the refusal decides.</summary>
+        public Refusal Widened() =>
+            Test.Parent?.Kind() switch
+            {
+                SyntaxKind.ParenthesizedExpression or SyntaxKind.AwaitExpression => Outer(Result),
+                SyntaxKind.LogicalNotExpression => Outer(!Result),
+                SyntaxKind.LogicalAndExpression when !Result => Outer(false),
+                SyntaxKind.LogicalOrExpression when Result => Outer(true),
+
+                // Such as ConfigureAwait, between an asynchronous call and its await.
+                SyntaxKind.SimpleMemberAccessExpression
+                    when Test.Parent.Parent is InvocationExpressionSyntax { Parent: AwaitExpressionSyntax } configured =>
+                    new Refusal(configured, Result).Widened(),
+                _ => this,
+            };
+
+        private Refusal Outer(bool result) => new Refusal((ExpressionSyntax)Test.Parent!, result).Widened();
+    }
+
+    /// <param name="Place">The copy.</param>
+    /// <param name="Value">The expression that makes it, if the edit gives it its name.</param>
+    private sealed record NamedCopy(CopyPlace Place, ExpressionSyntax? Value)
+    {
+        public NewStatement[] Declaration => Value is null ? [] : [Line($"var {Place.Name} = {Value};")];
+
+        public string TextOf(SyntaxNode code) => TextOf(code.ToString());
+
+        /// <summary>The code with the name in place of the expression. A second, equal expression is another copy.</summary>
+        public string TextOf(string code) =>
+            Value?.ToString() is { } made && code.IndexOf(made, StringComparison.Ordinal) is >= 0 and var start
+                ? code.Remove(start, made.Length).Insert(start, Place.Name)
+                : code;
+    }
 }

@@ -18,20 +18,27 @@ internal static class ReportMoves
         var reports = fault.Calls.Reports;
         // Who is called by a delegate does more than report.
         if (reports.IsEmpty || reports.Any(static report => report.Statement is null || report.Method.MethodKind == MethodKind.DelegateInvoke) || fault.Calls.Traces.Count > 1
-            || ReportedNumbers.LeaveMember(fault))
+            || ReportedNumbers.LeaveMember(fault) || reports.Any(fault.Calls.MayBeOfAnotherCopy))
             return [];
-        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place));
+        // The author may know that the copy can be null where the compiler does not.
+        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place with { NeedsNullTest = !place.MayBeNull && reports.Any(report => report.IsGuardedFor(place.Name)) }));
     }
 
     private static IEnumerable<SourceEdit> At(Fault fault, CopyPlace place)
     {
         var calls = fault.Calls;
+        // A number that is no longer added must not be subtracted.
+        MemoryCall[] replaced = ReportWriter.ReportsNumber(fault, place) ? [] : [.. calls.Releases.Where(static release => release.IsAmount)];
         foreach (var way in Moved(fault, place).Concat(ReportWriter.Ways(fault, place).Select(way => Described(fault, way))))
         {
-            var moved = Without(place.Write(way), calls.Reports);
-            // A copy that replaces its number needs a release of its own.
-            moved.MustNotLeak = calls.Reports.Any(static report => report.IsAmount) && calls.Releases.All(static release => release.IsAmount);
-            yield return moved;
+            if (replaced.All(release => release.Statement is { } statement && !EarlyRelease.Is(fault, statement)))
+            {
+                var moved = Without(place.Write(way), calls.Reports.Concat(replaced));
+                // A copy that replaces its number needs a release of its own.
+                moved.MustNotLeak = calls.Reports.Any(static report => report.IsAmount) && calls.Releases.All(static release => release.IsAmount);
+                yield return moved;
+            }
+
             // A copy that is released where it was reported is released by its end instead.
             if (fault.HasReleaseHalf && place.WriteUsing is { } write && calls.Releases.All(release => release.Statement is { } statement && !EarlyRelease.Is(fault, statement)))
                 yield return Without(write(way), calls.Reports.Concat(calls.Releases));

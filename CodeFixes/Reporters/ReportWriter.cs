@@ -33,6 +33,10 @@ internal static class ReportWriter
     /// <summary>Statements that report the copy at a place, the best first.</summary>
     public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place) => Ways(fault, place, static (_, _) => []);
 
+    /// <summary>Whether the best of those statements pass the copy's byte count, not the copy.</summary>
+    public static bool ReportsNumber(Fault fault, CopyPlace place) =>
+        new ReporterSearch(fault, place.Position).Calls(place.Name, fault.Source.Shapes.OfMarked(place.Type).Innermost.Type, fault.Portion, place.Symbol).FirstOrDefault() is not { Amount: null };
+
     /// <summary>Statements that report a copy whose life ends at the place, and release it there, the best first.</summary>
     public static IEnumerable<NewStatement[]> LastWays(Fault fault, CopyPlace place) =>
         Ways(fault, place, (name, type) => ReleaseWriter.ByItself(fault, place with { MayBeNull = false }, name, type).FirstOrDefault());

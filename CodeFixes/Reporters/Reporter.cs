@@ -11,8 +11,8 @@ namespace MemTrace.CodeFixes.Reporters;
 /// <param name="Rank">The lower, the nearer.</param>
 internal sealed record Reporter(string Receiver, IMethodSymbol Method, MemoryPortion Portion, bool TakesAmount, int Rank)
 {
-    /// <summary>The name of the trace, as <see cref="Copies.MemoryCall.Trace"/> gives it for a call.</summary>
-    public string Trace { get; init; } = Receiver.Length == 0 ? Method.Name : TraceChoice.NameOf(Receiver);
+    /// <summary>The trace, as <see cref="Copies.MemoryCalls.TraceOf"/> gives it for a call.</summary>
+    public TraceName Trace { get; init; } = new(Receiver.Length == 0 ? Method.Name : Receiver.TrimEnd('.'));
 
     /// <summary>The call with that argument.</summary>
     public ReportCall Call(string argument) => new(Receiver + Method.Name + "(" + argument + ");", TakesAmount ? argument : null, this);

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
@@ -71,7 +72,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
     }
 
     /// <summary>The traces to choose from: every variable, field and property, and whatever is as near as the best reporter.</summary>
-    private static string[] Nearest(Reporter[] reporters) =>
+    private static TraceName[] Nearest(Reporter[] reporters) =>
         [.. reporters.Where(reporter => reporter.Rank % ByAmount <= ByProperty || reporter.Rank == reporters[0].Rank).Select(static reporter => reporter.Trace).Distinct()];
 
     private IEnumerable<Reporter> All(ITypeSymbol copy, string copyText, ISymbol? copySymbol)
@@ -80,8 +81,8 @@ internal sealed class ReporterSearch(Fault fault, int position)
         var reachable = _model.LookupSymbols(position)
             .Where(symbol => IsNameable(symbol, isStatic) && !SymbolEqualityComparer.Default.Equals(symbol, copySymbol))
             .ToArray();
-        var values = new List<(string Text, ITypeSymbol Type, int Rank)>();
-        foreach (var symbol in fault.Calls.Reports.IsEmpty ? reachable.Except(TraceAliases.Of(fault, reachable), SymbolEqualityComparer.Default) : reachable)
+        var values = new List<(ISymbol Symbol, string Text, ITypeSymbol Type, int Rank)>();
+        foreach (var symbol in reachable.Where(symbol => !OnlyInitializesMembers(symbol)))
         {
             var (type, rank) = symbol switch
             {
@@ -92,13 +93,14 @@ internal sealed class ReporterSearch(Fault fault, int position)
                 _ => (null, 0),
             };
             if (type is not null && !NumericTypes.IsNumeric(type) && type.SpecialType != SpecialType.System_String)
-                values.Add((fault.Source.ThisStyle.NameOf(symbol), type, rank));
+                values.Add((symbol, fault.Source.ThisStyle.NameOf(symbol), type, rank));
         }
 
-        foreach (var (text, type, rank) in values)
+        var identities = new TraceIdentities(fault);
+        foreach (var (symbol, text, type, rank) in values)
         {
             foreach (var reporter in MembersOf(text, type, copy, rank))
-                yield return reporter;
+                yield return To(reporter, identities.Of(symbol));
         }
 
         var current = _model.GetEnclosingSymbol(position, fault.CancellationToken);
@@ -108,7 +110,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
                 yield return reporter;
         }
 
-        foreach (var (text, type, _) in values.Where(value => !SymbolEqualityComparer.Default.Equals(value.Type, copy)))
+        foreach (var (symbol, text, type, _) in values.Where(value => !SymbolEqualityComparer.Default.Equals(value.Type, copy)))
         {
             foreach (var part in _model.LookupSymbols(position, type).Where(static part => !part.IsStatic))
             {
@@ -116,12 +118,12 @@ internal sealed class ReporterSearch(Fault fault, int position)
                 if (partType is null || part is IPropertySymbol { Parameters.IsEmpty: false } || partType.SpecialType != SpecialType.None || SymbolEqualityComparer.Default.Equals(partType, copy))
                     continue;
                 foreach (var reporter in MembersOf(text + "." + NewNames.Escaped(part.Name), partType, copy, ByPart))
-                    yield return reporter;
+                    yield return To(reporter, identities.Of(symbol) + "." + identities.Of(part));
             }
         }
 
         foreach (var reporter in MembersOf(copyText, copy, null, ByCopy))
-            yield return reporter with { Trace = string.Empty };
+            yield return reporter with { Trace = new TraceName(string.Empty) };
         foreach (var method in fault.Source.Contracts.Sites.Select(static site => site.Member).OfType<IMethodSymbol>().Where(static method => method.IsStatic && !method.IsExtensionMethod))
         {
             var type = method.ContainingType.ToMinimalDisplayString(_model, position);
@@ -132,6 +134,20 @@ internal sealed class ReporterSearch(Fault fault, int position)
             }
         }
     }
+
+    /// <summary>The reporter with its trace. A trace that may be null is called with <c>?.</c>, which switches the accounting off with it.</summary>
+    private Reporter To(Reporter reporter, string identity)
+    {
+        var receiver = reporter.Receiver.TrimEnd('.');
+        return reporter with { Receiver = receiver + (fault.Source.MayBeNull(receiver, position) ? "?." : "."), Trace = TraceName.OfReceiver(receiver, identity) };
+    }
+
+    /// <summary>Using such a parameter of a primary constructor in a member would store it a second time, which the compiler warns of.</summary>
+    private bool OnlyInitializesMembers(ISymbol symbol) =>
+        symbol is IParameterSymbol parameter
+        && parameter.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken).Parent?.Parent is TypeDeclarationSyntax type
+        && CapturedParameters.FieldOf(parameter) is null
+        && type.DescendantNodes().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == parameter.Name && name.Parent is EqualsValueClauseSyntax or BinaryExpressionSyntax or ArgumentSyntax { Parent.Parent: BaseTypeSyntax });
 
     /// <param name="receiver">With the dot.</param>
     /// <param name="method">A method.</param>

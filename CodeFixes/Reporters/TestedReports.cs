@@ -22,13 +22,6 @@ internal static class TestedReports
                 var edit = new SourceEdit(fault.Source).Remove(other);
                 yield return refused is null ? edit.AddElse(test, NewStatement.Moved(other)) : edit.InsertAtStart(refused, NewStatement.Moved(other));
             }
-
-            // What is reported already is not refused: the other branch is left.
-            var taken = refused == test.Statement ? test.Else?.Statement : test.Statement;
-            if (taken is null)
-                yield return new SourceEdit(fault.Source).Remove(test);
-            else if (Contents(taken) is { } statements)
-                yield return new SourceEdit(fault.Source).DropComments(test).ReplaceStatement(test, statements);
         }
     }
 
@@ -36,11 +29,4 @@ internal static class TestedReports
     private static IfStatementSyntax? TestOf(MemoryCall report) => (IsNegated(report) ? report.Node.Parent!.Parent : report.Node.Parent) as IfStatementSyntax;
 
     private static bool IsNegated(MemoryCall report) => report.Node.Parent.IsKind(SyntaxKind.LogicalNotExpression);
-
-    /// <summary>The statements of a branch, where each of them is a line that can stand anywhere.</summary>
-    private static NewStatement[]? Contents(StatementSyntax branch)
-    {
-        StatementSyntax[] statements = branch is BlockSyntax block ? [.. block.Statements] : [branch];
-        return statements.Any(static statement => statement.ToString().Contains("\n")) ? null : [.. statements.Select(NewStatement.Moved)];
-    }
 }

@@ -4,10 +4,10 @@ namespace MemTrace.CodeFixes.Reporters;
 
 /// <summary>Decides which trace a new report goes to. Where there are several, only the user can decide.</summary>
 /// <param name="chosen">The trace that the user chose, or null.</param>
-internal sealed class TraceChoice(string? chosen = null)
+internal sealed class TraceChoice(TraceName? chosen = null)
 {
     // The traces at the first place that had any.
-    private IReadOnlyList<string> _found = [];
+    private IReadOnlyList<TraceName> _found = [];
 
     /// <summary>One proposal for each trace that the edits can report to.</summary>
     /// <param name="fault">The finding.</param>
@@ -28,14 +28,14 @@ internal sealed class TraceChoice(string? chosen = null)
             yield return new FixProposal($"Report {fault.CopyName}{suffix}", key, edits(fault));
         foreach (var trace in probe._found)
         {
-            var title = $"Report {fault.CopyName}{(trace.Length == 0 ? "" : $" to '{trace}'")}{suffix}";
+            var title = $"Report {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" to '{trace.Text}'")}{suffix}";
             var proposal = new FixProposal(title, key, edits(fault.With(new TraceChoice(trace))));
-            yield return probe._found.Count == 1 ? proposal : proposal.ForTrace(trace);
+            yield return probe._found.Count == 1 ? proposal : proposal.ForTrace(trace.Text);
         }
     }
 
     /// <summary>Returns the chosen trace, or the only one. Returns null if that is not one of these.</summary>
-    public string? Choose(IReadOnlyList<string> traces)
+    public TraceName? Choose(IReadOnlyList<TraceName> traces)
     {
         if (_found.Count == 0)
             _found = traces;
@@ -43,10 +43,4 @@ internal sealed class TraceChoice(string? chosen = null)
             return traces.Contains(chosen) ? chosen : null;
         return traces is [var only] ? only : null;
     }
-
-    /// <summary>The name of the trace that a receiver stands for.</summary>
-    public static string NameOf(string receiver) =>
-        (
-            receiver.StartsWith("this.", StringComparison.Ordinal) ? receiver.Substring("this.".Length) : receiver
-        ).TrimEnd('.', '!');
 }

@@ -104,7 +104,7 @@ internal static class WholeReport
         if (call?.Expression is not MemberAccessExpressionSyntax)
             yield break;
         var argument = call.ArgumentList.Arguments.First(argument => argument.Span.Contains(acquisition.Span));
-        if (fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is not IMethodSymbol method)
+        if (fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is not IMethodSymbol method || !fault.Source.Contracts.For(method.ReducedFrom ?? method).Reports)
             yield break;
         var report = new MemoryCall(call, method, argument, MemoryPortion.All, IsAmount: argument.Expression != acquisition);
         var place = new CopyPlace(OneLine.Of(acquisition), null, type, call.SpanStart, MayBeNull: false, _ => new SourceEdit(fault.Source));

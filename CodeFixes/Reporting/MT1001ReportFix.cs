@@ -2,6 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -19,8 +20,10 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
             yield return Ownership.Proposal(fault);
         else
             yield return new FixProposal($"Declare {fault.CopyName} with 'using'", "MemTrace.MT1001.Using", Usings(fault));
-        foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
-            yield return proposal;
+        // Once it is reported, such a copy needs a release, and no fix may release it here.
+        var needsOwner = fault is { HasReleaseHalf: true, KeptOn: KeptOn.FaultyPath, IsKept: false };
+        foreach (var proposal in needsOwner ? [] : TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
+            yield return proposal with { MayNeedRelease = true };
         if (CanReturnCopies(fault))
             yield return HandOn.Proposal(fault, fault.Acquisition);
     }

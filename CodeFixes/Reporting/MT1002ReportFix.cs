@@ -17,9 +17,11 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
         // One report right after the copy is made reads best, and holds when an exception leaves.
-        yield return new FixProposal($"Report {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once));
+        yield return new FixProposal($"Report {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once)) { MayNeedRelease = true };
+        if (fault.IsAlsoReportedTwice)
+            yield break;
         foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1002.Path", " on the path that misses it", static chosen => Everywhere(chosen, MissingPath.Edits)))
-            yield return proposal with { MayTakeSeveral = true };
+            yield return proposal with { MayTakeSeveral = true, MayNeedRelease = true };
     }
 
     /// <summary>A report with a comment stays where it is. The comment may say when it runs, and that would change.</summary>

@@ -39,7 +39,9 @@ internal static class Explanation
             output.WriteLine("The method has no copies, so it is not explored.\n");
         }
 
-        var findings = FlowAnalysis.Analyze(FileGroup.Of(model, default), contracts, FlowOptions.Default, default);
+        var findings = FlowAnalysis
+            .Analyze(FileGroup.Of(model, default), contracts, FlowOptions.Default, default)
+            .Findings;
         Section(
             "Findings, after callers and owners are checked",
             findings.Where(finding => declaration.Span.Contains(finding.Location.SourceSpan)).Select(Describe)

@@ -9,7 +9,7 @@ internal static class Acquisitions
 {
     private static readonly HashSet<string> Names =
     [
-        "Take", "TakeOrNull", "TryTake", "TakeAsync", "TakeValueAsync", "TakeMany", "TakeArray", "TakeLazily", "TakeStream", "TakeDangling",
+        "Take", "TakeOrNull", "TryTake", "TakeAsync", "TakeValueAsync", "TakeMany", "TakeArray", "TakeLazily", "TakeStream", "TakeDangling", "TakePage",
         "Rent", "RentOrNull", "RentAsync", "RentReported",
     ];
 

@@ -4,7 +4,7 @@ namespace MemTrace.Analyzers.Tests.Differential.Execution;
 /// The answers that one run gets from everything it cannot know: arguments, opaque calls, calls that may throw. Advancing it after each run
 /// visits every combination of answers exactly once, depth first. Not thread-safe.
 /// </summary>
-public sealed class ChoicePath
+public sealed class ChoicePath : Choices
 {
     /// <summary>Answers beyond this depth are all the first one, so that loops over opaque conditions end.</summary>
     public const int MaxDepth = 22;
@@ -15,9 +15,8 @@ public sealed class ChoicePath
     /// <summary>Whether a run asked for more answers than are enumerated: what was seen is true, but it is not everything.</summary>
     public bool IsTruncated { get; private set; }
 
-    /// <summary>The answer of this run to its next question.</summary>
-    /// <param name="answers">How many answers there are; the first is zero.</param>
-    public int Next(int answers)
+    /// <inheritdoc/>
+    public override int Next(int answers, string question = "")
     {
         if (_position >= MaxDepth)
         {

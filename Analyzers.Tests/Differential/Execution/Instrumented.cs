@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace MemTrace.Analyzers.Tests.Differential.Execution;
 
 /// <summary>What instrumented programs call.</summary>
@@ -5,6 +7,13 @@ public static class Instrumented
 {
     /// <summary>A call that the ledger does not see may throw.</summary>
     public static void MayThrow() => Ledger.Current.MayThrow();
+
+    /// <summary>A member of the vocabulary is called. It may throw, and no fix may add, remove or reorder such calls.</summary>
+    public static void Call(object? argument = null, [CallerMemberName] string name = "")
+    {
+        Ledger.Current.Transcript?.Call(name, argument);
+        MayThrow();
+    }
 
     /// <summary>A call in a condition may throw.</summary>
     /// <returns>True, if it does not.</returns>

@@ -20,7 +20,7 @@ public sealed class Ledger
     private int _calls = 100_000;
 
     /// <param name="choices">Where the run's answers come from.</param>
-    public Ledger(ChoicePath choices) => Choices = choices;
+    public Ledger(Choices choices) => Choices = choices;
 
     /// <summary>The ledger of the running program.</summary>
     public static Ledger Current
@@ -30,7 +30,10 @@ public sealed class Ledger
     }
 
     /// <summary>Answers of this run.</summary>
-    public ChoicePath Choices { get; }
+    public Choices Choices { get; }
+
+    /// <summary>Set if the run is compared with one of another program. It then decides which call throws.</summary>
+    public Transcript? Transcript { get; init; }
 
     /// <summary>The copies this run made, in order.</summary>
     public IReadOnlyList<LedgerCopy> Copies => _copies;
@@ -94,7 +97,7 @@ public sealed class Ledger
         // A foreach may be endless too.
         if (--_calls < 0)
             throw new OutOfFuelException();
-        if (_regions.Count == 0)
+        if (_regions.Count == 0 || Transcript is not null)
             return;
         var exceptions = _regions.SelectMany(region => region.Caught).DistinctBy(make => make().GetType()).ToList();
         if (_regions.Any(region => region.HasFinally) && !exceptions.Any(make => make().GetType() == typeof(Exception)))

@@ -52,7 +52,7 @@ public class LedgerCopy
     protected bool HasRecords()
     {
         Use();
-        _isEmpty ??= Ledger.Current.Choices.Next(2) == 1;
+        _isEmpty ??= Ledger.Current.Choices.Next(2, "IsEmpty " + Ledger.Current.NumberOf(this)) == 1;
         return _isEmpty == false;
     }
 

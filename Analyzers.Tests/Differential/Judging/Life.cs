@@ -42,6 +42,7 @@ internal static class Life
             try
             {
                 var result = turns.ResultOf(method.Invoke(keeper, BindingFlags.DoNotWrapExceptions, null, arguments, null));
+                ledger.Transcript?.Return(result);
                 foreach (var (parameter, argument) in parameters.Zip(arguments))
                 {
                     if (parameter.IsOut)
@@ -56,6 +57,7 @@ internal static class Life
             }
             catch (Exception exception)
             {
+                ledger.Transcript?.Throw(exception);
                 // Whether it had taken over by then, nobody knows.
                 foreach (var copy in CopiesIn.Value(arguments))
                     copy.IsInCallersHands = true;
@@ -85,8 +87,11 @@ internal static class Life
 
     private static List<T> Two<T>(ParameterInfo parameter) where T : LedgerCopy => [(T)Copy(typeof(T), parameter), (T)Copy(typeof(T), parameter)];
 
-    private static LedgerCopy Copy(Type type, ParameterInfo parameter) =>
-        type == typeof(Batch) ? new Cache().At(0).Take()
-        : parameter.GetCustomAttribute<OwnsMemoryAttribute>()?.Portion == MemoryPortion.None ? new Cache().At(0).RentReported()
-        : new Cache().At(0).Rent();
+    private static LedgerCopy Copy(Type type, ParameterInfo parameter)
+    {
+        var copy = Ledger.Current.Enter<LedgerCopy>(type == typeof(Batch) ? new Batch() : new Lease(), site: 0);
+        if (copy is Lease && parameter.GetCustomAttribute<OwnsMemoryAttribute>()?.Portion == MemoryPortion.None)
+            copy.Report(MemoryPortion.All);
+        return copy;
+    }
 }

@@ -83,7 +83,7 @@ internal static class ProgramExecution
     }
 
     /// <summary>What is run, and where the copies are made that these runs speak of; null for all.</summary>
-    private static IEnumerable<(string Name, Func<Ledger, Exception?> Run, TextSpan? Judged)> RootsIn(Assembly assembly, string space, IReadOnlyDictionary<string, TextSpan> bodies)
+    public static IEnumerable<(string Name, Func<Ledger, Exception?> Run, TextSpan? Judged)> RootsIn(Assembly assembly, string space, IReadOnlyDictionary<string, TextSpan> bodies)
     {
         if (assembly.GetType(space + ".C") is { } type)
         {

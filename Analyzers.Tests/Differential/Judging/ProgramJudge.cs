@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Reflection;
-using System.Runtime.Loader;
-using System.Text;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Analyzers.Tests.Differential.Execution;
 using MemTrace.Analyzers.Tests.Differential.Programs;
@@ -17,25 +14,6 @@ namespace MemTrace.Analyzers.Tests.Differential.Judging;
 /// <summary>Judges programs, many in one compilation: each is analysed as it is written, and run with instruments. Thread-safe.</summary>
 internal static class ProgramJudge
 {
-    private const string Usings = """
-        global using System;
-        global using System.Collections.Concurrent;
-        global using System.Collections.Generic;
-        global using System.Diagnostics.CodeAnalysis;
-        global using System.IO;
-        global using System.Linq;
-        global using System.Threading;
-        global using System.Threading.Channels;
-        global using System.Threading.Tasks;
-        global using MemTrace;
-        global using Vocabulary;
-        """;
-
-    private static readonly CSharpCompilation Executed = TestCompilation.Library
-        .RemoveAllSyntaxTrees()
-        .AddReferences(MetadataReference.CreateFromFile(typeof(Vocabulary.Batch).Assembly.Location))
-        .AddSyntaxTrees(CSharpSyntaxTree.ParseText(Usings, TestCompilation.ParseOptions));
-
     private static readonly CSharpCompilation Analyzed = TestCompilation.Library.WithOptions(
         TestCompilation.Library.Options.WithSpecificDiagnosticOptions(AllAnalyzers.Severities).WithNullableContextOptions(NullableContextOptions.Enable));
 
@@ -66,37 +44,18 @@ internal static class ProgramJudge
 
     private static (ProgramTruth? Truth, ImmutableArray<string> Errors)[] Run(SyntaxNode[] roots, CancellationToken cancellationToken)
     {
-        var trees = roots.Select((root, i) => Tree(Instrumenter.Instrument(root).ToFullString(), i)).ToArray();
-        var compilation = Executed.AddSyntaxTrees(trees);
-        var errors = ErrorsByTree(compilation, cancellationToken);
-        if (errors.Count > 0)
-            compilation = compilation.RemoveSyntaxTrees(errors.Keys);
-        using var image = new MemoryStream();
-        var emitted = compilation.Emit(image, cancellationToken: cancellationToken);
-        if (!emitted.Success)
-            throw new InvalidOperationException("Programs that compile do not emit: " + emitted.Diagnostics.First(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error));
-        image.Position = 0;
-        var context = new AssemblyLoadContext("programs", isCollectible: true);
-        // The programs must share the ledger with this assembly, which may not have been loaded into the default context.
-        context.Resolving += (_, name) => AppDomain.CurrentDomain.GetAssemblies().FirstOrDefault(assembly => assembly.GetName().Name == name.Name);
-        var loaded = context.LoadFromStream(image);
-        var truths = trees.Select((tree, i) => errors.TryGetValue(tree, out var mine)
-            ? ((ProgramTruth?)null, mine)
-            : (ProgramExecution.Run(loaded, Space(i), BodiesOf(roots[i]), DischargingIn(roots[i])), ImmutableArray<string>.Empty)).ToArray();
-        context.Unload();
-        return truths;
+        using var loaded = new LoadedPrograms(roots, cancellationToken);
+        return
+        [
+            .. loaded.Errors.Select((errors, i) =>
+                (errors.IsEmpty ? ProgramExecution.Run(loaded.Assembly, LoadedPrograms.Namespace(i), BodiesOf(roots[i]), DischargingIn(roots[i])) : null, errors)),
+        ];
     }
-
-    private static Dictionary<SyntaxTree, ImmutableArray<string>> ErrorsByTree(CSharpCompilation compilation, CancellationToken cancellationToken) =>
-        compilation.GetDiagnostics(cancellationToken)
-            .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error && diagnostic.Location.SourceTree is not null)
-            .GroupBy(diagnostic => diagnostic.Location.SourceTree!)
-            .ToDictionary(group => group.Key, group => group.Select(error => error.ToString()).ToImmutableArray());
 
     private static async Task<ImmutableArray<StaticFinding>[]> AnalyzeAsync(
         IReadOnlyList<ProofProgram> programs, SyntaxNode[] roots, (ProgramTruth? Truth, ImmutableArray<string> Errors)[] truths, CancellationToken cancellationToken)
     {
-        var trees = programs.Select((program, i) => Tree(program.Source, i)).ToArray();
+        var trees = programs.Select((program, i) => LoadedPrograms.Tree(program.Source, i)).ToArray();
         var compilation = Analyzed.AddSyntaxTrees(trees.Where((_, i) => truths[i].Truth is not null));
         InvalidOperationException? crash = null;
         var options = new CompilationWithAnalyzersOptions(
@@ -109,7 +68,7 @@ internal static class ProgramJudge
             throw crash;
         Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.ToString().Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
         var byTree = diagnostics.ToLookup(diagnostic => diagnostic.Location.SourceTree);
-        return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id is not ("MT1006" or "MT1009")).Select(diagnostic => Finding(diagnostic, roots[i], Prefix(i).Length)).ToImmutableArray())];
+        return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id is not ("MT1006" or "MT1009")).Select(diagnostic => Finding(diagnostic, roots[i], LoadedPrograms.Prefix(i).Length)).ToImmutableArray())];
     }
 
     private static StaticFinding Finding(Diagnostic diagnostic, SyntaxNode root, int prefix)
@@ -135,7 +94,7 @@ internal static class ProgramJudge
 
     private static IEnumerable<InvocationExpressionSyntax> SitesIn(SyntaxNode root) => Acquisitions.In(root).Concat(new CopyReturningCalls(root).In(root));
 
-    private static Dictionary<string, TextSpan> BodiesOf(SyntaxNode root) => root.DescendantNodes().OfType<MethodDeclarationSyntax>()
+    public static Dictionary<string, TextSpan> BodiesOf(SyntaxNode root) => root.DescendantNodes().OfType<MethodDeclarationSyntax>()
         .Where(method => method.Parent is ClassDeclarationSyntax { Identifier.ValueText: "C" })
         .GroupBy(method => method.Identifier.ValueText)
         .ToDictionary(group => group.Key, group => group.First().Span);
@@ -143,11 +102,4 @@ internal static class ProgramJudge
     /// <summary>The finally blocks with something in them that would report or release.</summary>
     private static HashSet<int> DischargingIn(SyntaxNode root) =>
         [.. root.DescendantNodes().OfType<FinallyClauseSyntax>().Where(clause => clause.DescendantNodes().OfType<ExpressionStatementSyntax>().Any(Spoiler.IsDischarge)).Select(clause => clause.SpanStart)];
-
-    private static SyntaxTree Tree(string source, int number) =>
-        CSharpSyntaxTree.ParseText(SourceText.From(Prefix(number) + source, Encoding.UTF8), TestCompilation.ParseOptions, path: $"/{Space(number)}.cs");
-
-    private static string Prefix(int number) => $"namespace {Space(number)};\n";
-
-    private static string Space(int number) => "P" + number;
 }

@@ -40,6 +40,7 @@ internal sealed class Root
             var instance = constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, [.. constructor.GetParameters().Select(parameter => Argument(parameter.ParameterType, false, ledger.Choices))], null);
             var arguments = _parameters.Select(parameter => Argument(parameter.Type, parameter.IsNullable, ledger.Choices)).ToArray();
             var result = turns.ResultOf(_method.Invoke(_method.IsStatic ? null : instance, BindingFlags.DoNotWrapExceptions, null, arguments, null));
+            ledger.Transcript?.Return(result);
             foreach (var copy in result is long bytes ? Amount.CopiesIn(bytes) : CopiesIn.Value(result))
             {
                 if (_isMarked)
@@ -64,7 +65,7 @@ internal sealed class Root
         type == typeof(string) || IsOfNumbers(type) || type.IsValueType || (type.IsArray && type.GetArrayRank() == 1) ||
         (!type.IsAbstract && !type.IsByRef && !typeof(Delegate).IsAssignableFrom(type) && type.GetConstructor(Type.EmptyTypes) is not null);
 
-    private static object? Argument(Type type, bool isNullable, ChoicePath choices)
+    private static object? Argument(Type type, bool isNullable, Choices choices)
     {
         if (isNullable && choices.Next(2) == 1)
             return null;

@@ -24,7 +24,7 @@ public class Batch : LedgerCopy, IReadOnlyList<Record>
     public long TotalBytes => Amount.Of(this, MemoryPortion.All);
 
     /// <summary>Index of its first record: one of two, and nobody knows which before it is first asked.</summary>
-    public long FirstIndex => _firstIndex ??= LeastIndex * (1 + Ledger.Current.Choices.Next(2));
+    public long FirstIndex => _firstIndex ??= LeastIndex * (1 + Ledger.Current.Choices.Next(2, "FirstIndex " + Ledger.Current.NumberOf(this)));
 
     /// <inheritdoc/>
     public int Count => HasRecords() ? 2 : 0;

@@ -24,7 +24,7 @@ public class Cache
     [TracksMemory]
     public Batch Take()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return Enter(new Batch());
     }
 
@@ -36,7 +36,7 @@ public class Cache
     [TracksMemory]
     public Batch? TakeOrNull()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return IsRefused() ? null : Enter(new Batch());
     }
 
@@ -59,7 +59,7 @@ public class Cache
     [TracksMemory]
     public List<Batch> TakeMany()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return [.. Enumerable.Range(0, Ledger.Current.Choices.Next(4)).Select(_ => Enter(new Batch()))];
     }
 
@@ -71,7 +71,7 @@ public class Cache
     [TracksMemory]
     public IEnumerable<Batch> TakeLazily()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return Enumerate();
     }
 
@@ -79,7 +79,7 @@ public class Cache
     [TracksMemory]
     public IAsyncEnumerable<Batch> TakeStream()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return Stream();
     }
 
@@ -105,7 +105,7 @@ public class Cache
     [TracksMemory]
     public Lease Rent()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return Enter(new Lease());
     }
 
@@ -113,13 +113,21 @@ public class Cache
     [TracksMemory]
     public Lease? RentOrNull()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return IsRefused() ? null : Enter(new Lease());
     }
 
     /// <summary>A copy.</summary>
     [TracksMemory]
     public Task<Lease> RentAsync() => Task.FromResult(Rent());
+
+    /// <summary>A copy.</summary>
+    [TracksMemory]
+    public Page TakePage()
+    {
+        Instrumented.Call();
+        return Enter(new Page());
+    }
 
     /// <summary>A borrow.</summary>
     public Batch Peek() => new();

@@ -9,35 +9,35 @@ public class Sink
     /// <summary>An answer that nobody knows before.</summary>
     public static bool Flag()
     {
-        Instrumented.MayThrow();
+        Instrumented.Call();
         return Ledger.Current.Choices.Next(2) == 1;
     }
 
     /// <summary>Does something with a value.</summary>
     public static void Use(object? value)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(value);
         (value as LedgerCopy)?.Use();
     }
 
     /// <summary>Takes a copy over.</summary>
     public void Own([OwnsMemory] Batch batch)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(batch);
         batch?.HandOver();
     }
 
     /// <summary>Takes a copy over.</summary>
     public void Own([OwnsMemory] Lease lease)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(lease);
         lease?.HandOver();
     }
 
     /// <summary>Takes a copy over, or refuses to.</summary>
     public bool TryOwn([OwnsMemory(When = true)] Batch batch)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(batch);
         if (Ledger.Current.Choices.Next(2) == 1)
             return false;
         batch?.HandOver();
@@ -47,21 +47,21 @@ public class Sink
     /// <summary>Takes over what is left of a reported copy: its release.</summary>
     public void OwnReported([OwnsMemory(MemoryPortion.None)] Lease lease)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(lease);
         lease?.HandOverRelease();
     }
 
     /// <summary>Borrows a copy.</summary>
     public void Look(Batch batch)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(batch);
         batch?.Use();
     }
 
     /// <summary>Borrows a copy.</summary>
     public void Look(Lease lease)
     {
-        Instrumented.MayThrow();
+        Instrumented.Call(lease);
         lease?.Use();
     }
 }

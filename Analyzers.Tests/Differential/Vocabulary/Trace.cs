@@ -18,6 +18,12 @@ public class Trace
     /// <summary>Reports a copy.</summary>
     public void Report([ReportsMemory] Lease lease) => lease?.Report(MemoryPortion.All);
 
+    /// <summary>Reports a copy.</summary>
+    public void Charge([ReportsMemory] Page page) => page.Report(MemoryPortion.All);
+
+    /// <summary>Releases a copy.</summary>
+    public void Refund([ReleasesMemory] Page page) => page.Release();
+
     /// <summary>Reports a portion of a copy.</summary>
     public void ReportDangling([ReportsMemory(MemoryPortion.Dangling)] Batch batch) => batch?.Report(MemoryPortion.Dangling);
 

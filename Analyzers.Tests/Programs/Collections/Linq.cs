@@ -489,3 +489,30 @@ namespace QueryWithLet.Faulty
         }
     }
 }
+
+namespace SortedCopiesAreReportedByPosition.Correct
+{
+    class Queries
+    {
+        public void Run(Cache cache, Trace trace)
+        {
+            var sorted = new[] { cache.Take(), cache.Take(1, 2) }.OrderBy(batch => batch.FirstIndex).ToArray();
+            trace.Report(sorted[0]);
+            trace.Report(sorted[1]);
+        }
+    }
+}
+
+namespace SortedCopiesAreReportedByNameAndPosition.Faulty
+{
+    class Queries
+    {
+        public void Run(Cache cache, Trace trace)
+        {
+            var one = cache.Take();
+            var sorted = new[] { one, cache.Take(1, 2) }.OrderBy(batch => batch.FirstIndex).ToArray(); // MT5001 MT5001
+            trace.Report(one);
+            trace.Report(sorted[1]);
+        }
+    }
+}

@@ -234,3 +234,91 @@ namespace PrivateScopeIsKept.Correct
         }
     }
 }
+
+namespace ReleasedCopyStaysInField.Faulty
+{
+    public sealed class Reader(Cache cache)
+    {
+        private Lease? _last;
+
+        public void Load()
+        {
+            using var lease = cache.RentReported(); // MT2005
+            _last = lease;
+        }
+
+        public int Count() => _last?.Count ?? 0;
+    }
+}
+
+namespace ReleasedCopyStaysInList.Faulty
+{
+    public sealed class Reader(Cache cache) : IDisposable
+    {
+        private readonly List<Lease> _held = [];
+
+        public void Load()
+        {
+            using var lease = cache.RentReported(); // MT2003
+            _held.Add(lease);
+        }
+
+        public void Dispose() => _held.ForEach(lease => lease.Dispose());
+    }
+}
+
+namespace ReleasedCopyStaysInQueue.Faulty
+{
+    public sealed class Reader(Cache cache)
+    {
+        private readonly Queue<Lease> _held = new();
+
+        public void Load()
+        {
+            using var lease = cache.RentReported(); // MT2003
+            _held.Enqueue(lease);
+        }
+
+        public int Next()
+        {
+            using var lease = _held.Dequeue();
+            return lease.Count;
+        }
+    }
+}
+
+namespace FieldIsClearedBeforeTheRelease.Correct
+{
+    public sealed class Reader(Cache cache)
+    {
+        private Lease? _current;
+
+        public int Read()
+        {
+            using var lease = cache.RentReported();
+            _current = lease;
+            int count = Count();
+            _current = null;
+            return count;
+        }
+
+        private int Count() => _current?.Count ?? 0;
+    }
+}
+
+namespace ReleasedCopyIsNeverReadAgain.Correct
+{
+    public sealed class Reader(Cache cache)
+    {
+        private Lease? _current;
+
+        public int Read()
+        {
+            using var lease = cache.RentReported();
+            _current = lease;
+            return Count();
+        }
+
+        private int Count() => _current!.Count;
+    }
+}

@@ -1,0 +1,37 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+
+namespace MemTrace.Analyzers.Tests.Programs;
+
+/// <summary>Checks that what a message quotes is the user's code, and not a name from inside the analyzer.</summary>
+internal static partial class MessageWords
+{
+    public static void AssertKnownToTheReader(Diagnostic finding, StoredProgram program)
+    {
+        string message = finding.GetMessage(CultureInfo.InvariantCulture);
+        // The origin is a member of the cache, which the program may call through other syntax, such as 'foreach'.
+        string rest = Origin().Replace(message, "");
+
+        Assert.All(Quoted().Matches(rest).Select(quoted => quoted.Groups[1].Value), name =>
+            Assert.True(IsKnown(name, program.Source), $"'{name}' is not in the program: {message}")
+        );
+    }
+
+    private static bool IsKnown(string quoted, string source) =>
+        SyntaxFacts.GetKeywordKind(quoted) != SyntaxKind.None
+        || Letters(source).Contains(Letters(TypeOrEllipsis().Replace(quoted, "")), StringComparison.Ordinal);
+
+    private static string Letters(string code) => string.Concat(code.Where(letter => !char.IsWhiteSpace(letter)));
+
+    [GeneratedRegex("from '[^']*'")]
+    private static partial Regex Origin();
+
+    [GeneratedRegex(@"(?<!\w)'(.+?)'(?!\w)")]
+    private static partial Regex Quoted();
+
+    /// <summary>A message puts the type before a member, and shortens long code.</summary>
+    [GeneratedRegex(@"^(\w+\.|new )(?=\w+$)|(…|\.\.\.).*$")]
+    private static partial Regex TypeOrEllipsis();
+}

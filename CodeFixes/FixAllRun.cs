@@ -1,0 +1,103 @@
+using MemTrace.Analyzers.Options;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Contracts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes;
+
+/// <summary>
+/// One run of Fix All. It changes code only in files that have a selected finding, because the user may have excluded the
+/// others. <see cref="Ownership"/> and a run that edits only attributes may also annotate other files.
+/// </summary>
+/// <param name="fix">The fix.</param>
+/// <param name="key">The action to apply. Null for the first one that works at each finding.</param>
+/// <param name="cancellationToken">Cancels the work.</param>
+internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken cancellationToken)
+{
+    /// <summary>An attribute reveals findings one call or field further. No real chain of owners is longer than this.</summary>
+    private const int MaximumPasses = 10;
+
+    /// <summary>Fixes the selected findings.</summary>
+    public async Task<Solution> FixAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
+    {
+        var annotated = key is null or Ownership.Key ? AddOwners(solution, selection) : solution;
+
+        // New owners change what the other findings mean.
+        if (annotated != solution)
+            return annotated;
+        foreach (var (source, findings) in selection)
+        {
+            // An attribute that was added to this file has moved its findings. They wait for the next pass.
+            var document = solution.GetDocument(source.Document.Id)!;
+            if (!source.Text.ContentEquals(await document.GetTextAsync(cancellationToken).ConfigureAwait(false)))
+                continue;
+            var mayEditOtherFiles = BuildProperties.FixesOnlyAttributes(document.Project.AnalyzerOptions);
+            var current = await source.EditedAsync(solution, cancellationToken).ConfigureAwait(false);
+            var fixer = new DocumentFixer(Proposals, mayEditOtherFiles, cancellationToken);
+            solution = (await fixer.FixAsync(current, findings).ConfigureAwait(false)).Solution;
+        }
+
+        return solution;
+    }
+
+    /// <summary>Also fixes the findings of the same rules that those fixes reveal in the selected files.</summary>
+    public async Task<Solution> FixRepeatedlyAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
+    {
+        var rules = new HashSet<string>(selection.SelectMany(file => file.Findings).Select(finding => finding.Id));
+
+        // Where the host left out a finding, a later pass could not tell that one from a new one.
+        var files = new List<SelectedFindings>();
+        foreach (var file in selection)
+        {
+            if ((await FindAsync(file.Source).ConfigureAwait(false)).Findings.Count <= file.Findings.Count)
+                files.Add(file);
+        }
+
+        for (var pass = 0; pass < MaximumPasses && selection.Count > 0; pass++)
+        {
+            var before = solution;
+            solution = await FixAsync(solution, selection).ConfigureAwait(false);
+            if (solution == before)
+                break;
+            var next = new List<SelectedFindings>();
+            foreach (var file in files)
+            {
+                var edited = await file.Source.EditedAsync(solution, cancellationToken).ConfigureAwait(false);
+                next.Add(await FindAsync(edited).ConfigureAwait(false));
+            }
+            selection = next.FindAll(file => file.Findings.Count > 0);
+        }
+
+        return solution;
+
+        async Task<SelectedFindings> FindAsync(AnalyzedDocument source)
+        {
+            var findings = await source.FindingsAsync(cancellationToken).ConfigureAwait(false);
+            return new(source, [.. findings.Where(finding => rules.Contains(finding.Id))]);
+        }
+    }
+
+    private IEnumerable<FixProposal> Proposals(AnalyzedDocument source, Diagnostic diagnostic)
+    {
+        var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken)
+            .Where(proposal => !proposal.NeedsReview);
+
+        // The key of an ambiguous proposal names its trace, so it never equals this key.
+        return key is null
+            ? proposals.TakeWhile(proposal => !proposal.IsAmbiguous)
+            : proposals.Where(proposal => proposal.Key == key);
+    }
+
+    private Solution AddOwners(Solution solution, IReadOnlyList<SelectedFindings> selection) =>
+        Ownership.Apply(
+            solution,
+            from file in selection
+            from finding in file.Findings
+            let fault = Fault.TryCreate(file.Source, finding, cancellationToken)
+            where fault is not null && !Ownership.NeedsReview(fault)
+            select fault
+        );
+}
+
+/// <summary>The findings to fix in one file.</summary>
+internal sealed record SelectedFindings(AnalyzedDocument Source, IReadOnlyList<Diagnostic> Findings);
