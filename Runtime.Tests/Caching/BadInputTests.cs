@@ -24,7 +24,7 @@ public sealed class BadInputTests
 
     [Fact]
     public void Options_WithUnknownPolicy_AreRefused() =>
-        Refuses<ArgumentOutOfRangeException>(() => _ = new EntryCacheOptions { PayloadPolicy = (PayloadPolicy)9 }, "9", "neither to share payload nor to copy it");
+        Refuses<ArgumentOutOfRangeException>(() => _ = new EntryCacheOptions { PayloadPolicy = (PayloadPolicy)9 }, "9", "neither to share payload, nor to copy it, nor to own it");
 
     [Fact]
     public void Payload_TooLargeForOneBuffer_IsRefusedWhereItIsCopied()

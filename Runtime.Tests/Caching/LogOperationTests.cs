@@ -103,6 +103,48 @@ public sealed class LogOperationTests
         Assert.Equal((21, 20, 20), Indexes);
     }
 
+    [Theory]
+    [InlineData("truncate")]
+    [InlineData("reset")]
+    [InlineData("overwrite")]
+    public void Prepend_OfEntriesThatWereRemovedMeanwhile_IsRefused(string change)
+    {
+        LogEntry[] warmUp = Entries(5, 6);
+        Action rewrite = change switch
+        {
+            "truncate" => () => Cache.TruncateFrom(8),
+            "reset" => () => Cache.Reset(8),
+            _ => () => AppendAndEvict(Entry(7, term: 2)),
+        };
+        rewrite();
+
+        Assert.Contains("it ends at 7", Refusal(warmUp), StringComparison.Ordinal);
+        Assert.Equal((8, 7, 7), Indexes);
+    }
+
+    [Fact]
+    public void Prepend_OfEntriesThatWereReplacedAndEvictedMeanwhile_IsRefused()
+    {
+        LogEntry[] warmUp = Entries(5, 6);
+        Cache.TruncateFrom(8);
+        AppendAndEvict(Entries(8, 3, term: 2));
+
+        Assert.Contains("has term 2", Refusal(warmUp), StringComparison.Ordinal);
+
+        _raft.Step(() => Cache.Prepend([.. warmUp[..3], .. Entries(8, 3, term: 2)]));
+        Assert.Equal((5, 10, 10), Indexes);
+    }
+
+    [Fact]
+    public void Prepend_ToAnEmptyCache_MayEndLater_IfTheLogWasNeverRewritten()
+    {
+        AppendAndEvict(Entry(21));
+
+        _raft.Step(() => Cache.Prepend(Entries(40, 5)));
+
+        Assert.Equal((40, 44, 44), Indexes);
+    }
+
     [Fact]
     public void NegativeNumbers_AreRefused()
     {
@@ -112,4 +154,14 @@ public sealed class LogOperationTests
         Assert.Throws<ArgumentOutOfRangeException>("maxBytes", () => Cache.TryCopyRange(11, 12, out _, -1));
         Assert.Equal((11, 20, 15), Indexes);
     }
+
+    private void AppendAndEvict(params LogEntry[] entries)
+    {
+        Cache.Append(entries);
+        Cache.MarkPersisted(Cache.LastIndex);
+        Cache.Evict(EvictionScope.All);
+    }
+
+    private string Refusal(LogEntry[] entries) =>
+        Assert.Throws<ArgumentException>(() => Cache.Prepend(entries)).Message;
 }

@@ -24,8 +24,9 @@ internal sealed class CacheModel
     private readonly byte[][] _palette = [.. Enumerable.Range(0, PaletteSize).Select(at => new byte[20 + 9 * at])];
     private long _last;
     private long _persisted;
+    private long _lastDroppedTerm;
 
-    public CacheModel(PayloadPolicy policy, long maxIdleBytes, int payloadMix)
+    public CacheModel(PayloadPolicy policy, long maxIdleBytes, int payloadMix, bool sharesWholeArrays)
     {
         _policy = policy;
         _nodes = [_root.Child("raft"), _root.Child("apply"), _root.Child("apply").Child("slow")];
@@ -33,10 +34,16 @@ internal sealed class CacheModel
         _peaks = [new(_root, _nodes), new(_nodes[0], [_nodes[0]]), new(_nodes[1], _nodes[1..]), new(_nodes[2], [_nodes[2]])];
         NotePeaks();
         PayloadMix = payloadMix;
+        SharesWholeArrays = sharesWholeArrays;
     }
 
     /// <summary>How many of ten payloads are slices of a few buffers that come again and again.</summary>
     private int PayloadMix { get; }
+
+    /// <summary>Whether entries also cover those few buffers entirely.</summary>
+    private bool SharesWholeArrays { get; }
+
+    private bool IsPromiseBroken => SharesWholeArrays && _policy == PayloadPolicy.Own;
 
     public void Run(ModelStep step)
     {
@@ -121,6 +128,12 @@ internal sealed class CacheModel
         Assert.Equal((_entries.Count, First, _last, _persisted), (_cache.Count, _cache.FirstIndex, _cache.LastIndex, _cache.PersistedIndex));
         Assert.Equal((_copies.Count - _reported.Count + _dropped.Count, _reported.Count), (_cache.UnreportedCopies, _cache.UnreleasedCopies));
         NotePeaks();
+        if (IsPromiseBroken)
+        {
+            AssertPayloadIsNotMissed();
+            return;
+        }
+
         var expected = ExpectedParts();
         for (var at = 0; at < _nodes.Length; at++)
         {
@@ -138,13 +151,14 @@ internal sealed class CacheModel
         foreach (var copy in _copies)
         {
             copy.AssertIntact();
+            if (IsPromiseBroken) continue;
             var (dangling, nonDangling) = Recount.SizesOf(_cache, copy.Copy);
             Assert.Equal((dangling, nonDangling, dangling + nonDangling), (copy.Copy.DanglingBytes, copy.Copy.NonDanglingBytes, copy.Copy.TotalBytes));
         }
 
         foreach (var copy in _dropped) copy.AssertIntact();
         foreach (var peak in _peaks) peak.AssertWithin();
-        Recount.AssertExact(_cache, [.. _reported.Select(copy => (copy.Copy, _nodes[copy.Node]))]);
+        if (!IsPromiseBroken) Recount.AssertExact(_cache, [.. _reported.Select(copy => (copy.Copy, _nodes[copy.Node]))]);
     }
 
     /// <summary>Ends everything, in an order that the number decides, and expects nothing to be left.</summary>
@@ -162,6 +176,16 @@ internal sealed class CacheModel
         foreach (var peak in _peaks) peak.AssertWithin();
     }
 
+    // An array may count once for each entry that has it, but never less than once.
+    private void AssertPayloadIsNotMissed()
+    {
+        var parts = _nodes.Select(node => node.ReadParts()).ToList();
+        Assert.All(parts, one => Assert.True(one is { Resident: >= 0, Shared: >= 0, Dangling: >= 0 }, one.ToString()));
+        var records = _entries.Values.Select(entry => entry.Record).Concat(_reported.SelectMany(copy => copy.Records));
+        var buffers = records.SelectMany(record => new[] { record.Data, record.Context }).Select(ModelCopy.BufferOf).OfType<byte[]>().ToList();
+        Assert.InRange(parts.Sum(one => one.Resident + one.Shared + one.Dangling), buffers.Distinct().Sum(Recount.CostOf), buffers.Sum(Recount.CostOf));
+    }
+
     private void NotePeaks()
     {
         foreach (var peak in _peaks) peak.Note();
@@ -172,7 +196,8 @@ internal sealed class CacheModel
         _cache.Dispose();
         _entries.Clear();
         NotePeaks();
-        AssertSameAfterDispose();
+        if (IsPromiseBroken) AssertPayloadIsNotMissed();
+        else AssertSameAfterDispose();
     }
 
     private void AssertSameAfterDispose()
@@ -190,6 +215,7 @@ internal sealed class CacheModel
         if (step.Third % 4 == 0)
             for (var at = 0; at < entries.Length; at++)
                 if (_cache.TryGetEntry(entries[at].Index, out var held)) entries[at] = held;
+        if (step.Third % 4 == 1) TakeFromCopies(entries);
         var before = entries.Select(Remember).ToList();
         _cache.Append(entries);
         foreach (var index in _entries.Keys.Where(index => index >= first).ToList()) _entries.Remove(index);
@@ -203,14 +229,23 @@ internal sealed class CacheModel
         var count = (int)Math.Min(First - 1, 1 + step.Second % 4);
         var entries = Make(First - count, count, step.Third);
         // Half of the time they are what a copy still has, as if they came back.
-        if (step.First % 2 == 0)
-            for (var at = 0; at < count; at++)
-                if (_copies.SelectMany(copy => copy.Records).FirstOrDefault(known => known.Index == entries[at].Index) is { Index: > 0 } known) entries[at] = known;
+        if (step.First % 2 == 0) TakeFromCopies(entries);
         var before = entries.Select(Remember).ToList();
-        _cache.Prepend(entries);
+        if (Record.Exception(() => _cache.Prepend(entries)) is { } refusal)
+        {
+            Assert.True(refusal is ArgumentException && entries[^1].Term < _lastDroppedTerm, refusal.ToString());
+            return;
+        }
+
         if (_entries.Count == 0) _last = entries[^1].Index;
         TakeIn(before);
         _persisted = Math.Max(_persisted, entries[^1].Index);
+    }
+
+    private void TakeFromCopies(LogEntry[] entries)
+    {
+        for (var at = 0; at < entries.Length; at++)
+            if (_copies.SelectMany(copy => copy.Records).FirstOrDefault(known => known.Index == entries[at].Index) is { Index: > 0 } known) entries[at] = known;
     }
 
     private void CopyRange(ModelStep step)
@@ -275,12 +310,13 @@ internal sealed class CacheModel
         var freed = leave(end);
         var charged = _root.TotalBytes;
         end = Math.Min(end, _persisted + 1);
+        _lastDroppedTerm = _entries.LastOrDefault(pair => pair.Key < end).Value?.Record.Term ?? _lastDroppedTerm;
         foreach (var index in _entries.Keys.Where(index => index < end).ToList()) _entries.Remove(index);
         var left = before - ExpectedParts().Sum(parts => parts.Total);
         if (isAllCounted) Assert.Equal(chargedBefore - charged, freed);
         // Payload buffers that are kept for reuse have not left the trace, but become idle.
         else if (_policy == PayloadPolicy.Copy) Assert.InRange(freed, 0, left);
-        else Assert.Equal(left, freed);
+        else if (!IsPromiseBroken) Assert.Equal(left, freed);
     }
 
     private MemoryParts[] ExpectedParts()
@@ -322,7 +358,7 @@ internal sealed class CacheModel
     // With payload shared, the record is as it came. With payload copied, it has a buffer of its own, and the caller's may be used again.
     private ModelEntry AfterTaking(ModelEntry entry, LogEntry record)
     {
-        if (_policy == PayloadPolicy.Share) return entry;
+        if (_policy != PayloadPolicy.Copy) return entry;
         foreach (var memory in new[] { entry.Record.Data, entry.Record.Context })
             if (ModelCopy.BufferOf(memory) is { } buffer && !IsTheCaches(buffer)) buffer.AsSpan().Fill(0xEE);
         return new ModelEntry(record, entry.Data, entry.Context);
@@ -351,6 +387,7 @@ internal sealed class CacheModel
         if (chance.Next(10) < PayloadMix)
         {
             var buffer = _palette[chance.Next(PaletteSize)];
+            if (SharesWholeArrays && chance.Next(2) == 0) return buffer;
             var start = chance.Next(buffer.Length);
             return buffer.AsMemory(start, chance.Next(buffer.Length - start));
         }

@@ -3,7 +3,7 @@ using CsCheck;
 namespace MemTrace.Tests.Models;
 
 /// <summary>Steps that are run on a cache and on the model, and the kind of cache.</summary>
-internal sealed record ModelSequence(PayloadPolicy Policy, ModelStep[] Steps, long MaxIdleBytes, int PayloadMix, int Order)
+internal sealed record ModelSequence(PayloadPolicy Policy, bool SharesWholeArrays, ModelStep[] Steps, long MaxIdleBytes, int PayloadMix, int Order)
 {
     /// <summary>How many steps a sequence has on average.</summary>
     public const int MeanLength = 50;
@@ -37,18 +37,19 @@ internal sealed record ModelSequence(PayloadPolicy Policy, ModelStep[] Steps, lo
 
     /// <summary>All sequences there are.</summary>
     public static Gen<ModelSequence> Any { get; } =
-        from policy in Gen.OneOf(Gen.Const(PayloadPolicy.Share), Gen.Const(PayloadPolicy.Share), Gen.Const(PayloadPolicy.Copy))
+        from policy in Gen.OneOf(Gen.Const(PayloadPolicy.Share), Gen.Const(PayloadPolicy.Own), Gen.Const(PayloadPolicy.Own), Gen.Const(PayloadPolicy.Copy))
+        from sharesWholeArrays in Gen.OneOf(Gen.Const(false), Gen.Const(false), Gen.Const(true))
         from steps in s_step.Array[1, 2 * MeanLength - 1]
         from maxIdleBytes in Gen.OneOf(Gen.Const(0L), Gen.Const(1000L), Gen.Const(128 * 1024L))
         from payloadMix in Gen.OneOf(Gen.Const(0), Gen.Const(0), Gen.Const(1), Gen.Const(5))
         from order in Gen.Int[0, 100]
-        select new ModelSequence(policy, steps, maxIdleBytes, payloadMix, order);
+        select new ModelSequence(policy, sharesWholeArrays, steps, maxIdleBytes, payloadMix, order);
 
     /// <summary>Runs the steps, compares after each, and ends everything.</summary>
     /// <param name="walksAlways">Whether the heap is walked after each step, not only after the last.</param>
     public void Run(bool walksAlways = false)
     {
-        var model = new CacheModel(Policy, MaxIdleBytes, PayloadMix);
+        var model = new CacheModel(Policy, MaxIdleBytes, PayloadMix, SharesWholeArrays);
         foreach (var step in Steps)
         {
             model.Run(step);
@@ -60,5 +61,5 @@ internal sealed record ModelSequence(PayloadPolicy Policy, ModelStep[] Steps, lo
         model.Finish(Order);
     }
 
-    public override string ToString() => $"{Policy}, idle {MaxIdleBytes}, mix {PayloadMix}, order {Order}\n{string.Join("\n", Steps)}";
+    public override string ToString() => $"{Policy}, shares whole arrays {SharesWholeArrays}, idle {MaxIdleBytes}, mix {PayloadMix}, order {Order}\n{string.Join("\n", Steps)}";
 }

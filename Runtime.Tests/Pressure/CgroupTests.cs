@@ -54,6 +54,21 @@ public sealed class CgroupTests : IDisposable
         Assert.Equal(new MemoryUsage(600, 1000), ReadOwnGroup());
     }
 
+    [Theory]
+    [InlineData("0", 1000)]
+    [InlineData("1", 100)]
+    public void Version1Group_HasItsParentsLimit_OnlyWithAHierarchy(string useHierarchy, long limit)
+    {
+        Write("fs/memory.usage_in_bytes", "50");
+        Write("fs/memory.limit_in_bytes", "100");
+        Write("fs/memory.use_hierarchy", useHierarchy);
+        Write("fs/app/memory.usage_in_bytes", "5");
+        Write("fs/app/memory.limit_in_bytes", "1000");
+        Write("fs/app/memory.use_hierarchy", "1");
+
+        Assert.Equal(new MemoryUsage(5, limit), new CgroupMemoryUsage(PathOf("fs/app")).Read());
+    }
+
     [Fact]
     public void WithoutProcFiles_TheDirectoryItselfIsRead()
     {

@@ -5,7 +5,7 @@ using Microsoft.Diagnostics.Runtime;
 namespace MemTrace.Tests.Proofs;
 
 /// <summary>
-/// Another process fills two caches and stands still; from here its heap is read as a debugger reads it. What is reachable from a cache
+/// Another process fills a cache of each policy and stands still; from here its heap is read as a debugger reads it. What is reachable from a cache
 /// and its reported copies, each object once, is what the trace counts.
 /// </summary>
 [Collection(AloneCollection.Name)]
@@ -25,7 +25,7 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
         await subject.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(0, subject.ExitCode);
 
-        Assert.Equal(["copying", "sharing"], found.Keys.Order());
+        Assert.Equal(["copying", "owning", "sharing"], found.Keys.Order());
         foreach (var node in trace.RootElement.GetProperty("children").EnumerateArray())
         {
             var heap = found[node.GetProperty("name").GetString()!];

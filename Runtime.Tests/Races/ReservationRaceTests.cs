@@ -43,6 +43,36 @@ public sealed class ReservationRaceTests
     }
 
     [Fact]
+    public async Task ThreadsWithCredit_NeverExceedNestedLimits_AndLeaveAllRoomFree()
+    {
+        var root = new MemoryTrace("store") { LimitBytes = 100 };
+        MemoryTrace tenant = root.Child("tenant");
+        tenant.LimitBytes = 70;
+        Array.ForEach(tenant.Own.Quotas, quota => quota.Counter.Spread());
+        long held = 0;
+
+        await Task.WhenAll(Enumerable.Range(0, 4).Select(worker => Task.Run(() => Work(worker), Token)));
+
+        Assert.InRange(root.PeakBytes, 49, 100);
+        Assert.InRange(tenant.PeakBytes, 49, 70);
+        Assert.True(tenant.TryReserve(70, out _) && root.TryReserve(30, out _));
+
+        void Work(int worker)
+        {
+            MemoryTrace node = (worker == 0 ? root : tenant).Child($"{worker}");
+            for (int iteration = 0; iteration < 100_000; iteration++)
+            {
+                if (!node.TryReserve(iteration % 50, out MemoryReservation? reservation))
+                    continue;
+
+                Assert.InRange(Interlocked.Add(ref held, reservation.Bytes), 0, root.Own.Quotas[0].Counter.PeakBytes);
+                Interlocked.Add(ref held, -reservation.Bytes);
+                reservation.Dispose();
+            }
+        }
+    }
+
+    [Fact]
     public async Task LimitSetWhileGroupsComeAndGo_CountsEveryByteOnce()
     {
         for (int iteration = 0; iteration < 200; iteration++)

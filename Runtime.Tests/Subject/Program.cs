@@ -1,12 +1,19 @@
 using MemTrace;
 using MemTrace.Tests.Subject;
 
+if (args is ["out-of-memory"])
+{
+    FullHeapRun.PrintAll();
+    return;
+}
+
 // Builds caches, says what their nodes count, and stands still until the input ends, so that somebody can look at the heap.
 var root = new MemoryTrace("store");
 HeldCopies[] held =
 [
     new Workload(root.Child("sharing"), PayloadPolicy.Share, seed: 1).Run(),
     new Workload(root.Child("copying"), PayloadPolicy.Copy, seed: 2).Run(),
+    new Workload(root.Child("owning"), PayloadPolicy.Own, seed: 3).Run(),
 ];
 Console.WriteLine(root.Snapshot().ToJson());
 Console.In.ReadToEnd();

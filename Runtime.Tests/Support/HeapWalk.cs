@@ -60,7 +60,7 @@ internal sealed class HeapWalk
     private void Visit(object? found, Stack<object> open)
     {
         // The tree is not the caches', text is not theirs either, and the empty arrays are everybody's.
-        if (found is null or MemoryTrace or Quota[] or string or Delegate or Array { Length: 0 }) return;
+        if (found is null or MemoryTrace or TreeState or Quota[] or string or Delegate or Array { Length: 0 }) return;
         if (_seen.Add(found)) open.Push(found);
     }
 

@@ -37,7 +37,90 @@ public sealed class MetricSeriesTests
         root.Child("third");
 
         var misses = Collect(root, "memtrace.cache.misses");
-        Assert.Equal((2, 2, 0), (misses.Count, misses[("churn-root", "")], misses[("churn-root/third", "")]));
+        Assert.Equal((2, 1, 0), (misses.Count, misses[("churn-root", "")], misses[("churn-root/third", "")]));
+    }
+
+    [Fact]
+    public void RemovedNodes_AddToTheirAncestor_OnlyWhatTheirOwnSeriesNeverShowed()
+    {
+        var root = new MemoryTrace("heir-root");
+        using var metrics = new MemoryTraceMetrics(root, depth: 2);
+        Miss(root.Child("tenant"), times: 100);
+        Miss(root.Child("tenant").Child("a"), times: 10);
+        Miss(root.Child("tenant").Child("b"), times: 1000);
+        Assert.Equal(1110, Collect(root, "memtrace.cache.misses").Values.Sum());
+        root.Child("tenant").Remove("b");
+        Assert.Equal(100, Collect(root, "memtrace.cache.misses")[("heir-root/tenant", "")]);
+
+        Miss(root.Child("tenant").Child("a"), times: 3);
+        root.Remove("tenant");
+
+        Assert.Equal(3, Assert.Single(Collect(root, "memtrace.cache.misses")).Value);
+        Assert.Equal(1113, root.GetStatistics().Misses);
+    }
+
+    [Fact]
+    public void NodeThatIsReplacedBetweenTwoScrapes_ContinuesItsSeries()
+    {
+        var root = new MemoryTrace("replaced-root");
+        using var metrics = new MemoryTraceMetrics(root);
+        Miss(root.Child("group"), times: 10);
+        Collect(root, "memtrace.cache.misses");
+
+        root.Remove("group");
+        Miss(root.Child("group"), times: 2);
+
+        var misses = Collect(root, "memtrace.cache.misses");
+        Assert.Equal((0, 12), (misses[("replaced-root", "")], misses[("replaced-root/group", "")]));
+    }
+
+    [Fact]
+    public void PublishedNodeThatIsRemoved_KeepsItsOwnSeries()
+    {
+        var parent = new MemoryTrace("store");
+        MemoryTrace root = parent.Child("removed-root");
+        using var metrics = new MemoryTraceMetrics(root);
+        Miss(root, times: 1);
+        Miss(root.Child("group"), times: 2);
+        Collect(root, "memtrace.cache.misses");
+
+        parent.Remove(root.Name);
+
+        Assert.Equal(1, Collect(root, "memtrace.cache.misses")[("removed-root", "")]);
+    }
+
+    [Fact]
+    public void InstrumentsOfOneScrape_ShareOneWalkOfALargeTree()
+    {
+        var root = new MemoryTrace("store");
+        for (int group = 0; group < 1_000; group++)
+            root.Child($"{group}");
+        var scrape = new MetricScrape(new MetricSeries(root, depth: 0));
+
+        // A thread that is paused between two instruments starts a new scrape, so one of several must show it.
+        Assert.Contains(Enumerable.Range(0, 20), _ => scrape.Read("first", 1) == scrape.Read("second", 1));
+        root.Add(7);
+        Assert.Equal(7, scrape.Read("second", 1)[0].Reading.Added);
+    }
+
+    [Fact]
+    public void WaitingAndRefusedRequests_ArePublished()
+    {
+        var root = new MemoryTrace("waiting-root") { LimitBytes = 10 };
+        using var metrics = new MemoryTraceMetrics(root);
+        MemoryTrace group = root.Child("group");
+        Assert.True(group.TryReserve(8, out MemoryReservation? held));
+
+        Assert.False(group.TryReserve(3, out _));
+        Assert.False(held.TryResize(11));
+        Assert.True(group.ReserveAsync(11, TestContext.Current.CancellationToken).AsTask().IsFaulted);
+        Task waiting = group.ReserveAsync(5, TestContext.Current.CancellationToken).AsTask();
+
+        Assert.Equal((1, 3), (Of("waiting"), Of("refused")));
+        held.Dispose();
+        Assert.Equal((0, 3, true), (Of("waiting"), Of("refused"), waiting.IsCompletedSuccessfully));
+
+        long Of(string name) => Collect(root, $"memtrace.reservations.{name}")[("waiting-root/group", "")];
     }
 
     [Fact]
@@ -99,6 +182,13 @@ public sealed class MetricSeriesTests
 
         Assert.Empty(Collect(root, "memtrace.usage"));
         Assert.Empty(Collect(root, "memtrace.rejections"));
+    }
+
+    private static void Miss(MemoryTrace node, int times)
+    {
+        using var cache = new EntryCache(node);
+        for (int lookup = 0; lookup < times; lookup++)
+            cache.TryGetTerm(1, out _);
     }
 
     // As in dependency injection, the meter ignores Dispose and ends with its factory.

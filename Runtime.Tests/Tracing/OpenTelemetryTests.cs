@@ -20,6 +20,12 @@ public sealed class OpenTelemetryTests
         ["memtrace.copies.unreported"] = ("{copy}", MetricType.LongSumNonMonotonic),
         ["memtrace.copies.disposed_twice"] = ("{call}", MetricType.LongSum),
         ["memtrace.copies.unreleased"] = ("{copy}", MetricType.LongSumNonMonotonic),
+        ["memtrace.reservations.waiting"] = ("{request}", MetricType.LongSumNonMonotonic),
+        ["memtrace.reservations.longest_wait"] = ("s", MetricType.DoubleGauge),
+        ["memtrace.reservations.refused"] = ("{request}", MetricType.LongSum),
+        ["memtrace.pools.invalid_returns"] = ("{call}", MetricType.LongSum),
+        ["memtrace.pressure.level"] = ("{level}", MetricType.LongGauge),
+        ["memtrace.pressure.usage"] = ("By", MetricType.LongSumNonMonotonic),
     };
 
     [Fact]

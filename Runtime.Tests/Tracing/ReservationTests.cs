@@ -111,6 +111,79 @@ public sealed class ReservationTests
     }
 
     [Fact]
+    public void RequestThatIsSentBack_FreesItsPromiseAtEachLimitInBetween()
+    {
+        MemoryTrace tenant = _root.Child("tenant");
+        MemoryTrace group = tenant.Child("group");
+        (tenant.LimitBytes, group.LimitBytes) = (20, 10);
+        _root.Add(100);
+        Task sentBack = group.ReserveAsync(8, Token).AsTask();
+        Task sibling = tenant.Child("sibling").ReserveAsync(15, Token).AsTask();
+
+        group.Add(3);
+        _root.Subtract(100);
+
+        Assert.Equal((false, true), (sentBack.IsCompleted, sibling.IsCompletedSuccessfully));
+    }
+
+    [Fact]
+    public void NewLimit_AppliesToRequestsThatAlreadyWait_AndKeepsTheirPlace()
+    {
+        _root.Add(100);
+        MemoryTrace group = _root.Child("group");
+        Task[] requests =
+        [
+            .. ((MemoryTrace[])[group, group, _root]).Select(node => node.ReserveAsync(30, Token).AsTask()),
+        ];
+
+        group.LimitBytes = 40;
+        _root.Subtract(30);
+        Assert.Equal([true, false, false], requests.Select(request => request.IsCompleted));
+
+        _root.Subtract(70);
+        Assert.Equal([true, false, true], requests.Select(request => request.IsCompleted));
+    }
+
+    // Work that grew with the square of the groups would take hours here.
+    [Fact]
+    public void ManyGroupsWithWaiters_GetNewLimits_AndAreSentBackByOneRelease()
+    {
+        const int Groups = 50_000;
+        _root.LimitBytes = 100 * Groups;
+        _root.Add(100 * Groups);
+        MemoryTrace[] groups = [.. Enumerable.Range(0, Groups).Select(number => _root.Child($"{number}"))];
+        Task[] requests = [.. groups.Select(group => group.ReserveAsync(8, Token).AsTask())];
+        foreach (MemoryTrace group in groups)
+        {
+            (group.LimitBytes, _root.LimitBytes) = (10, _root.LimitBytes - 1);
+            group.Add(5);
+        }
+
+        _root.Subtract(100 * Groups);
+        Assert.DoesNotContain(requests, request => request.IsCompleted);
+        Array.ForEach(groups, group => group.LimitBytes = 13);
+
+        Assert.DoesNotContain(requests, request => !request.IsCompletedSuccessfully);
+    }
+
+    [Fact]
+    public void Remove_KeepsTheExactPeakAndTheRefusalsOfALimitedChild()
+    {
+        var root = new MemoryTrace("store");
+        MemoryTrace group = root.Child("group");
+        group.LimitBytes = 200;
+        MemoryReservation empty = Reserve(group, 0);
+        using (Reserve(group.Child("a"), 100))
+        using (Reserve(group.Child("b"), 100))
+            Assert.False(empty.TryResize(1));
+
+        root.Remove("group");
+
+        Assert.Equal((200, 1), (root.PeakBytes, root.GetStatistics().RefusedRequests));
+        Assert.Throws<InvalidOperationException>(() => empty.TryResize(1));
+    }
+
+    [Fact]
     public async Task Cancellation_ReservesNothing_AndLetsTheNextWaiterThrough()
     {
         _root.Add(90);

@@ -11,7 +11,8 @@ namespace MemTrace;
 /// All members are safe from any thread. Entries can be evicted between two calls, so a reader that races with eviction or with the
 /// writer uses <see cref="TryCopyRange"/>. Payload is
 /// shared by reference, or copied (<see cref="EntryCacheOptions.PayloadPolicy"/>): each buffer is charged once, as a whole, whichever
-/// and however many entries slice it. See docs/accounting.md for the formulas.
+/// and however many entries slice it. A call that throws, also for lack of memory, leaves the entries and the indexes as they were.
+/// See docs/accounting.md for the formulas.
 /// </remarks>
 public sealed class EntryCache : IDisposable
 {
@@ -23,6 +24,7 @@ public sealed class EntryCache : IDisposable
     private long _firstIndex = 1;
     private long _lastIndex;
     private long _persistedIndex;
+    private LogRewrites _rewrites = new();
 
     /// <summary>Makes an empty cache that charges to the node.</summary>
     /// <param name="trace">The node; several caches may share it.</param>
@@ -72,8 +74,9 @@ public sealed class EntryCache : IDisposable
     /// <summary>The copies that are outstanding, reported or not, and where they were taken; oldest first. Safe from any thread.</summary>
     public IReadOnlyList<OutstandingCopy> OutstandingCopies()
     {
-        using var inside = new GateScope(_ledger);
-        return _ledger.Outstanding();
+        var copies = new CopyListing();
+        _ledger.ReadCopies(new HoldingReader(TimeSpan.Zero, copies.Add));
+        return copies;
     }
 
     /// <summary>
@@ -94,6 +97,7 @@ public sealed class EntryCache : IDisposable
         _ledger.ThrowIfUnusable(entries);
         _ledger.CountUse();
         _ledger.Append(entries);
+        if (first <= LastIndex) _rewrites.NoteRewrite(first);
         PersistedIndex = Math.Min(PersistedIndex, first - 1);
         PublishIndexes();
     }
@@ -102,7 +106,8 @@ public sealed class EntryCache : IDisposable
     /// <exception cref="ArgumentException">
     /// There are no entries, they are not consecutive, they do not end right below <see cref="FirstIndex"/>, or with
     /// <see cref="PayloadPolicy.Copy"/> one is too large for an array. Nothing changes. This includes a warm-up that an eviction has
-    /// overtaken. Only an empty cache accepts entries that end later.
+    /// overtaken. Only an empty cache accepts entries that end later, and only if its log was never truncated, overwritten or reset up to
+    /// there. Entries are also refused if the cache knows that their last one was replaced in a later term.
     /// </exception>
     /// <exception cref="ObjectDisposedException">The cache is disposed, or the memory of an entry is: what its manager throws comes through. Nothing changes.</exception>
     public void Prepend(ReadOnlySpan<LogEntry> entries)
@@ -112,6 +117,7 @@ public sealed class EntryCache : IDisposable
         var last = entries[^1].Index;
         if (last < FirstIndex - 1 || (Held != 0 && last != FirstIndex - 1))
             throw new ArgumentException($"Entries up to {last} do not end right below {FirstIndex}, where the cache begins.", nameof(entries));
+        _rewrites.ThrowIfStale(entries, FirstIndex);
         _ledger.ThrowIfUnusable(entries);
         _ledger.Prepend(entries);
         PublishIndexes();
@@ -130,6 +136,7 @@ public sealed class EntryCache : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(index);
         PersistedIndex = Math.Min(PersistedIndex, index - 1);
         _ledger.TruncateFrom(index);
+        _rewrites.NoteRewrite(index);
         PublishIndexes();
     }
 
@@ -145,6 +152,7 @@ public sealed class EntryCache : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(nextIndex);
         ArgumentOutOfRangeException.ThrowIfEqual(nextIndex, long.MaxValue);
         _ledger.Reset(nextIndex);
+        _rewrites.NoteRewrite(nextIndex);
         PublishIndexes();
         PersistedIndex = nextIndex - 1;
     }
@@ -342,18 +350,16 @@ public sealed class EntryCache : IDisposable
     /// </summary>
     public void Dispose()
     {
-        OutstandingCopy[] outstanding;
         using (new GateScope(_ledger))
         {
             if (_ledger.IsClosed) return;
-            outstanding = _ledger.Outstanding();
             _ledger.Close();
             PublishIndexes();
         }
 
         Disposed?.Invoke(this);
         if (_copyOutstandingAtDispose is null) return;
-        foreach (var copy in outstanding) _copyOutstandingAtDispose(copy);
+        foreach (var copy in OutstandingCopies()) _copyOutstandingAtDispose(copy);
     }
 
     /// <summary>Raised once, outside of the gate, after <see cref="IsDisposed"/> has become true.</summary>
@@ -371,6 +377,9 @@ public sealed class EntryCache : IDisposable
 
     /// <summary>How many times the cache was appended to, copied from or looked up: one that stands still is idle.</summary>
     internal int Uses => _ledger.Uses;
+
+    /// <summary>What the cache and its copies charged after its last finished call, in bytes.</summary>
+    internal long SettledBytes => _ledger.SettledBytes;
 
     internal bool IsDisposed
     {
@@ -415,6 +424,7 @@ public sealed class EntryCache : IDisposable
     {
         index = Math.Min(Math.Min(index, PersistedIndex + 1), LastIndex + 1);
         if (index <= FirstIndex) return 0;
+        _rewrites.NoteDropped(_ledger.Entries[index - 1]);
         var freed = _ledger.DropBefore(index);
         PublishIndexes();
         return freed;

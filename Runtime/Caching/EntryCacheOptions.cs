@@ -33,8 +33,8 @@ public sealed class EntryCacheOptions
         get;
         init
         {
-            if (value is not (PayloadPolicy.Share or PayloadPolicy.Copy))
-                throw new ArgumentOutOfRangeException(nameof(value), value, "The policy is neither to share payload nor to copy it.");
+            if (value is not (PayloadPolicy.Share or PayloadPolicy.Copy or PayloadPolicy.Own))
+                throw new ArgumentOutOfRangeException(nameof(value), value, "The policy is neither to share payload, nor to copy it, nor to own it.");
             field = value;
         }
     }

@@ -43,6 +43,7 @@ public readonly struct LogEntry
         (DataBuffer, _dataStart, _dataLength) = Split(data);
         (ContextBuffer, _contextStart, _contextLength) = Split(context);
         HasManager = DataBuffer is not (null or byte[]) || ContextBuffer is not (null or byte[]);
+        IsWhole = IsAllOf(DataBuffer, _dataLength) && IsAllOf(ContextBuffer, _contextLength) && (ContextBuffer is null || ContextBuffer != DataBuffer);
     }
 
     // The entry with its payload, data and context, in one buffer that has room for it.
@@ -91,6 +92,16 @@ public readonly struct LogEntry
     /// <summary>Whether the data or the context belongs to a memory manager, so that reading it may throw.</summary>
     internal bool HasManager { get; }
 
+    /// <summary>Whether the data and the context are each empty or all of an array, and not of the same one.</summary>
+    internal bool IsWhole { get; }
+
+    internal int DataLength => _dataLength;
+
+    /// <summary>What the arrays cost if <see cref="IsWhole"/>, in bytes.</summary>
+    internal long WholeBytes => (_dataLength == 0 ? 0 : HeapSize.OfBytes(_dataLength)) + (_contextLength == 0 ? 0 : HeapSize.OfBytes(_contextLength));
+
+    internal bool HasSameBuffers(in LogEntry other) => DataBuffer == other.DataBuffer && ContextBuffer == other.ContextBuffer;
+
     /// <summary>The same entry with its payload copied into the buffer, which is at least <see cref="PayloadLength"/> long.</summary>
     internal LogEntry CopiedTo(byte[] buffer) => new(this, buffer);
 
@@ -98,6 +109,8 @@ public readonly struct LogEntry
     internal bool IsSameEntry(in LogEntry other) =>
         Index == other.Index && Term == other.Term && Type == other.Type &&
         Data.Span.SequenceEqual(other.Data.Span) && Context.Span.SequenceEqual(other.Context.Span);
+
+    private static bool IsAllOf(object? buffer, int length) => buffer is null || (buffer is byte[] array && array.Length == length);
 
     private static (object? Buffer, int Start, int Length) Split(ReadOnlyMemory<byte> memory)
     {

@@ -14,4 +14,11 @@ public enum PayloadPolicy
     /// holds them. The caller's buffers are free when the call returns, and a small slice of a large buffer does not keep that alive.
     /// </summary>
     Copy,
+
+    /// <summary>
+    /// Like <see cref="Share"/>, and faster. You promise that an array which an entry's data or context covers entirely is in no other
+    /// entry, so it needs no lookup by identity. Slices are counted as with <see cref="Share"/>. If the promise is broken, the array may
+    /// be counted more than once, and the trace still ends at zero.
+    /// </summary>
+    Own,
 }

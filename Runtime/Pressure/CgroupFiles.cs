@@ -3,12 +3,13 @@ using System.Globalization;
 namespace MemTrace;
 
 /// <summary>The memory files of one control group. Thread-safe.</summary>
-/// <param name="groups">The group's directory, then those of the groups above it.</param>
+/// <param name="groups">The group's directory, then those of the groups above it whose limits apply.</param>
 /// <param name="isVersion1">Whether the files have the names of version 1.</param>
 internal sealed class CgroupFiles(string[] groups, bool isVersion1)
 {
     private const string Usage1 = "memory.usage_in_bytes";
     private const string Usage2 = "memory.current";
+    private const string Hierarchy1 = "memory.use_hierarchy";
 
     // Version 1 writes "no limit" as the largest number of whole pages, and pages have up to 64 KiB.
     private const long NoLimit = long.MaxValue & ~0xFFFFL;
@@ -17,7 +18,7 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
     public static CgroupFiles? In(string directory)
     {
         List<string> groups = [Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory))];
-        while (IsGroup(groups[^1]) && Path.GetDirectoryName(groups[^1]) is { } parent && IsGroup(parent))
+        while (IsGroup(groups[^1]) && Path.GetDirectoryName(groups[^1]) is { } parent && LimitsItsChildren(parent))
             groups.Add(parent);
 
         string[] counting = [.. groups.SkipWhile(group => !Has(group, Usage2) && !Has(group, Usage1))];
@@ -56,6 +57,10 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
         || Has(directory, Usage2)
         || Has(directory, "memory.max")
         || Has(directory, Usage1);
+
+    // Before Linux 5.11, a group of version 1 could be set to count and limit only its own processes.
+    private static bool LimitsItsChildren(string directory) =>
+        IsGroup(directory) && !(Has(directory, Hierarchy1) && ReadNumber(Path.Combine(directory, Hierarchy1)) == 0);
 
     private static long ReadNumber(string path) => Parse(File.ReadAllText(path), path);
 

@@ -22,6 +22,7 @@ public sealed class MemoryPressure
 
     private volatile bool _hasReadUsage;
     private long _knownUsed;
+    private long _room;
     private long _admitted;
     private long _limit;
     private long _peakUsed;
@@ -48,6 +49,9 @@ public sealed class MemoryPressure
 
     /// <summary>The level that the last check found.</summary>
     public MemoryPressureLevel Level => _level;
+
+    /// <summary>The usage that the last check measured after its evictions, in bytes. Evicted bytes that are not yet collected are left out.</summary>
+    public long UsedBytes => Volatile.Read(ref _knownUsed);
 
     /// <summary>The highest usage that a check read, in bytes.</summary>
     public long PeakUsedBytes => Volatile.Read(ref _peakUsed);
@@ -81,7 +85,8 @@ public sealed class MemoryPressure
     }
 
     /// <summary>
-    /// Reads the usage, evicts if it is high, and tells the level that is left. What the source throws comes through. If a callback throws,
+    /// Evicts so that waiting reservations fit, under a limit at any level. Then reads the usage, evicts if it is high, and tells the level
+    /// that is left. What the source throws comes through. If a callback throws,
     /// the check is completed first, and then the first exception comes through.
     /// </summary>
     public MemoryPressureLevel Check()
@@ -89,29 +94,29 @@ public sealed class MemoryPressure
         lock (_checking)
         {
             _callbackFailure = null;
-            _caches.NoteUses();
+            _uncollected.NoteCached(_caches.NoteUses());
+            foreach (var (cache, scope) in WaiterRelief.Evictions(_caches)) Evict(cache, scope);
             var admitted = Volatile.Read(ref _admitted);
-            var usage = Read();
-            if (usage.UsedBytes > _peakUsed) Volatile.Write(ref _peakUsed, usage.UsedBytes);
-            var high = Mark(_options.HighMark, usage.LimitBytes);
-            if (usage.UsedBytes >= high)
+            MemoryUsage usage, traced;
+            try
             {
-                var doubtful = _uncollected.AwaitCollection(usage.UsedBytes - high);
-                if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes));
-                usage = Read();
+                RelieveTrace();
+                usage = RelieveSource();
+                traced = ReadTrace();
+                Publish(usage, traced);
+            }
+            finally
+            {
+                // What was admitted during this check may be missing from its reading, so it still counts. The rest is forgotten even
+                // without a reading, or a source that keeps failing would end in rejecting everything.
+                Interlocked.Add(ref _admitted, -Math.Min(admitted, Volatile.Read(ref _admitted)));
             }
 
-            if (usage.UsedBytes >= high) _uncollected.RequestCollection(usage.UsedBytes - high);
-            Publish(usage);
-            // What was admitted during this check may be missing from its reading, so it still counts.
-            Interlocked.Add(ref _admitted, -Math.Min(admitted, Volatile.Read(ref _admitted)));
-
             var before = _level;
-            var after = usage.UsedBytes >= high ? MemoryPressureLevel.High
-                : usage.UsedBytes >= Mark(_options.NearHighMark, usage.LimitBytes) ? MemoryPressureLevel.NearHigh
-                : MemoryPressureLevel.Normal;
+            var deciding = LevelOf(traced) > LevelOf(usage) ? traced : usage;
+            var after = LevelOf(deciding);
             _level = after;
-            if (before != after) CallBack(_options.LevelChanged, after, usage);
+            if (before != after) CallBack(_options.LevelChanged, after, deciding);
             if (_callbackFailure is { } failure) ExceptionDispatchInfo.Throw(failure);
             return after;
         }
@@ -119,7 +124,8 @@ public sealed class MemoryPressure
 
     /// <summary>
     /// Whether so many more bytes must be turned away, because they might not fit under the limit. What is not turned away is taken to
-    /// be in use until the next check has read the usage. Cheap: it reads the source only if no check has done so yet.
+    /// be in use until the next check has read the usage. Cheap: it reads the source only if no check has done so yet. While the source
+    /// cannot be read, the last reading stands, or a usage of zero if there is none.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
     public bool MustReject(long bytes)
@@ -127,11 +133,11 @@ public sealed class MemoryPressure
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
         if (!_hasReadUsage)
             lock (_checking)
-                if (!_hasReadUsage) Publish(Read());
+                if (!_hasReadUsage) Publish(ReadOrAssumeNothing(), ReadTrace());
         var admitted = Volatile.Read(ref _admitted);
         while (true)
         {
-            var room = Volatile.Read(ref _limit) - Volatile.Read(ref _knownUsed) - admitted;
+            var room = Volatile.Read(ref _room) - admitted;
             if (bytes > room)
             {
                 Interlocked.Increment(ref _rejections);
@@ -152,10 +158,57 @@ public sealed class MemoryPressure
         return new MemoryUsage(Math.Max(0, usage.UsedBytes - _uncollected.Certain), _options.LimitBytes ?? usage.LimitBytes);
     }
 
-    private void Publish(MemoryUsage usage)
+    // Check reports the failure. A writer could do nothing about it.
+    private MemoryUsage ReadOrAssumeNothing()
+    {
+        try
+        {
+            return Read();
+        }
+        catch (Exception)
+        {
+            return new MemoryUsage(0, LimitBytes);
+        }
+    }
+
+    private MemoryUsage ReadTrace() => _options.Trace is { LimitBytes: { } limit } trace ? new MemoryUsage(trace.TotalBytes, limit) : new MemoryUsage(0);
+
+    private MemoryPressureLevel LevelOf(MemoryUsage usage) =>
+        usage.UsedBytes >= Mark(_options.HighMark, usage.LimitBytes) ? MemoryPressureLevel.High
+        : usage.UsedBytes >= Mark(_options.NearHighMark, usage.LimitBytes) ? MemoryPressureLevel.NearHigh
+        : MemoryPressureLevel.Normal;
+
+    private void RelieveTrace()
+    {
+        var usage = ReadTrace();
+        if (LevelOf(usage) == MemoryPressureLevel.High)
+            Evict(usage.UsedBytes - Mark(_options.LowMark, usage.LimitBytes), cache => _options.Trace!.Contains(cache.Trace));
+    }
+
+    // Returns the usage that is left.
+    private MemoryUsage RelieveSource()
+    {
+        var usage = Read();
+        if (usage.UsedBytes > _peakUsed) Volatile.Write(ref _peakUsed, usage.UsedBytes);
+        var high = Mark(_options.HighMark, usage.LimitBytes);
+        if (usage.UsedBytes < high)
+        {
+            _uncollected.NoteRelief();
+            return usage;
+        }
+
+        var doubtful = _uncollected.AwaitCollection(usage.UsedBytes - high);
+        if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes), static _ => true);
+        usage = Read();
+        if (usage.UsedBytes >= high) _uncollected.RequestCollection(usage.UsedBytes - high);
+        return usage;
+    }
+
+    private void Publish(MemoryUsage usage, MemoryUsage traced)
     {
         Volatile.Write(ref _limit, usage.LimitBytes);
         Volatile.Write(ref _knownUsed, usage.UsedBytes);
+        Volatile.Write(ref _room, Math.Min(usage.LimitBytes - usage.UsedBytes, traced.LimitBytes - traced.UsedBytes));
         _hasReadUsage = true;
     }
 
@@ -171,9 +224,9 @@ public sealed class MemoryPressure
         }
     }
 
-    private void Evict(long wanted)
+    private void Evict(long wanted, Func<EntryCache, bool> isIncluded)
     {
-        foreach (var (cache, scope) in _caches.EvictionOrder())
+        foreach (var (cache, scope) in _caches.EvictionOrder(isIncluded))
         {
             if (wanted <= 0) return;
             wanted -= Evict(cache, scope);

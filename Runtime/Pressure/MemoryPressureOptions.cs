@@ -6,6 +6,12 @@ public sealed class MemoryPressureOptions
     /// <summary>The limit in bytes; null for the source's own.</summary>
     public long? LimitBytes { get; init; }
 
+    /// <summary>
+    /// A trace that is kept under its own <see cref="MemoryTrace.LimitBytes"/> too, with the same marks, while the source measures something
+    /// else, such as the process. The level is the higher of the two, and a write must fit both limits. Null for none.
+    /// </summary>
+    public MemoryTrace? Trace { get; init; }
+
     /// <summary>Eviction begins when usage reaches this fraction of the limit.</summary>
     public double HighMark { get; init; } = 0.9;
 
@@ -24,7 +30,7 @@ public sealed class MemoryPressureOptions
     /// </summary>
     public bool RequestsCollections { get; init; } = true;
 
-    /// <summary>Called when the level has changed, on the checking thread, after evictions, outside of all locks but the checking one.</summary>
+    /// <summary>Called when the level has changed, with the usage that decides it, on the checking thread, after evictions, outside of all locks but the checking one.</summary>
     public Action<MemoryPressureLevel, MemoryUsage>? LevelChanged { get; init; }
 
     /// <summary>Called after each eviction with the cache and the bytes it freed, on the checking thread.</summary>

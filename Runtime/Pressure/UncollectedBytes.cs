@@ -10,17 +10,16 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsCollections)
 {
-    // Requests are a second apart, or a second for each 256 MiB of heap, so that collecting takes a bounded share of time.
-    private const long MinIntervalMilliseconds = 1000;
-    private const long HeapBytesPerMillisecond = 256 * 1024;
-
+    private readonly CollectionSchedule _schedule = new();
     private long _certain;
     private long _doubtful;
 
     // Collections are numbered from one. These are the numbers of the last one before an eviction, and before a request.
     private long _evictedAfter;
     private long _requestedAfter = -1;
-    private long _nextRequest = long.MinValue;
+
+    // What the caches held at the last check, less what was evicted since.
+    private long _cachedBytes;
 
     /// <summary>The bytes that were evicted since the last collection of any kind.</summary>
     public long Certain
@@ -42,8 +41,20 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
 
         Update();
         _certain += evictedBytes;
+        _cachedBytes -= evictedBytes;
+        _schedule.NoteDropped(evictedBytes);
         _evictedAfter = GC.CollectionCount(0);
     }
+
+    /// <summary>Tells what the caches hold now. What their owners have dropped is garbage too.</summary>
+    public void NoteCached(long bytes)
+    {
+        _schedule.NoteDropped(Math.Max(0, _cachedBytes - bytes));
+        _cachedBytes = bytes;
+    }
+
+    /// <inheritdoc cref="CollectionSchedule.NoteRelief"/>
+    public void NoteRelief() => _schedule.NoteRelief();
 
     /// <summary>The evicted bytes that may be uncollected, as long as it is worth waiting to find out. Otherwise zero.</summary>
     /// <param name="excessBytes">How far usage is above the high mark.</param>
@@ -54,7 +65,7 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         return doubtful != 0 && (!requestsCollections || RequestCollection(excessBytes)) ? doubtful : 0;
     }
 
-    /// <summary>Starts a full collection, if it could lower the reading and the last one is not too recent.</summary>
+    /// <summary>Starts a full collection, if it could lower the reading and one is due.</summary>
     /// <param name="excessBytes">How far usage is above the high mark.</param>
     /// <returns>Whether a requested collection has just run or is running.</returns>
     public bool RequestCollection(long excessBytes)
@@ -62,12 +73,10 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         if (source.ShowsFreedBytesAtOnce || !requestsCollections)
             return false;
 
-        long now = Environment.TickCount64;
-        if (now < _nextRequest)
+        long heap = GC.GetTotalMemory(forceFullCollection: false);
+        if (!_schedule.TryRequest(Environment.TickCount64, heap, excessBytes))
             return LastFullCollection <= _requestedAfter;
 
-        long heap = GC.GetTotalMemory(forceFullCollection: false);
-        _nextRequest = now + Math.Max(MinIntervalMilliseconds, heap / HeapBytesPerMillisecond);
         _requestedAfter = GC.CollectionCount(0);
 
         // The operating system also counts free memory that the collector keeps. Only a blocking collection returns that

@@ -6,25 +6,26 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// Needs no finaliser: a cache knows the copies that it handed out until they are disposed, also those that were dropped and collected.
-/// Copies of a disposed cache are among them as long as one of its reported copies is not released.
+/// Copies of a disposed cache are among them too.
 /// </remarks>
 public sealed class LeakReport
 {
     internal LeakReport(IReadOnlyList<OutstandingCopy> copies)
     {
         Copies = copies;
-        Sites =
-        [
-            .. copies
-                .GroupBy(copy => (copy.FilePath, copy.LineNumber))
-                .Select(site => new LeakSite(
-                    site.Key.FilePath,
-                    site.Key.LineNumber,
-                    site.Count(),
-                    site.Count(copy => !copy.IsReported),
-                    site.Sum(copy => copy.EndIndex - copy.FirstIndex)))
-                .OrderByDescending(site => site.Copies).ThenBy(site => site.FilePath, StringComparer.Ordinal).ThenBy(site => site.LineNumber),
-        ];
+        var sites = new Dictionary<(string, int), LeakSite>();
+        foreach (var copy in copies)
+        {
+            var site = sites.GetValueOrDefault((copy.FilePath, copy.LineNumber));
+            sites[(copy.FilePath, copy.LineNumber)] = new LeakSite(
+                copy.FilePath,
+                copy.LineNumber,
+                site.Copies + 1,
+                site.UnreportedCopies + (copy.IsReported ? 0 : 1),
+                site.Entries + (copy.EndIndex - copy.FirstIndex));
+        }
+
+        Sites = [.. sites.Values.OrderByDescending(site => site.Copies).ThenBy(site => site.FilePath, StringComparer.Ordinal).ThenBy(site => site.LineNumber)];
     }
 
     /// <summary>Each copy; those of one cache stand together, oldest first.</summary>

@@ -3,7 +3,7 @@ namespace MemTrace;
 /// <content>Removing a subtree.</content>
 public sealed partial class MemoryTrace
 {
-    // Set while the queue's lock and both gates of the node are held, so that each of them is enough to read it.
+    // Set while the tree's removal lock and both gates of the node are held, so that each of them is enough to read it.
     private volatile bool _isRemoved;
 
     internal bool IsRemoved => _isRemoved;
@@ -32,7 +32,7 @@ public sealed partial class MemoryTrace
             throw child.InUse();
 
         child.DetachEmptyCharges();
-        lock (Reservations.Lock)
+        lock (EnsureTree().Removal)
         {
             if (child._isRemoved)
                 return false;
@@ -48,7 +48,7 @@ public sealed partial class MemoryTrace
             $"The node '{Name}' has been removed from its tree, so nothing can be charged to it. Get a new node from its parent."
         );
 
-    internal void ThrowIfRemoved()
+    private void ThrowIfRemoved()
     {
         if (_isRemoved)
             throw Removed();
@@ -57,7 +57,7 @@ public sealed partial class MemoryTrace
     private InvalidOperationException InUse() =>
         new(
             $"The node '{Name}' cannot be removed: it has {TotalBytes} bytes, or a request waits to reserve there. "
-                + "Dispose its caches, copies and reservations first."
+                + "Release its caches, copies, reservations and rented buffers first."
         );
 
     // A cache stays attached to a node after the copies that were reported there are released.
@@ -72,34 +72,46 @@ public sealed partial class MemoryTrace
 
     private bool TryUnlink(MemoryTrace child)
     {
-        List<MemoryTrace> subtree = [child];
+        List<MemoryTrace> entered = [];
+        NodeClaims heir = EnsureClaims();
         _gate.Enter();
-        for (int at = 0; at < subtree.Count; at++)
+        try
         {
-            subtree[at]._gate.Enter();
-            subtree[at].Own.Gate.Enter();
-            subtree.AddRange(subtree[at]._children?.Values ?? Enumerable.Empty<MemoryTrace>());
-        }
+            if (!child.EnterWhileEmpty(entered))
+                return false;
 
-        bool isEmpty = subtree.TrueForAll(node =>
-            node.Own.Bytes == 0 && node._charges is null && node._remembered?.WaitingRequests is null or 0
-        );
-        foreach (MemoryTrace node in subtree)
-        {
-            node._isRemoved = isEmpty;
-            if (isEmpty && node._remembered is { } past)
+            foreach (MemoryTrace node in entered)
             {
-                Remember().Peak.Raise(past.Peak.Bytes);
-                Remember().Counts += past.Counts;
+                node._isRemoved = true;
+                Remember().Peak.Raise(node._remembered?.HighestBytes ?? 0);
+                Remember().Counts += node._remembered?.Counts ?? default;
+                if (node.Own.Claims is { } claims)
+                    heir.Inherit(claims);
             }
 
-            node.Own.Gate.Exit();
-            node._gate.Exit();
+            if (_children!.Remove(child.Name) && _children.Count < _children.Capacity / 4)
+                _children.TrimExcess(2 * _children.Count);
+            return true;
         }
+        finally
+        {
+            foreach (MemoryTrace node in entered)
+            {
+                node.Own.Gate.Exit();
+                node._gate.Exit();
+            }
 
-        if (isEmpty && _children!.Remove(child.Name) && _children.Count < _children.Capacity / 4)
-            _children.TrimExcess(2 * _children.Count);
-        _gate.Exit();
-        return isEmpty;
+            _gate.Exit();
+        }
+    }
+
+    // Enters both gates of each node of the subtree, and stops at the first node that is in use.
+    private bool EnterWhileEmpty(List<MemoryTrace> entered)
+    {
+        entered.Add(this);
+        _gate.Enter();
+        Own.Gate.Enter();
+        bool isEmpty = Own.Bytes == 0 && _charges is null && Own.Claims?.WaitingRequests is null or 0;
+        return isEmpty && (_children is null || _children.Values.All(child => child.EnterWhileEmpty(entered)));
     }
 }

@@ -1,8 +1,12 @@
+using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 
 namespace MemTrace;
 
-/// <content>Limits and reservations. <see cref="ReservationQueue"/> decides who gets the bytes.</content>
+/// <content>Limits and reservations. <see cref="ReservationQueue"/> serves the requests that must wait.</content>
+[SuppressMessage("ApiDesign", "RS0026", Justification = "The overload priority decides between the overloads.")]
+[SuppressMessage("ApiDesign", "RS0027", Justification = "The overload priority decides between the overloads.")]
 public sealed partial class MemoryTrace
 {
     private static readonly Lock s_addingQuota = new();
@@ -12,9 +16,9 @@ public sealed partial class MemoryTrace
     /// <see cref="TotalBytes"/> stays within the limit of its node and of every node above.
     /// </summary>
     /// <remarks>
-    /// Caches, reported copies and <see cref="Add"/> count toward the limit but are never refused, because their memory
-    /// already exists. A lower limit takes nothing away, but fails the waiting requests that can no longer fit. The first
-    /// limit on a node takes time in proportion to its subtree.
+    /// Caches, reported copies, rented buffers and <see cref="Add"/> count toward the limit but are never refused, because
+    /// their memory already exists. A lower limit takes nothing away, but fails the waiting requests that can no longer
+    /// fit. The first limit on a node takes time in proportion to its subtree.
     /// </remarks>
     /// <exception cref="ArgumentOutOfRangeException">The value is negative.</exception>
     public long? LimitBytes
@@ -28,75 +32,128 @@ public sealed partial class MemoryTrace
         }
     }
 
-    /// <summary>How many requests wait to reserve here. Used under the queue's lock.</summary>
-    internal ref int WaitingRequests => ref Remember().WaitingRequests;
-
-    private ReservationQueue Reservations =>
-        Parent?.Reservations ?? LazyInitializer.EnsureInitialized(ref Remember().Reservations, static () => new());
-
     /// <summary>Reserves bytes here if they fit now. It does not overtake requests that wait for the same limit.</summary>
     /// <param name="bytes">How many bytes to reserve.</param>
     /// <param name="reservation">The reservation, which the caller must dispose, or null.</param>
+    /// <param name="filePath">Where the reservation is taken, filled in by the compiler.</param>
+    /// <param name="lineNumber">Where the reservation is taken, filled in by the compiler.</param>
     /// <returns>Whether the bytes were reserved.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    [OverloadResolutionPriority(1)]
     public bool TryReserve(
         long bytes,
-        [TracksMemory(MemoryPortion.None), NotNullWhen(true)] out MemoryReservation? reservation
+        [TracksMemory(MemoryPortion.None), NotNullWhen(true)] out MemoryReservation? reservation,
+        [CallerFilePath] string filePath = "",
+        [CallerLineNumber] int lineNumber = 0
     )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        ReservationQueue queue = Reservations;
-        reservation = queue.TryReserve(this, bytes) ? new MemoryReservation(this, queue, bytes) : null;
+        var candidate = new MemoryReservation(EnsureClaims(), filePath, lineNumber);
+        reservation = candidate.Claims.TryReserve(candidate.Claim, bytes) ? candidate : null;
+        if (reservation is null)
+            candidate.Claims.CountRefusal();
         return reservation is not null;
     }
 
     /// <summary>Reserves bytes here as soon as they fit. Requests that wait for the same limit are served in order.</summary>
+    /// <remarks><see cref="MemoryPressure.Check"/> evicts its caches for the requests that wait.</remarks>
     /// <param name="bytes">How many bytes to reserve.</param>
     /// <param name="cancellationToken">Ends the wait. A canceled request reserves nothing.</param>
+    /// <param name="filePath">Where the reservation is taken, filled in by the compiler.</param>
+    /// <param name="lineNumber">Where the reservation is taken, filled in by the compiler.</param>
     /// <returns>
     /// The reservation, which the caller must dispose. If the request is larger than a limit, the task fails at once with
     /// <see cref="InvalidOperationException"/>.
     /// </returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    [OverloadResolutionPriority(1)]
     [TracksMemory(MemoryPortion.None)]
-    public ValueTask<MemoryReservation> ReserveAsync(long bytes, CancellationToken cancellationToken = default)
+    public ValueTask<MemoryReservation> ReserveAsync(
+        long bytes,
+        CancellationToken cancellationToken = default,
+        [CallerFilePath] string filePath = "",
+        [CallerLineNumber] int lineNumber = 0
+    )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        return Reservations.ReserveAsync(this, bytes, cancellationToken);
+        if (cancellationToken.IsCancellationRequested)
+            return ValueTask.FromCanceled<MemoryReservation>(cancellationToken);
+
+        var reservation = new MemoryReservation(EnsureClaims(), filePath, lineNumber);
+        return reservation.Claims.TryReserve(reservation.Claim, bytes)
+            ? new(reservation)
+            : new(EnsureTree().Reservations.Enqueue(reservation, bytes, cancellationToken));
     }
 
-    /// <summary>Changes the reserved bytes. Called under the queue's lock.</summary>
-    internal void AddReserved(long bytes)
+    /// <summary>The overload for delegates and for programs compiled against 0.2. It records no place.</summary>
+    /// <inheritdoc cref="TryReserve(long, out MemoryReservation?, string, int)"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool TryReserve(
+        long bytes,
+        [TracksMemory(MemoryPortion.None), NotNullWhen(true)] out MemoryReservation? reservation
+    ) => TryReserve(bytes, out reservation, "", 0);
+
+    /// <summary>The overload for delegates and for programs compiled against 0.2. It records no place.</summary>
+    /// <inheritdoc cref="ReserveAsync(long, CancellationToken, string, int)"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    [TracksMemory(MemoryPortion.None)]
+    public ValueTask<MemoryReservation> ReserveAsync(long bytes, CancellationToken cancellationToken = default) =>
+        ReserveAsync(bytes, cancellationToken, "", 0);
+
+    /// <summary>The overload for C# 12 and older, where the other two would be ambiguous. It records no place.</summary>
+    /// <inheritdoc cref="ReserveAsync(long, CancellationToken, string, int)"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    [TracksMemory(MemoryPortion.None)]
+    public ValueTask<MemoryReservation> ReserveAsync(long bytes) => ReserveAsync(bytes, default, "", 0);
+
+    internal NodeClaims EnsureClaims()
     {
-        Own.Gate.Enter();
-        ChangeOwnAndExit(added: 0, reserved: bytes);
+        if (_own.Claims is null)
+        {
+            // Claims raise the peak inside a gate, where nothing may be allocated.
+            Remember();
+            Interlocked.CompareExchange(ref _own.Claims, new NodeClaims(this), null);
+        }
+
+        return _own.Claims;
     }
 
     private Quota EnsureQuota()
     {
+        if (_remembered?.Quota is { } quota)
+            return quota;
+
         lock (s_addingQuota)
         {
             if (Remember().Quota is { } known)
                 return known;
 
-            var quota = new Quota(this, Reservations);
-            CountIn(quota);
+            quota = new Quota(this, EnsureTree().Reservations);
+            List<NodeClaims> withClaims = [];
+            CountIn(quota, withClaims);
+            quota.Queue.AddQuota(quota, withClaims);
             return Remember().Quota = quota;
         }
     }
 
-    // Each counter joins the quota under the gate that its writers use, so no change is lost or counted twice. Children and
-    // charges that are made meanwhile take the quota from their node.
-    private void CountIn(Quota quota)
+    // Each counter joins the quota under the gate that its writers use, so no change is lost or counted twice. Children,
+    // charges and requests that are made meanwhile take the quota from their node.
+    private void CountIn(Quota quota, List<NodeClaims> withClaims)
     {
-        _gate.Enter();
-        Own.Gate.Enter();
-        Own.CountIn(quota);
-        Own.Gate.Exit();
-        _gate.Exit();
+        if (!Own.Quotas.Contains(quota))
+        {
+            Quota[] quotas = [.. Own.Quotas.Append(quota).OrderByDescending(one => one.Node.Depth)];
+            _gate.Enter();
+            Own.Gate.Enter();
+            Own.CountIn(quota, quotas);
+            Own.Gate.Exit();
+            _gate.Exit();
+        }
 
+        if (Own.Claims is { } claims)
+            withClaims.Add(claims);
         (PartCharges[] charges, MemoryTrace[] children) = Contents();
         foreach (PartCharges one in charges)
         {
@@ -105,6 +162,6 @@ public sealed partial class MemoryTrace
         }
 
         foreach (MemoryTrace child in children)
-            child.CountIn(quota);
+            child.CountIn(quota, withClaims);
     }
 }

@@ -52,7 +52,7 @@ public sealed partial class MemoryTrace
     /// <summary>The node above; null at the root.</summary>
     public MemoryTrace? Parent { get; }
 
-    /// <summary>The bytes charged here: by number, by reservations, and at a node that is named like a part, by that part of the caches of the node above.</summary>
+    /// <summary>The bytes charged here: by number, by reservations, by rented buffers, and at a node that is named like a part, by that part of the caches of the node above.</summary>
     public long OwnBytes => Saturating.Add(_own.Bytes, PartBytes);
 
     /// <summary>The bytes charged here and below, or <see cref="long.MaxValue"/> if the sum is larger.</summary>
@@ -98,6 +98,8 @@ public sealed partial class MemoryTrace
     public void Add([ReportsMemory] long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
+        // First, because it may allocate.
+        Remember();
         _own.Gate.Enter();
         var known = _own.Added;
         if (_isRemoved || known > long.MaxValue - bytes)
@@ -107,7 +109,9 @@ public sealed partial class MemoryTrace
             throw new OverflowException($"Adding {bytes} bytes to the {known} of '{Name}' exceeds what can be counted.");
         }
 
-        ChangeOwnAndExit(added: bytes, reserved: 0);
+        _own.Add(bytes);
+        NoteOwnPeak();
+        _own.Gate.Exit();
     }
 
     /// <summary>Gives back bytes that were charged by <see cref="Add"/>.</summary>
@@ -124,7 +128,9 @@ public sealed partial class MemoryTrace
             throw new InvalidOperationException($"Subtracting {bytes} bytes from the {known} that were added to '{Name}' would go below zero.");
         }
 
-        ChangeOwnAndExit(added: -bytes, reserved: 0);
+        _own.Add(-bytes);
+        _own.Gate.Exit();
+        Quota.WakeAll(_own.Quotas);
     }
 
     /// <summary>Charges a copy here, until it is released.</summary>
@@ -166,7 +172,8 @@ public sealed partial class MemoryTrace
 
     /// <summary>
     /// The copies that are outstanding, by the place that took them: all copies of the caches at this node or below, and the copies of other
-    /// caches that are reported here or below. Each cache stands still while its own are listed.
+    /// caches that are reported here or below. The caches keep running. The report takes 16 bytes for each copy, which
+    /// <see cref="FindHolders"/> does not.
     /// </summary>
     public LeakReport FindLeaks() => FindLeaks(TimeSpan.Zero);
 
@@ -176,15 +183,8 @@ public sealed partial class MemoryTrace
     public LeakReport FindLeaks(TimeSpan minimumAge)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
-        var charges = new HashSet<PartCharges>();
-        CollectCharges(charges);
-        var copies = new List<OutstandingCopy>();
-        foreach (var ledger in charges.Select(one => one.Ledger).Distinct().OrderBy(ledger => ledger.Number))
-        {
-            using var inside = new GateScope(ledger);
-            copies.AddRange(ledger.Outstanding(Contains(ledger.Node) ? null : charges, minimumAge));
-        }
-
+        var copies = new CopyListing();
+        ReadCopies(minimumAge, copies.Add);
         return new LeakReport(copies);
     }
 
@@ -215,6 +215,9 @@ public sealed partial class MemoryTrace
 
     internal ref OwnCounter Own => ref _own;
 
+    /// <summary>The names from the root down to this node, for messages.</summary>
+    internal string Path => Parent is null ? Name : $"{Parent.Path}/{Name}";
+
     /// <summary>How many levels it is below the root.</summary>
     internal int Depth { get; }
 
@@ -242,18 +245,20 @@ public sealed partial class MemoryTrace
     internal bool TryAttach(PartCharges charges, bool isHome)
     {
         _gate.Enter();
-        var isAttached = !_isRemoved;
-        if (isAttached)
+        try
         {
+            if (_isRemoved) return false;
             if (!isHome) (Remember().OtherCaches ??= []).Add(charges.Ledger, charges);
             charges.CountIn(_own.Quotas);
             charges.NextAtNode = _charges;
             if (_charges is not null) _charges.PreviousAtNode = charges;
             _charges = charges;
+            return true;
         }
-
-        _gate.Exit();
-        return isAttached;
+        finally
+        {
+            _gate.Exit();
+        }
     }
 
     /// <summary>What a cache of another node charges here, if anything.</summary>
@@ -268,12 +273,29 @@ public sealed partial class MemoryTrace
     /// <summary>Counts a second release of a copy here, or above if the node has been removed.</summary>
     internal void CountSecondDispose()
     {
+        // First, because it may allocate.
+        Remember();
         _gate.Enter();
         var isCounted = !_isRemoved;
         if (isCounted) Remember().Counts += default(CacheCounts) with { DisposedTwice = 1 };
         _gate.Exit();
         if (!isCounted) Parent!.CountSecondDispose();
     }
+
+    /// <summary>Counts an invalid return to a pool here, or above if the node has been removed.</summary>
+    internal void CountInvalidReturn()
+    {
+        if (_isRemoved) Parent!.CountInvalidReturn();
+        else EnsureClaims().CountInvalidReturn();
+    }
+
+    /// <summary>Allocates what <see cref="Detach"/> needs, so that it cannot fail in the middle of a cache's call.</summary>
+    internal void PrepareDetach() => Remember();
+
+    /// <summary>Called inside the gate of <see cref="Own"/>, after its bytes have changed.</summary>
+    internal void NoteOwnPeak() => Remember().Peak.Raise(_own.Bytes);
+
+    internal TreeState EnsureTree() => Parent?.EnsureTree() ?? LazyInitializer.EnsureInitialized(ref Remember().Tree, static () => new());
 
     /// <summary>Forgets the charges of a cache that is gone, but for their peak, and for what the cache has seen: counts never fall.</summary>
     internal void Detach(PartCharges charges)
@@ -303,7 +325,7 @@ public sealed partial class MemoryTrace
     private long SumBytes()
     {
         // A quota has the sum already, and of one moment.
-        if (_remembered?.Quota is { } quota) return quota.UsedBytes;
+        if (_remembered?.Quota is { } quota) return quota.Counter.ReadUsedBytes();
         var sum = _own.Bytes;
         _gate.Enter();
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode) sum = Saturating.Add(sum, charges.TotalBytes);
@@ -317,7 +339,7 @@ public sealed partial class MemoryTrace
     private long HighestKnown()
     {
         _gate.Enter();
-        var highest = Math.Max(_remembered?.Peak.Bytes ?? 0, _remembered?.Quota?.PeakBytes ?? 0);
+        var highest = _remembered?.HighestBytes ?? 0;
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode) highest = Math.Max(highest, charges.PeakBytes);
         if (_children is not null)
             foreach (var child in _children.Values) highest = Math.Max(highest, child.HighestKnown());
@@ -329,7 +351,7 @@ public sealed partial class MemoryTrace
     {
         if (_remembered is { } known)
         {
-            known.Quota?.ResetPeak();
+            known.Quota?.Counter.ResetPeak();
             known.Peak.Reset();
             known.Peak.Raise(_own.Bytes);
         }
@@ -346,42 +368,28 @@ public sealed partial class MemoryTrace
 
     internal TraceReading Read(bool isWithBelow)
     {
-        _gate.Enter();
-        var reading = new TraceReading(_own.Added, _own.Reserved, default, _remembered?.Counts ?? default);
-        for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
-            reading += new TraceReading(0, 0, charges.Read(), charges.Ledger.CountsAt(charges));
-        if (isWithBelow && _children is not null)
-            foreach (var child in _children.Values) reading += child.Read(isWithBelow);
-        _gate.Exit();
+        var reading = default(TraceReading);
+        AddTo(ref reading, isWithBelow);
         return reading;
     }
 
-    private bool Contains(MemoryTrace node) => node == this || (node is { _isRemoved: false, Parent: { } parent } && Contains(parent));
-
-    private void CollectCharges(HashSet<PartCharges> all)
+    private void AddTo(ref TraceReading reading, bool isWithBelow)
     {
         _gate.Enter();
-        try
+        reading.Sources++;
+        reading.Added = Saturating.Add(reading.Added, _own.Added);
+        if (_own.Claims is { } claims) reading.Claims += claims.Read();
+        if (_remembered is { } past) reading.Counts += past.Counts;
+        for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
         {
-            for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
-                if (charges.Ledger.HasOutstandingCopies) all.Add(charges);
-            if (_children is not null)
-                foreach (var child in _children.Values) child.CollectCharges(all);
+            reading.Sources++;
+            reading.Parts += charges.Read();
+            reading.Counts += charges.Ledger.CountsAt(charges);
         }
-        finally
-        {
-            _gate.Exit();
-        }
-    }
 
-    // The caller has entered the counter's gate.
-    private void ChangeOwnAndExit(long added, long reserved)
-    {
-        _own.Change(added, reserved);
-        var bytes = _own.Bytes;
-        _own.Gate.Exit();
-        if (added + reserved > 0) Remember().Peak.Raise(bytes);
-        else Quota.WakeAll(_own.Quotas);
+        if (isWithBelow && _children is not null)
+            foreach (var child in _children.Values) child.AddTo(ref reading, isWithBelow);
+        _gate.Exit();
     }
 
     private Remembered Remember()
@@ -406,8 +414,8 @@ public sealed partial class MemoryTrace
         public volatile Quota? Quota;
 
         /// <summary>Only a root has one.</summary>
-        public ReservationQueue? Reservations;
+        public TreeState? Tree;
 
-        public int WaitingRequests;
+        public long HighestBytes => Math.Max(Peak.Bytes, Quota?.Counter.PeakBytes ?? 0);
     }
 }

@@ -8,12 +8,15 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// <list type="table">
-/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>, and reservations the part <c>reserved</c>.</description></item>
+/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>, reservations the part <c>reserved</c>, and buffers of traced pools the part <c>rented</c>.</description></item>
 /// <item><term><c>memtrace.cache.hits</c>, <c>memtrace.cache.misses</c></term><description>Lookups, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.cache.evictions</c></term><description>Evicted entries, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.limit</c>, <c>memtrace.rejections</c></term><description>What a <see cref="MemoryPressure"/> allows, in bytes, once it has found a limit, and how often it turned something away, by the root's <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.copies.unreported</c>, <c>memtrace.copies.unreleased</c></term><description>Outstanding copies, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.copies.disposed_twice</c></term><description>Second calls of <see cref="CachedEntries.Dispose"/>, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.reservations.waiting</c>, <c>memtrace.reservations.longest_wait</c>, <c>memtrace.reservations.refused</c></term><description>Requests that wait now, the seconds that the oldest has waited, and requests that were refused, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.pools.invalid_returns</c></term><description>Second and foreign returns to traced pools, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.pressure.level</c>, <c>memtrace.pressure.usage</c></term><description>The <see cref="MemoryPressureLevel"/> as a number, and the bytes that the last check measured, by the root's <c>trace</c>.</description></item>
 /// </list>
 /// The attribute <c>trace</c> is the path from the root, with a backslash before each slash or backslash in a child's name. Nodes further
 /// down than the depth, and nodes beyond <see cref="MaxNodes"/>, count at the node above them.
@@ -26,12 +29,15 @@ public sealed class MemoryTraceMetrics : IDisposable
     /// <summary>The depth unless another is asked for: the root and the nodes right below it.</summary>
     public const int DefaultDepth = 1;
 
+    private const string UsageName = "memtrace.usage";
+    private const string LongestWait = "memtrace.reservations.longest_wait";
+
     private readonly Meter _meter;
+    private readonly string _rootName;
 
     // Null once disposed. A factory's meter outlives this object and cannot drop instruments, so they must fall silent.
-    private volatile MetricSeries? _series;
+    private volatile MetricScrape? _scrape;
     private volatile MemoryPressure? _pressure;
-    private volatile bool _hasReservations;
 
     /// <summary>Begins to publish the tree.</summary>
     /// <param name="root">The node whose tree is published.</param>
@@ -44,25 +50,33 @@ public sealed class MemoryTraceMetrics : IDisposable
     {
         ArgumentNullException.ThrowIfNull(root);
         ArgumentOutOfRangeException.ThrowIfNegative(depth);
-        _series = new MetricSeries(root, depth);
+        _rootName = root.Name;
+        _scrape = new MetricScrape(new MetricSeries(root, depth));
         _pressure = pressure;
         var options = new MeterOptions(MeterName);
         _meter = meterFactory?.Create(options) ?? new Meter(options);
-        _meter.CreateObservableUpDownCounter("memtrace.usage", Usage, "By", "Bytes that are charged to the trace.");
-        _meter.CreateObservableCounter("memtrace.cache.hits", () => Each(reading => reading.Counts.Hits), "{lookup}", "Lookups that found their entries in a cache.");
-        _meter.CreateObservableCounter("memtrace.cache.misses", () => Each(reading => reading.Counts.Misses), "{lookup}", "Lookups that did not find their entries in a cache.");
-        _meter.CreateObservableCounter("memtrace.cache.evictions", () => Each(reading => reading.Counts.EvictedEntries), "{entry}", "Entries that were evicted from a cache.");
-        _meter.CreateObservableUpDownCounter("memtrace.copies.unreported", () => Each(reading => reading.Counts.UnreportedCopies), "{copy}", "Copies whose bytes nobody reported.");
-        _meter.CreateObservableUpDownCounter("memtrace.copies.unreleased", () => Each(reading => reading.Counts.UnreleasedCopies), "{copy}", "Reported copies that are not released.");
-        _meter.CreateObservableCounter("memtrace.copies.disposed_twice", () => Each(reading => reading.Counts.DisposedTwice), "{call}", "Calls of Dispose on a copy that was already released.");
+        _meter.CreateObservableUpDownCounter(UsageName, Usage, "By", "Bytes that are charged to the trace.");
+        AddCounter("memtrace.cache.hits", events => events.Hits, "{lookup}", "Lookups that found their entries in a cache.");
+        AddCounter("memtrace.cache.misses", events => events.Misses, "{lookup}", "Lookups that did not find their entries in a cache.");
+        AddCounter("memtrace.cache.evictions", events => events.EvictedEntries, "{entry}", "Entries that were evicted from a cache.");
+        AddAmount("memtrace.copies.unreported", reading => reading.Counts.UnreportedCopies, "{copy}", "Copies whose bytes nobody reported.");
+        AddAmount("memtrace.copies.unreleased", reading => reading.Counts.UnreleasedCopies, "{copy}", "Reported copies that are not released.");
+        AddCounter("memtrace.copies.disposed_twice", events => events.DisposedTwice, "{call}", "Calls of Dispose on a copy that was already released.");
+        AddAmount("memtrace.reservations.waiting", reading => reading.Claims.Waiting, "{request}", "Requests that wait for a reservation.");
+        AddCounter("memtrace.reservations.refused", events => events.Refused, "{request}", "Requests for a reservation that were refused.");
+        AddCounter("memtrace.pools.invalid_returns", events => events.InvalidReturns, "{call}", "Returns of a buffer that was not rented from the pool.");
+        _meter.CreateObservableGauge(LongestWait, () => Each(LongestWait, node => node.Reading.Claims.LongestWaitMilliseconds / 1000.0), "s", "How long the oldest request has waited.");
         if (pressure is null) return;
         _meter.CreateObservableUpDownCounter("memtrace.limit", () => OfPressure(guard => guard.LimitBytes), "By", "Bytes that may be in use.");
         _meter.CreateObservableCounter("memtrace.rejections", () => OfPressure(guard => guard.Rejections), "{request}", "Requests that were turned away for want of memory.");
+        _meter.CreateObservableGauge("memtrace.pressure.level", () => OfPressure(guard => (long)guard.Level), "{level}", "0 is normal, 1 is near high, and 2 is high.");
+        _meter.CreateObservableUpDownCounter("memtrace.pressure.usage", () => OfPressure(guard => guard.UsedBytes), "By", "Bytes that the last pressure check measured.");
     }
 
     /// <summary>
     /// How many nodes get series of their own, the root included. Upper levels come first, then older nodes. With the default of 250,
-    /// <c>memtrace.usage</c> stays within the 2,000 series that OpenTelemetry accepts by default.
+    /// <c>memtrace.usage</c> stays within the 2,000 series that OpenTelemetry accepts by default, unless most nodes have both
+    /// reservations and pools.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is less than one.</exception>
     public int MaxNodes
@@ -78,35 +92,41 @@ public sealed class MemoryTraceMetrics : IDisposable
     /// <summary>Stops publishing.</summary>
     public void Dispose()
     {
-        (_series, _pressure) = (null, null);
+        (_scrape, _pressure) = (null, null);
         _meter.Dispose();
     }
 
-    private List<(string Path, TraceReading Reading)> Read() => _series?.Read(MaxNodes) ?? [];
+    private List<NodeMetrics> Read(string instrument) => _scrape?.Read(instrument, MaxNodes) ?? [];
+
+    private void AddCounter(string name, Func<EventCounts, long> select, string unit, string description) =>
+        _meter.CreateObservableCounter(name, () => Each(name, node => select(node.Events)), unit, description);
+
+    private void AddAmount(string name, Func<TraceReading, long> select, string unit, string description) =>
+        _meter.CreateObservableUpDownCounter(name, () => Each(name, node => select(node.Reading)), unit, description);
 
     private List<Measurement<long>> Usage()
     {
         var measurements = new List<Measurement<long>>();
-        var nodes = Read();
-        if (nodes.Exists(node => node.Reading.Reserved != 0)) _hasReservations = true;
-        foreach (var (path, reading) in nodes)
+        foreach (var (path, reading, _, hasReserved, hasRented) in Read(UsageName))
         {
             for (var part = 0; part < MemoryParts.Count; part++)
                 measurements.Add(Measure(path, MemoryParts.Names[part], reading.Parts[(MemoryPart)part]));
             measurements.Add(Measure(path, "added", reading.Added));
-            if (_hasReservations) measurements.Add(Measure(path, "reserved", reading.Reserved));
+            if (hasReserved) measurements.Add(Measure(path, "reserved", reading.Claims.Reserved));
+            if (hasRented) measurements.Add(Measure(path, "rented", reading.Claims.Rented));
         }
 
         return measurements;
     }
 
-    private IEnumerable<Measurement<long>> Each(Func<TraceReading, long> select) =>
-        Read().Select(one => new Measurement<long>(select(one.Reading), new KeyValuePair<string, object?>("trace", one.Path)));
+    private IEnumerable<Measurement<T>> Each<T>(string instrument, Func<NodeMetrics, T> select)
+        where T : struct =>
+        Read(instrument).Select(node => new Measurement<T>(select(node), new KeyValuePair<string, object?>("trace", node.Path)));
 
     // No limit is no number, and would be a very large one in a chart.
     private Measurement<long>[] OfPressure(Func<MemoryPressure, long> select) =>
-        (_series, _pressure) is ({ } series, { } pressure) && select(pressure) is var value and not long.MaxValue
-            ? [new Measurement<long>(value, new KeyValuePair<string, object?>("trace", series.RootName))]
+        _pressure is { } pressure && select(pressure) is var value and not long.MaxValue
+            ? [new Measurement<long>(value, new KeyValuePair<string, object?>("trace", _rootName))]
             : [];
 
     private static Measurement<long> Measure(string path, string part, long bytes) =>

@@ -14,14 +14,26 @@ public readonly struct MemoryTraceStatistics
     public long AddedBytes => _reading.Added;
 
     /// <summary>The bytes of reservations.</summary>
-    public long ReservedBytes => _reading.Reserved;
+    public long ReservedBytes => _reading.Claims.Reserved;
+
+    /// <summary>The bytes of buffers that are rented from traced pools.</summary>
+    public long RentedBytes => _reading.Claims.Rented;
 
     /// <summary>All bytes, or <see cref="long.MaxValue"/> if the sum is larger.</summary>
-    public long TotalBytes => Saturating.Add(Parts.Total, Saturating.Add(AddedBytes, ReservedBytes));
+    public long TotalBytes => long.CreateSaturating((Int128)Parts.Total + AddedBytes + ReservedBytes + RentedBytes);
 
     /// <summary>How many lookups of entries or terms the caches have served.</summary>
     public long Hits => _reading.Counts.Hits;
 
     /// <summary>How many lookups of entries or terms the caches could not serve.</summary>
     public long Misses => _reading.Counts.Misses;
+
+    /// <summary>How many requests wait for a reservation now.</summary>
+    public long WaitingRequests => _reading.Claims.Waiting;
+
+    /// <summary>How many requests to reserve or to grow a reservation were refused. Canceled ones do not count.</summary>
+    public long RefusedRequests => _reading.Claims.Refused;
+
+    /// <summary>How many buffers were returned to a traced pool a second time, or were not its own.</summary>
+    public long InvalidReturns => _reading.Claims.InvalidReturns;
 }

@@ -1,43 +1,42 @@
 namespace MemTrace;
 
-/// <summary>Chooses the nodes that get metric series of their own, and reads them. Thread-safe.</summary>
+/// <summary>Chooses the nodes that get metric series of their own, and reads them. Not thread-safe.</summary>
 /// <remarks>
 /// Every other node counts in its nearest ancestor that has series. A node keeps its role for life, because counters would
 /// fall if it moved from one series to another.
 /// </remarks>
 internal sealed class MetricSeries(MemoryTrace root, int depth)
 {
-    private readonly Lock _lock = new();
-    private readonly HashSet<MemoryTrace> _chosen = [];
+    private readonly Dictionary<MemoryTrace, NodeSeries> _chosen = new() { [root] = new NodeSeries(root, root.Name) };
 
     // Nodes up to this number that are not chosen have already counted in an ancestor.
     private long _newestLeftOut;
 
-    public string RootName => root.Name;
-
-    public List<(string Path, TraceReading Reading)> Read(int maxNodes)
+    /// <summary>Walks the tree once.</summary>
+    public List<NodeMetrics> Read(int maxNodes)
     {
-        lock (_lock)
+        // Counts that moved to a parent during the walk would be missed or read twice.
+        lock (root.EnsureTree().Removal)
         {
-            _chosen.RemoveWhere(node => node.IsRemoved);
-            List<(MemoryTrace Node, string Path)> nodes = [(root, root.Name)];
-            List<(string Path, TraceReading Reading)> series = [];
+            Dictionary<string, NodeSeries> ended = EndRemovedSeries();
+            List<NodeSeries> all = [_chosen[root]];
+            List<NodeMetrics> metrics = [];
             long newestLeftOut = _newestLeftOut;
 
             // Breadth first, so that the upper levels get series before the lower ones.
-            for (int at = 0; at < nodes.Count; at++)
+            for (int at = 0; at < all.Count; at++)
             {
-                (MemoryTrace node, string path) = nodes[at];
-                bool isDeepest = node.Depth - root.Depth == depth;
-                TraceReading reading = node.Read(isWithBelow: isDeepest);
-                foreach (MemoryTrace child in isDeepest ? [] : node.Contents().Children)
+                NodeSeries series = all[at];
+                bool isDeepest = series.Node.Depth - root.Depth == depth;
+                TraceReading reading = series.Node.Read(isWithBelow: isDeepest);
+                foreach (MemoryTrace child in isDeepest ? [] : series.Node.GetChildren())
                 {
-                    if (child.Number > _newestLeftOut && _chosen.Count + 1 < maxNodes)
-                        _chosen.Add(child);
+                    if (child.Number > _newestLeftOut && _chosen.Count < maxNodes && !_chosen.ContainsKey(child))
+                        _chosen.Add(child, Start(child, series, ended));
 
-                    if (_chosen.Contains(child))
+                    if (_chosen.TryGetValue(child, out NodeSeries? own))
                     {
-                        nodes.Add((child, $"{path}/{Escape(child.Name)}"));
+                        all.Add(own);
                     }
                     else
                     {
@@ -46,15 +45,70 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
                     }
                 }
 
-                series.Add((path, reading));
+                metrics.Add(series.Publish(reading));
             }
 
             _newestLeftOut = newestLeftOut;
-            return series;
+            return metrics;
         }
+    }
+
+    // A node that replaces one of the same name between two scrapes continues its series, which must not fall.
+    private static NodeSeries Start(MemoryTrace node, NodeSeries parent, Dictionary<string, NodeSeries> ended)
+    {
+        string path = $"{parent.Path}/{Escape(node.Name)}";
+        return new NodeSeries(node, path) { Offset = ended.GetValueOrDefault(path)?.Published ?? default };
     }
 
     // Otherwise a node named "a/b" would share its series with the child "b" of "a".
     private static string Escape(string name) =>
         name.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("/", @"\/", StringComparison.Ordinal);
+
+    // A removed node's counts are now in its parent. Only those that its own series never showed are news there.
+    private Dictionary<string, NodeSeries> EndRemovedSeries()
+    {
+        Dictionary<string, NodeSeries> ended = [];
+        foreach (
+            NodeSeries series in _chosen.Values.Where(series => series.Node.IsRemoved && series.Node != root).ToList()
+        )
+        {
+            MemoryTrace heir = series.Node;
+            while (heir.IsRemoved && heir != root)
+                heir = heir.Parent!;
+
+            // Below a removed root, the counts have left the published tree.
+            if (!heir.IsRemoved)
+                _chosen[heir].Offset -= series.LastRead;
+            _chosen.Remove(series.Node);
+            ended[series.Path] = series;
+        }
+
+        return ended;
+    }
+
+    private sealed class NodeSeries(MemoryTrace node, string path)
+    {
+        private bool _hasReserved;
+        private bool _hasRented;
+
+        public MemoryTrace Node => node;
+
+        public string Path => path;
+
+        /// <summary>What is added to the node's counters before they are published.</summary>
+        public EventCounts Offset { get; set; }
+
+        public EventCounts LastRead { get; private set; }
+
+        public EventCounts Published { get; private set; }
+
+        public NodeMetrics Publish(in TraceReading reading)
+        {
+            LastRead = EventCounts.Of(reading);
+            Published = LastRead + Offset;
+            _hasReserved |= reading.Claims.Reserved != 0;
+            _hasRented |= reading.Claims.Rented != 0;
+            return new NodeMetrics(path, reading, Published, _hasReserved, _hasRented);
+        }
+    }
 }

@@ -1,41 +1,40 @@
 namespace MemTrace;
 
 /// <summary>
-/// The bytes that are charged to one node as numbers and as reservations, and the quotas that count them. The properties
-/// may be read at any time. Everything else needs <see cref="Gate"/>. A mutable struct: keep it in a field.
+/// The bytes that are charged to one node as numbers and as claims, and the quotas that count them. The properties may be
+/// read at any time. Everything else needs <see cref="Gate"/>. A mutable struct: keep it in a field.
 /// </summary>
 /// <remarks>It has a gate of its own, because the node's gate is held while a whole subtree is summed.</remarks>
 internal struct OwnCounter(Quota[] quotas)
 {
     public Gate Gate;
 
+    /// <summary>Null until the node has its first reservation or pool.</summary>
+    public NodeClaims? Claims;
+
     private long _added;
-    private long _reserved;
     private volatile Quota[] _quotas = quotas;
 
     public long Added => Volatile.Read(ref _added);
 
-    public long Reserved => Volatile.Read(ref _reserved);
-
-    public long Bytes => Saturating.Add(Added, Reserved);
+    public long Bytes => Claims is { } claims ? Saturating.Add(Added, claims.Bytes) : Added;
 
     /// <summary>The quotas of this node and of the nodes above, innermost first.</summary>
     public readonly Quota[] Quotas => _quotas;
 
-    public void Change(long added, long reserved)
+    public void Add(long bytes)
     {
-        Volatile.Write(ref _added, _added + added);
-        Volatile.Write(ref _reserved, _reserved + reserved);
-        Quota.AddToAll(_quotas, added + reserved);
+        Volatile.Write(ref _added, _added + bytes);
+        Quota.AddToAll(_quotas, bytes);
     }
 
-    public void CountIn(Quota quota)
+    /// <param name="quota">A new quota.</param>
+    /// <param name="quotas">The present quotas with the new one.</param>
+    public void CountIn(Quota quota, Quota[] quotas)
     {
-        if (_quotas.Contains(quota))
-            return;
-
-        _quotas = [.. _quotas.Append(quota).OrderByDescending(one => one.Node.Depth)];
-        quota.Add(_added);
-        quota.Add(_reserved);
+        _quotas = quotas;
+        quota.Counter.Add(_added);
+        quota.Counter.Add(Claims?.ReservedBytes ?? 0);
+        quota.Counter.Add(Claims?.RentedBytes ?? 0);
     }
 }

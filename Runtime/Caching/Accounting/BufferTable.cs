@@ -38,7 +38,11 @@ internal struct BufferTable()
     /// <summary>The slot of the buffer, or zero.</summary>
     public readonly int Find(object buffer) => Count == 0 ? 0 : Find(buffer, HashOf(buffer));
 
-    /// <summary>The slot of the buffer. In a new slot, only the buffer is set.</summary>
+    /// <summary>Whether the buffer is in the slot, which may be any number.</summary>
+    public readonly bool IsAt(int slot, object buffer) =>
+        (uint)(slot - 1) < (uint)_slots.Length && ReferenceEquals(this[slot].Buffer, buffer);
+
+    /// <summary>The slot of the buffer. In a new slot, only the buffer is set. There must be room for it.</summary>
     public int FindOrAdd(object buffer, out bool isNew)
     {
         uint hash = HashOf(buffer);
@@ -54,7 +58,6 @@ internal struct BufferTable()
         }
         else
         {
-            EnsureCapacity(Count + 1);
             slot = ++LastSlot;
         }
 
@@ -77,10 +80,19 @@ internal struct BufferTable()
         Span<uint> values = stackalloc uint[entries.Length];
         for (int at = 0; at < values.Length; at++)
             values[at] = entries[at].DataBuffer is { } buffer ? HashOf(buffer) : 0;
-        foreach (ref uint value in values)
-            value = (uint)BucketOf(value);
-        foreach (uint slot in values)
-            Volatile.Read(in this[Math.Max(1, (int)slot)].Next);
+        PrefetchChains(values);
+    }
+
+    /// <summary>Like <see cref="Prefetch"/> for cached entries. It takes the hashes from their slots, and reads no payload.</summary>
+    public readonly void PrefetchMarked(in EntryRing ring, ReadOnlySpan<LogEntry> entries)
+    {
+        if (Capacity < SmallestPrefetched)
+            return;
+
+        Span<uint> values = stackalloc uint[entries.Length];
+        for (int at = 0; at < values.Length; at++)
+            values[at] = _slots[(ring.MarkOf(entries[at].Index).Slot - 1) & (Capacity - 1)].Hash;
+        PrefetchChains(values);
     }
 
     public void Remove(int slot)
@@ -114,6 +126,14 @@ internal struct BufferTable()
 
     // The multiplication spreads the runtime's hash over the high bits, which choose the bucket.
     private static uint HashOf(object buffer) => (uint)RuntimeHelpers.GetHashCode(buffer) * 0x9E3779B9;
+
+    private readonly void PrefetchChains(Span<uint> hashes)
+    {
+        foreach (ref uint value in hashes)
+            value = (uint)BucketOf(value);
+        foreach (uint slot in hashes)
+            Volatile.Read(in this[Math.Max(1, (int)slot)].Next);
+    }
 
     private readonly ref int BucketOf(uint hash) => ref _buckets[(int)(((ulong)hash * (uint)_buckets.Length) >> 32)];
 

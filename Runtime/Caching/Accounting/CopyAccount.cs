@@ -4,7 +4,7 @@ namespace MemTrace;
 /// What the cache knows about a copy. It refers to a copy only while its bytes are charged: one that is dropped unreported may be
 /// collected, and its account stays behind to name it.
 /// </summary>
-internal sealed class CopyAccount
+internal sealed class CopyAccount : Holding
 {
     public long FirstIndex { get; set; }
 
@@ -22,15 +22,27 @@ internal sealed class CopyAccount
     /// <summary>The records that are kept with the account while it is in the <see cref="ReusePool"/>.</summary>
     public LogEntry[]? IdleRecords { get; set; }
 
-    public CopyOrigin Origin { get; set; }
+    /// <summary>The bytes of the copy's objects and payload, for <see cref="MemoryHolder.Bytes"/>.</summary>
+    public long Bytes { get; set; }
 
-    /// <summary>The <see cref="Environment.TickCount64"/> when the copy was taken.</summary>
-    public long TakenAt { get; set; }
+    /// <summary>How many buffers the copy has at most.</summary>
+    public int Buffers { get; set; }
 
-    // Invariant: these two link the copies that are outstanding, in the order in which they were taken.
-    public CopyAccount? Previous { get; set; }
+    /// <summary>Whether it is in the list of <see cref="OwnedArrays"/>, which the next two link.</summary>
+    public bool HoldsByIndex { get; set; }
 
-    public CopyAccount? Next { get; set; }
+    public CopyAccount? OlderByIndex { get; set; }
 
-    public OutstandingCopy Describe() => new(FirstIndex, EndIndex, Charges is not null, Origin.FilePath, Origin.LineNumber) { Stack = Origin.Stack };
+    public CopyAccount? NewerByIndex { get; set; }
+
+    public override bool TryDescribe(MemoryTrace node, out HoldingRecord record)
+    {
+        record = new HoldingRecord(MemoryHolderKind.Copy, Charges?.Node ?? node, Origin, TakenAt, Bytes)
+        {
+            FirstIndex = FirstIndex,
+            Entries = (int)(EndIndex - FirstIndex),
+            IsUnreportedCopy = Charges is null,
+        };
+        return true;
+    }
 }

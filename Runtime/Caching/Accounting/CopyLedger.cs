@@ -3,7 +3,8 @@ namespace MemTrace;
 /// <summary>The state of one cache: its entries, its outstanding copies, and what they cost.</summary>
 /// <remarks>
 /// The cache enters the gate before it calls a member that concerns entries. The members that a copy calls enter it
-/// themselves. Each member does work in proportion to the entries that it is given or drops, amortized.
+/// themselves. Each member does work in proportion to the entries that it is given or drops, amortized. Each member
+/// allocates what it needs before it changes anything, so running out of memory leaves the ledger as it was.
 /// </remarks>
 internal sealed class CopyLedger
 {
@@ -15,6 +16,7 @@ internal sealed class CopyLedger
     private readonly CacheCharges _charges;
     private readonly ReusePool _pool;
     private readonly PayloadLedger _payload;
+    private readonly OwnedArrays? _owned;
     private readonly bool _copiesPayload;
     private EntryRing _ring = new();
     private OutstandingCopies _copies;
@@ -24,6 +26,9 @@ internal sealed class CopyLedger
     private long _misses;
     private long _evictedEntries;
 
+    // The tree that lists this cache because it was disposed with outstanding copies.
+    private TreeState? _listedIn;
+
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
     public CopyLedger(MemoryTrace node, long maxIdleBytes, PayloadPolicy payloadPolicy)
     {
@@ -31,6 +36,7 @@ internal sealed class CopyLedger
         _charges = new CacheCharges(new PartCharges(node, this));
         _pool = new ReusePool(maxIdleBytes);
         _payload = new PayloadLedger(_charges, _pool);
+        _owned = payloadPolicy == PayloadPolicy.Own ? new OwnedArrays(_charges, _payload) : null;
         using var inside = new GateScope(this);
         _charges.Attach(node);
     }
@@ -62,12 +68,21 @@ internal sealed class CopyLedger
         }
     }
 
+    /// <summary>Like <see cref="ChargedBytes"/>, as of the last finished call. May be read outside of the gate.</summary>
+    public long SettledBytes => _charges.TotalBytes;
+
     public void EnterGate() => _gate.Enter();
 
     public void ExitGate()
     {
-        Settle();
-        _gate.Exit();
+        try
+        {
+            Settle();
+        }
+        finally
+        {
+            _gate.Exit();
+        }
     }
 
     public void CountLookup(bool found)
@@ -113,40 +128,28 @@ internal sealed class CopyLedger
     /// <summary>Adds consecutive entries at the end, and drops those that they replace.</summary>
     public void Append(ReadOnlySpan<LogEntry> entries)
     {
-        bool mustCopy = CopyManagedPayload(ref entries);
         long first = entries[0].Index;
         _ring.EnsureCapacity(checked((int)Math.Clamp(first - _ring.First, 0, _ring.Count) + entries.Length));
-        TruncateFrom(first);
-        if (_ring.Count == 0)
-            _ring.StartAt(first);
-
-        ExpectBuffers(entries);
-        for (int at = 0; at < entries.Length; at++)
+        if (_ring.Count == 0 || first == _ring.End)
         {
-            if (!mustCopy && at % BufferTable.PrefetchBatch == 0)
-                _payload.Prefetch(entries.Slice(at, Math.Min(BufferTable.PrefetchBatch, entries.Length - at)));
-
-            LogEntry cached = mustCopy ? _pool.CopyPayload(entries[at]) : entries[at];
-            _payload.AddToCache(cached, _copiesPayload);
-            _ring.AddLast(cached);
+            Insert(entries);
+            return;
         }
+
+        // The old entries must stay until nothing can fail, so the new ones cannot be prepared in their places.
+        if (_copiesPayload)
+            entries = CopyPayload(entries);
+        _payload.MakeRoom(PayloadSurvey.Of(entries).Buffers, holds: 0);
+        TruncateFrom(first);
+        _ring.Stage(entries);
+        Admit(first, entries.Length, owns: false);
     }
 
     /// <summary>Adds consecutive entries before the first.</summary>
     public void Prepend(ReadOnlySpan<LogEntry> entries)
     {
-        bool mustCopy = CopyManagedPayload(ref entries);
         _ring.EnsureCapacity(checked(_ring.Count + entries.Length));
-        if (_ring.Count == 0)
-            _ring.StartAt(entries[^1].Index + 1);
-
-        ExpectBuffers(entries);
-        for (int at = entries.Length - 1; at >= 0; at--)
-        {
-            LogEntry cached = mustCopy ? _pool.CopyPayload(entries[at]) : entries[at];
-            _payload.AddToCache(cached, _copiesPayload);
-            _ring.AddFirst(cached);
-        }
+        Insert(entries);
     }
 
     /// <summary>An entry for a caller who may keep it for any length of time.</summary>
@@ -180,19 +183,14 @@ internal sealed class CopyLedger
     }
 
     /// <summary>Shrinks large tables that are mostly empty.</summary>
-    public void ShrinkAfterBacklog()
-    {
-        _ring.Shrink(KeptCapacity);
-        _payload.Shrink(KeptCapacity);
-    }
+    public void ShrinkAfterBacklog() => Shrink(KeptCapacity);
 
     /// <summary>Shrinks all tables that are mostly empty, and with <paramref name="pools"/> empties the pool.</summary>
     public void Trim(bool pools)
     {
-        _ring.Shrink(0);
-        _payload.Shrink(0);
         if (pools)
             _pool.Clear();
+        Shrink(0);
     }
 
     /// <summary>
@@ -243,13 +241,28 @@ internal sealed class CopyLedger
         if (account.Charges is not null)
             throw ReportedAlready(account, node);
 
+        // A copy that holds by index needs room too, because dropping its entries must not allocate.
+        bool holdsByIndex = _owned is not null && OwnedArrays.OwnsAll(_ring, entries);
+        int missing = holdsByIndex ? account.Buffers : Math.Min(account.Buffers, _payload.CountMissing(entries, _ring));
+        _payload.MakeRoom(missing, holds: account.Buffers);
         if (!_charges.IsAttached)
+        {
+            node.PrepareDetach();
             _charges.Attach(node);
+        }
+
         _copies.MarkReported(account, copy, _charges.At(node));
         _charges.Add(account.Charges!, MemoryPart.Copies, copy.ObjectBytes);
+        if (holdsByIndex)
+        {
+            _owned!.Hold(_ring, account);
+            return;
+        }
+
         if (_copiesPayload)
             _payload.ChangePins(entries, -1);
-        _payload.Hold(account, entries);
+        _owned?.MoveToTable(_ring, entries);
+        _payload.Hold(account, _ring);
     }
 
     /// <summary>Ends the copy. Its bytes leave the trace, or pass to other copies that hold them.</summary>
@@ -262,7 +275,10 @@ internal sealed class CopyLedger
 
         if (account.Charges is { } charges)
         {
-            _payload.Release(account);
+            if (account.HoldsByIndex)
+                _owned!.Release(_ring, account);
+            else
+                _payload.Release(account);
             _charges.Add(charges, MemoryPart.Copies, -copy.ObjectBytes);
         }
         else if (_copiesPayload)
@@ -272,6 +288,8 @@ internal sealed class CopyLedger
 
         _copies.Remove(account);
         _pool.ReturnCopy(account, copy.TakeRecords());
+        if (!HasOutstandingCopies)
+            _listedIn?.RemoveDisposedCache(this);
         return true;
     }
 
@@ -280,7 +298,7 @@ internal sealed class CopyLedger
     public (long Dangling, long NonDangling) SizesOf(CachedEntries copy)
     {
         using var inside = new GateScope(this);
-        (long dangling, long inCache) = _payload.Measure(copy.Span);
+        (long dangling, long inCache) = _payload.Measure(copy.Span, _ring);
         return (dangling, inCache + copy.ObjectBytes);
     }
 
@@ -290,9 +308,8 @@ internal sealed class CopyLedger
         return copy.Account?.Charges is not null;
     }
 
-    /// <summary>The outstanding copies, oldest first. With <paramref name="chargedTo"/>, only those charged there.</summary>
-    public OutstandingCopy[] Outstanding(IReadOnlySet<PartCharges>? chargedTo = null, TimeSpan minimumAge = default) =>
-        _copies.Describe(chargedTo, minimumAge);
+    /// <summary>Reads the outstanding copies, oldest first. The caller must not be inside the gate.</summary>
+    public void ReadCopies(HoldingReader reader) => reader.Read(Node, ref _gate, ref _copies.Accounts);
 
     /// <summary>May be read outside of the gate.</summary>
     public bool HasOutstandingCopies => UnreportedCopies > 0 || UnreleasedCopies > 0;
@@ -307,6 +324,10 @@ internal sealed class CopyLedger
     /// <summary>Drops everything the cache holds. What reported copies hold stays charged until they are released.</summary>
     public void Close()
     {
+        Node.PrepareDetach();
+        if (HasOutstandingCopies)
+            (_listedIn = Node.EnsureTree()).AddDisposedCache(this);
+
         IsClosed = true;
         _pool.Close();
         DropBefore(_ring.End);
@@ -327,6 +348,7 @@ internal sealed class CopyLedger
         bool isOver = IsClosed && UnreleasedCopies == 0;
         long storage =
             ObjectSizes.Ledger
+            + (_owned is null ? 0 : ObjectSizes.OwnedArrays)
             + (IsClosed ? 0 : ObjectSizes.EntryCache)
             + (ObjectSizes.CopyAccount * (UnreportedCopies + UnreleasedCopies))
             + _ring.StorageBytes
@@ -343,31 +365,68 @@ internal sealed class CopyLedger
         (_hits, _misses, _evictedEntries) = (0, 0, 0);
     }
 
-    // Reading a memory manager can throw, so its payload is copied before anything changes. Returns whether the entries'
-    // payload must still be copied.
-    private bool CopyManagedPayload(ref ReadOnlySpan<LogEntry> entries)
+    private void Shrink(int keptCapacity)
     {
-        if (!_copiesPayload)
-            return false;
+        try
+        {
+            _ring.Shrink(keptCapacity);
+            _payload.Shrink(keptCapacity);
+        }
+        catch (OutOfMemoryException)
+        {
+            // Smaller tables must be allocated first. A call that frees memory does not fail for lack of them.
+        }
+    }
 
-        bool hasManager = false;
-        foreach (ref readonly LogEntry entry in entries)
-            hasManager |= entry.HasManager;
-        if (!hasManager)
-            return true;
+    // Adds entries next to the ring, which has room for them.
+    private void Insert(ReadOnlySpan<LogEntry> entries)
+    {
+        // An entry that comes back while a copy holds its array must be looked up, or the array would count twice.
+        bool owns = _owned is not null && !_payload.MayHoldFrom(entries[0].Index);
+        _payload.MakeRoom(_copiesPayload ? entries.Length : PayloadSurvey.Of(entries, skipsWhole: owns).Buffers, holds: 0);
+        if (_copiesPayload)
+            StageCopies(entries);
+        else
+            _ring.Stage(entries);
+        Admit(entries[0].Index, entries.Length, owns);
+    }
 
+    // A buffer may not be available, and a memory manager may throw.
+    private void StageCopies(ReadOnlySpan<LogEntry> entries)
+    {
+        try
+        {
+            foreach (ref readonly LogEntry entry in entries)
+                _ring.Stage(_pool.CopyPayload(entry));
+        }
+        catch
+        {
+            _ring.Clear(entries[0].Index, entries[^1].Index + 1);
+            throw;
+        }
+    }
+
+    private LogEntry[] CopyPayload(ReadOnlySpan<LogEntry> entries)
+    {
         var copied = new LogEntry[entries.Length];
         for (int at = 0; at < copied.Length; at++)
             copied[at] = _pool.CopyPayload(entries[at]);
-        entries = copied;
-        return false;
+        return copied;
     }
 
-    private void ExpectBuffers(ReadOnlySpan<LogEntry> entries)
+    // Makes staged entries part of the cache, and charges them. Nothing here can fail.
+    private void Admit(long first, int count, bool owns)
     {
-        // Slices of one buffer need one slot, not one for each entry.
-        if (!ReferenceEquals(entries[0].DataBuffer, entries[^1].DataBuffer))
-            _payload.Expect(entries.Length);
+        _ring.Include(first, count);
+        for (long index = first; index < first + count; )
+        {
+            ReadOnlySpan<LogEntry> batch = Batch(index, first + count);
+            if (owns)
+                _owned!.Add(_ring, batch);
+            else
+                _payload.AddToCache(_ring, batch, _copiesPayload);
+            index += batch.Length;
+        }
     }
 
     private long Drop(long first, long end)
@@ -375,10 +434,8 @@ internal sealed class CopyLedger
         long freed = 0;
         for (long index = first; index < end; )
         {
-            Span<LogEntry> batch = _ring.Run(index, index + Math.Min(BufferTable.PrefetchBatch, end - index));
-            _payload.Prefetch(batch);
-            foreach (ref readonly LogEntry entry in batch)
-                freed += _payload.RemoveFromCache(entry);
+            ReadOnlySpan<LogEntry> batch = Batch(index, end);
+            freed += _owned?.Remove(_ring, batch) ?? _payload.RemoveFromCache(_ring, batch);
             index += batch.Length;
         }
 
@@ -386,10 +443,15 @@ internal sealed class CopyLedger
         return freed;
     }
 
+    private ReadOnlySpan<LogEntry> Batch(long first, long end) =>
+        _ring.Run(first, first + Math.Min(BufferTable.PrefetchBatch, end - first));
+
     private CachedEntries Open(CopyAccount account, LogEntry[] records, int count, in CopyOrigin origin)
     {
         var copy = new CachedEntries(this, account, records, count);
+        PayloadSurvey payload = PayloadSurvey.Of(copy.Span);
         (account.FirstIndex, account.EndIndex, account.Origin) = (records[0].Index, records[0].Index + count, origin);
+        (account.Buffers, account.Bytes) = (payload.Buffers, payload.Bytes + copy.ObjectBytes);
         _copies.Add(account);
         if (_copiesPayload)
             _payload.ChangePins(copy.Span, 1);

@@ -9,6 +9,9 @@ internal struct EntryRing()
     // cleared, so that they keep no payload alive.
     private LogEntry[] _entries = [];
 
+    // The mark of each entry, at the same position.
+    private EntryMark[] _marks = [];
+
     public long First { get; private set; } = 1;
 
     public int Count { get; private set; }
@@ -17,9 +20,11 @@ internal struct EntryRing()
 
     public readonly int Capacity => _entries.Length;
 
-    public readonly long StorageBytes => Capacity == 0 ? 0 : HeapSize.OfArray(_entries);
+    public readonly long StorageBytes => Capacity == 0 ? 0 : HeapSize.OfArray(_entries) + HeapSize.OfArray(_marks);
 
     public readonly ref readonly LogEntry this[long index] => ref _entries[index & (Capacity - 1)];
+
+    public readonly ref EntryMark MarkOf(long index) => ref _marks[index & (_marks.Length - 1)];
 
     public readonly bool Contains(long index) => index >= First && index < End;
 
@@ -32,20 +37,26 @@ internal struct EntryRing()
             Resize(count);
     }
 
-    public void AddLast(in LogEntry entry)
+    /// <summary>Writes consecutive entries to unused elements. They are not in the ring before <see cref="Include"/>.</summary>
+    public readonly void Stage(ReadOnlySpan<LogEntry> entries)
     {
-        _entries[End & (Capacity - 1)] = entry;
-        Count++;
+        // Two block copies cost far less than a write barrier for each reference.
+        Span<LogEntry> head = Run(entries[0].Index, entries[0].Index + entries.Length);
+        entries[..head.Length].CopyTo(head);
+        entries[head.Length..].CopyTo(_entries);
     }
 
-    public void AddFirst(in LogEntry entry)
+    /// <inheritdoc cref="Stage(ReadOnlySpan{LogEntry})"/>
+    public readonly void Stage(in LogEntry entry) => _entries[entry.Index & (Capacity - 1)] = entry;
+
+    /// <summary>Adds staged entries. Unless the ring is empty, they are right before or right after it.</summary>
+    public void Include(long first, int count)
     {
-        _entries[--First & (Capacity - 1)] = entry;
-        Count++;
+        First = Count == 0 ? first : Math.Min(First, first);
+        Count += count;
     }
 
-    /// <summary>Removes a range at the start or at the end of the ring.</summary>
-    public void Remove(long first, long end)
+    public readonly void Clear(long first, long end)
     {
         for (long index = first; index < end; )
         {
@@ -53,7 +64,12 @@ internal struct EntryRing()
             run.Clear();
             index += run.Length;
         }
+    }
 
+    /// <summary>Removes a range at the start or at the end of the ring.</summary>
+    public void Remove(long first, long end)
+    {
+        Clear(first, end);
         if (first == First)
             First = end;
         Count -= (int)(end - first);
@@ -86,15 +102,20 @@ internal struct EntryRing()
         return _entries.AsSpan(start, (int)Math.Min(end - first, Capacity - start));
     }
 
+    // If an allocation fails, nothing has changed.
     private void Resize(int count)
     {
         EntryRing old = this;
-        _entries = count == 0 ? [] : new LogEntry[BitOperations.RoundUpToPowerOf2((uint)count)];
-        if (Count == 0)
-            return;
+        uint capacity = BitOperations.RoundUpToPowerOf2((uint)count);
+        (_entries, _marks) = count == 0 ? ([], []) : (new LogEntry[capacity], new EntryMark[capacity]);
+        for (long index = First; index < End; )
+        {
+            Span<LogEntry> run = old.Run(index, End);
+            Stage(run);
+            index += run.Length;
+        }
 
-        Span<LogEntry> head = Run(First, End);
-        old.CopyTo(First, head);
-        old.CopyTo(First + head.Length, _entries.AsSpan(0, Count - head.Length));
+        for (long index = First; index < End; index++)
+            MarkOf(index) = old.MarkOf(index);
     }
 }

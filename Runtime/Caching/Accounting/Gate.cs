@@ -21,6 +21,9 @@ internal struct Gate
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool TryEnter() => Interlocked.CompareExchange(ref _taken, 1, 0) == 0;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Exit() => Volatile.Write(ref _taken, 0);
 
     [MethodImpl(MethodImplOptions.NoInlining)]

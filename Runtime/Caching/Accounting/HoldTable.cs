@@ -29,7 +29,7 @@ internal struct HoldTable()
             Array.Resize(ref _holds, (int)BitOperations.RoundUpToPowerOf2((uint)count));
     }
 
-    /// <summary>Makes the copy the newest holder of a buffer, unless it already is.</summary>
+    /// <summary>Makes the copy the newest holder of a buffer, unless it already is. There must be room for the hold.</summary>
     /// <param name="copy">The copy.</param>
     /// <param name="slot">The buffer's slot.</param>
     /// <param name="oldest">The buffer's oldest hold, or zero.</param>
@@ -46,7 +46,6 @@ internal struct HoldTable()
         }
         else
         {
-            EnsureCapacity(Count + 1);
             hold = ++_lastHold;
         }
 

@@ -12,5 +12,7 @@ internal static class ObjectSizes
     /// <summary>A ledger with the objects that it always has.</summary>
     public static readonly long Ledger = HeapSize.Of<CopyLedger>() + HeapSize.Of<CacheCharges>() + HeapSize.Of<ReusePool>() + HeapSize.Of<PayloadLedger>();
 
+    public static readonly long OwnedArrays = HeapSize.Of<OwnedArrays>();
+
     public static readonly long PartCharges = HeapSize.Of<PartCharges>();
 }

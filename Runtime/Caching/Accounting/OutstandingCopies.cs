@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace MemTrace;
 
 /// <summary>
@@ -6,8 +8,7 @@ namespace MemTrace;
 /// </summary>
 internal struct OutstandingCopies
 {
-    private CopyAccount? _oldest;
-    private CopyAccount? _newest;
+    private HoldingList _accounts;
     private volatile int _unreported;
     private volatile int _unreleased;
 
@@ -15,15 +16,12 @@ internal struct OutstandingCopies
 
     public readonly int Unreleased => _unreleased;
 
+    [UnscopedRef]
+    public ref HoldingList Accounts => ref _accounts;
+
     public void Add(CopyAccount account)
     {
-        account.TakenAt = Environment.TickCount64;
-        account.Previous = _newest;
-        if (_newest is null)
-            _oldest = account;
-        else
-            _newest.Next = account;
-        _newest = account;
+        _accounts.Add(account);
         _unreported++;
     }
 
@@ -41,30 +39,7 @@ internal struct OutstandingCopies
         else
             _unreleased--;
 
-        if (account.Previous is null)
-            _oldest = account.Next;
-        else
-            account.Previous.Next = account.Next;
-        if (account.Next is null)
-            _newest = account.Previous;
-        else
-            account.Next.Previous = account.Previous;
-
-        (account.Previous, account.Next, account.Copy, account.Charges) = (null, null, null, null);
-        account.Origin = default;
-    }
-
-    /// <summary>All copies that are old enough, or only those that are charged to <paramref name="chargedTo"/>.</summary>
-    public readonly OutstandingCopy[] Describe(IReadOnlySet<PartCharges>? chargedTo, TimeSpan minimumAge)
-    {
-        long latest = Environment.TickCount64 - (long)minimumAge.TotalMilliseconds;
-        List<OutstandingCopy> copies = [];
-        for (CopyAccount? account = _oldest; account is not null && account.TakenAt <= latest; account = account.Next)
-        {
-            if (chargedTo is null || (account.Charges is { } charges && chargedTo.Contains(charges)))
-                copies.Add(account.Describe());
-        }
-
-        return [.. copies];
+        _accounts.Remove(account);
+        (account.Copy, account.Charges, account.Origin) = (null, null, default);
     }
 }

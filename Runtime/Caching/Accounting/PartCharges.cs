@@ -79,7 +79,7 @@ internal sealed class PartCharges(MemoryTrace node, CopyLedger ledger)
     public void CountIn(Quota[] quotas)
     {
         foreach (var quota in quotas)
-            if (!_quotas.Contains(quota)) quota.Add(_totalBytes);
+            if (!_quotas.Contains(quota)) quota.Counter.Add(_totalBytes);
         _quotas = quotas;
     }
 

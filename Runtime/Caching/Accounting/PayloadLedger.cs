@@ -6,10 +6,17 @@ namespace MemTrace;
 /// Charges each payload buffer of one cache once: as resident or shared while the cache holds it, and as dangling to the
 /// copy that was reported first after that. Used only inside the cache's gate.
 /// </summary>
+/// <remarks>Callers make room before they change anything. Adding, holding and removing then cannot run out of memory.</remarks>
 internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
 {
     private BufferTable _buffers = new();
     private HoldTable _holds = new();
+
+    // Every reported copy that holds a buffer here ends at or before this index.
+    private long _heldEnd;
+
+    /// <summary>The room in both tables that is kept for the copies of <see cref="OwnedArrays"/>.</summary>
+    public int KeptRoom { get; set; }
 
     public long StorageBytes => _buffers.StorageBytes + _holds.StorageBytes;
 
@@ -17,31 +24,74 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     public static object? SecondBuffer(in LogEntry entry) =>
         ReferenceEquals(entry.DataBuffer, entry.ContextBuffer) ? null : entry.ContextBuffer;
 
+    /// <summary>Whether a reported copy may hold an entry with this index or a later one.</summary>
+    public bool MayHoldFrom(long index) => _holds.Count != 0 && index < _heldEnd;
+
+    /// <summary>Grows the tables for so many more buffers and holds.</summary>
+    public void MakeRoom(int buffers, int holds)
+    {
+        _buffers.EnsureCapacity(checked(_buffers.Count + KeptRoom + buffers));
+        _holds.EnsureCapacity(checked(_holds.Count + KeptRoom + holds));
+    }
+
+    /// <summary>How many buffers of a copy's entries may be missing from the table.</summary>
+    public int CountMissing(ReadOnlySpan<LogEntry> entries, in EntryRing ring)
+    {
+        int missing = 0;
+        foreach (ref readonly LogEntry entry in entries)
+        {
+            bool isInTable = ring.Contains(entry.Index) && !ring.MarkOf(entry.Index).IsOwned;
+            if (!isInTable || !ring[entry.Index].HasSameBuffers(entry))
+                missing += SecondBuffer(entry) is null ? 1 : 2;
+        }
+
+        return missing;
+    }
+
+    /// <summary>Charges up to <see cref="BufferTable.PrefetchBatch"/> entries that have just entered the ring.</summary>
+    public void AddToCache(in EntryRing ring, ReadOnlySpan<LogEntry> entries, bool isPooled)
+    {
+        _buffers.Prefetch(entries);
+        foreach (ref readonly LogEntry entry in entries)
+            ring.MarkOf(entry.Index) = AddToCache(entry, isPooled);
+    }
+
+    /// <summary>Takes out up to <see cref="BufferTable.PrefetchBatch"/> entries that are about to leave the ring.</summary>
+    /// <returns>The bytes that left the trace.</returns>
+    public long RemoveFromCache(in EntryRing ring, ReadOnlySpan<LogEntry> entries)
+    {
+        _buffers.PrefetchMarked(ring, entries);
+        long freed = 0;
+        foreach (ref readonly LogEntry entry in entries)
+            freed += RemoveFromCache(entry, ring.MarkOf(entry.Index));
+        return freed;
+    }
+
     /// <param name="entry">An entry that enters the cache.</param>
     /// <param name="isPooled">Its buffer came from the pool, and may go back there.</param>
-    public void AddToCache(in LogEntry entry, bool isPooled)
+    public EntryMark AddToCache(in LogEntry entry, bool isPooled)
     {
-        if (entry.DataBuffer is { } data)
-            AddToCache(data, isPooled);
+        int slot = entry.DataBuffer is { } data ? AddToCache(data, isPooled) : 0;
         if (SecondBuffer(entry) is { } context)
             AddToCache(context, isPooled);
+        return EntryMark.InTable(slot);
     }
 
     /// <returns>The bytes that left the trace.</returns>
-    public long RemoveFromCache(in LogEntry entry) =>
-        (entry.DataBuffer is { } data ? RemoveFromCache(data) : 0)
-        + (SecondBuffer(entry) is { } context ? RemoveFromCache(context) : 0);
+    public long RemoveFromCache(in LogEntry entry, EntryMark mark) =>
+        (entry.DataBuffer is { } data ? RemoveFromCache(Find(data, mark)) : 0)
+        + (SecondBuffer(entry) is { } context ? RemoveFromCache(_buffers.Find(context)) : 0);
 
-    /// <summary>Records that a copy, which has just been reported, holds the payload of these entries.</summary>
-    public void Hold(CopyAccount copy, ReadOnlySpan<LogEntry> entries)
+    /// <summary>Records that a copy, which has been reported, holds the payload of its entries.</summary>
+    public void Hold(CopyAccount copy, in EntryRing ring)
     {
-        _holds.EnsureCapacity(_holds.Count + entries.Length);
-        foreach (ref readonly LogEntry entry in entries)
+        _heldEnd = _holds.Count == 0 ? copy.EndIndex : Math.Max(_heldEnd, copy.EndIndex);
+        foreach (ref readonly LogEntry entry in copy.Copy!.Span)
         {
             if (entry.DataBuffer is { } data)
-                Hold(copy, data);
+                Hold(copy, data, ring.Contains(entry.Index) ? ring.MarkOf(entry.Index) : default);
             if (SecondBuffer(entry) is { } context)
-                Hold(copy, context);
+                Hold(copy, context, default);
         }
     }
 
@@ -86,16 +136,22 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     }
 
     /// <summary>The payload of the entries, each buffer once, split by whether the cache holds it.</summary>
-    public (long Dangling, long InCache) Measure(ReadOnlySpan<LogEntry> entries)
+    public (long Dangling, long InCache) Measure(ReadOnlySpan<LogEntry> entries, in EntryRing ring)
     {
+        (long dangling, long inCache) = (0, 0);
         var distinct = new HashSet<object?>(ReferenceEqualityComparer.Instance);
         foreach (ref readonly LogEntry entry in entries)
         {
+            if (OwnedArrays.Owns(ring, entry))
+            {
+                inCache += ring[entry.Index].WholeBytes;
+                continue;
+            }
+
             distinct.Add(entry.DataBuffer);
             distinct.Add(entry.ContextBuffer);
         }
 
-        (long dangling, long inCache) = (0, 0);
         foreach (object buffer in distinct.OfType<object>())
         {
             int slot = _buffers.Find(buffer);
@@ -108,16 +164,10 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         return (dangling, inCache);
     }
 
-    /// <inheritdoc cref="BufferTable.Prefetch"/>
-    public void Prefetch(ReadOnlySpan<LogEntry> entries) => _buffers.Prefetch(entries);
-
-    /// <summary>Grows the table in one step, instead of several times during a large append.</summary>
-    public void Expect(int buffers) => _buffers.EnsureCapacity(_buffers.Count + buffers);
-
     /// <summary>Whether the tables are larger than <paramref name="keptCapacity"/> and at most a quarter full.</summary>
     public bool CanShrink(int keptCapacity) =>
         Math.Max(_buffers.Capacity, _holds.Capacity) > keptCapacity
-        && (long)_buffers.Count + _holds.Count <= ((long)_buffers.Capacity + _holds.Capacity) / 4;
+        && (long)_buffers.Count + _holds.Count + 2L * KeptRoom <= ((long)_buffers.Capacity + _holds.Capacity) / 4;
 
     /// <summary>Moves what is in use to new tables, which renumbers slots and holds.</summary>
     public void Shrink(int keptCapacity)
@@ -127,8 +177,8 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
 
         BufferTable buffers = new();
         HoldTable holds = new();
-        buffers.EnsureCapacity(_buffers.Count);
-        holds.EnsureCapacity(_holds.Count);
+        buffers.EnsureCapacity(_buffers.Count + KeptRoom);
+        holds.EnsureCapacity(_holds.Count + KeptRoom);
         foreach (HoldTable.Hold hold in _holds.All)
             hold.Copy?.FirstHold = 0;
 
@@ -170,6 +220,9 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     // A pooled entry has its data and its context in one buffer.
     private int SlotOf(in LogEntry pooled) => pooled.DataBuffer is { } buffer ? _buffers.Find(buffer) : 0;
 
+    private int Find(object buffer, EntryMark hint) =>
+        _buffers.IsAt(hint.Slot, buffer) ? hint.Slot : _buffers.Find(buffer);
+
     private PartCharges PayerOf(in BufferSlot slot) => _holds[slot.OldestHold].Copy!.Charges!;
 
     private int FindOrAdd(object buffer, bool isPooled)
@@ -185,21 +238,21 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         return number;
     }
 
-    private void AddToCache(object buffer, bool isPooled)
+    private int AddToCache(object buffer, bool isPooled)
     {
         int number = FindOrAdd(buffer, isPooled);
         ref BufferSlot slot = ref _buffers[number];
         if (slot.CacheReferences++ != 0)
-            return;
+            return number;
 
         charges.Home.Add(slot.OldestHold == 0 ? MemoryPart.Resident : MemoryPart.Shared, slot.Bytes);
         if (slot.OldestHold != 0)
             charges.Add(PayerOf(slot), MemoryPart.Dangling, -slot.Bytes);
+        return number;
     }
 
-    private long RemoveFromCache(object buffer)
+    private long RemoveFromCache(int number)
     {
-        int number = _buffers.Find(buffer);
         ref BufferSlot slot = ref _buffers[number];
         if (--slot.CacheReferences != 0)
             return 0;
@@ -212,10 +265,10 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         return 0;
     }
 
-    private void Hold(CopyAccount copy, object buffer)
+    private void Hold(CopyAccount copy, object buffer, EntryMark hint)
     {
         // A buffer that is new here has been out of the table. Other unreported copies may use it, so it is never reused.
-        int number = FindOrAdd(buffer, isPooled: false);
+        int number = _buffers.IsAt(hint.Slot, buffer) ? hint.Slot : FindOrAdd(buffer, isPooled: false);
         ref BufferSlot slot = ref _buffers[number];
         bool isFirst = slot.OldestHold == 0;
         _holds.Add(copy, number, ref slot.OldestHold);

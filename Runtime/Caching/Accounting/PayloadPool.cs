@@ -53,13 +53,12 @@ internal struct PayloadPool
     public long Put(byte[] buffer, int length)
     {
         var number = ShelfFor(length);
-        long grown = 0;
-        if (_shelves is null || number >= _shelves.Length) grown += Grow(ref _shelves, number + 1);
+        var before = StorageBytes;
+        if (_shelves is null || number >= _shelves.Length) StorageBytes += Grow(ref _shelves, number + 1);
         ref var shelf = ref _shelves![number];
-        if (shelf.Count == (shelf.Buffers?.Length ?? 0)) grown += Grow(ref shelf.Buffers, Math.Max(SmallestShelf, shelf.Count * 2));
+        if (shelf.Count == (shelf.Buffers?.Length ?? 0)) StorageBytes += Grow(ref shelf.Buffers, Math.Max(SmallestShelf, shelf.Count * 2));
         shelf.Buffers![shelf.Count++] = new Kept(buffer);
-        StorageBytes += grown;
-        return grown;
+        return StorageBytes - before;
     }
 
     /// <summary>

@@ -38,7 +38,7 @@ internal sealed class ReusePool(long maxIdleBytes)
                 return (account, records);
             }
 
-            (previous, account) = (account, account.Next);
+            (previous, account) = (account, (CopyAccount?)account.Next);
         }
 
         return (new CopyAccount(), new LogEntry[BitOperations.RoundUpToPowerOf2((uint)count)]);
@@ -93,7 +93,16 @@ internal sealed class ReusePool(long maxIdleBytes)
             IdleBytes -= dropped;
         }
 
-        _payload.Put(buffer, buffer.Length);
+        try
+        {
+            _payload.Put(buffer, buffer.Length);
+        }
+        catch (OutOfMemoryException)
+        {
+            // The caller is in the middle of dropping entries, and can do without the pool.
+            return false;
+        }
+
         IdleBytes += bytes;
         return true;
     }
@@ -112,7 +121,7 @@ internal sealed class ReusePool(long maxIdleBytes)
     private void Remove(CopyAccount? previous, CopyAccount account)
     {
         if (previous is null)
-            _oldestAccount = account.Next;
+            _oldestAccount = (CopyAccount?)account.Next;
         else
             previous.Next = account.Next;
         if (account.Next is null)

@@ -4,23 +4,20 @@ namespace MemTrace;
 /// <remarks>All members are safe from any thread.</remarks>
 public sealed class MemoryReservation : IDisposable
 {
-    private readonly MemoryTrace _node;
-    private readonly ReservationQueue _queue;
-
-    // Written under the queue's lock.
-    private long _bytes;
-    private bool _isDisposed;
-
-    internal MemoryReservation(MemoryTrace node, ReservationQueue queue, long bytes) =>
-        (_node, _queue, _bytes) = (node, queue, bytes);
+    internal MemoryReservation(NodeClaims claims, string? filePath, int lineNumber)
+    {
+        Claims = claims;
+        Claim = new Claim(MemoryHolderKind.Reservation) { Origin = new CopyOrigin(filePath ?? "", lineNumber, null) };
+    }
 
     /// <summary>How many bytes are reserved. Zero after <see cref="Dispose"/>.</summary>
-    public long Bytes => Volatile.Read(ref _bytes);
+    public long Bytes => Claim.Bytes;
 
-    /// <summary>
-    /// Changes the size. Shrinking always succeeds. Growing succeeds if <see cref="MemoryTrace.TryReserve"/> would for the
-    /// difference.
-    /// </summary>
+    internal NodeClaims Claims { get; }
+
+    internal Claim Claim { get; }
+
+    /// <summary>Changes the size. Shrinking always succeeds. Growing succeeds if reserving the difference would.</summary>
     /// <param name="bytes">The new size in bytes.</param>
     /// <returns>Whether the reservation now has that size. If not, it is unchanged.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
@@ -29,27 +26,14 @@ public sealed class MemoryReservation : IDisposable
     public bool TryResize(long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        lock (_queue.Lock)
-        {
-            ObjectDisposedException.ThrowIf(_isDisposed, this);
-            if (bytes < _bytes)
-                _node.AddReserved(bytes - _bytes);
-            else if (bytes > _bytes && !_queue.TryReserve(_node, bytes - _bytes))
-                return false;
-
-            Volatile.Write(ref _bytes, bytes);
+        if (Claims.TryResize(Claim, bytes))
             return true;
-        }
+
+        Claims.CountRefusal();
+        return false;
     }
 
     /// <summary>Releases the bytes, which may let waiting requests through. A second call does nothing.</summary>
     [ReleasesMemory]
-    public void Dispose()
-    {
-        lock (_queue.Lock)
-        {
-            if (!_isDisposed)
-                _isDisposed = TryResize(0);
-        }
-    }
+    public void Dispose() => Claims.Release(Claim);
 }

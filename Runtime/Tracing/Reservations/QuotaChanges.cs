@@ -19,9 +19,18 @@ internal ref struct QuotaChanges
     {
         foreach (Quota quota in quotas)
         {
-            if (_changes is null)
-                (_changes, t_spare) = (t_spare ?? [], null);
-            CollectionsMarshal.GetValueRefOrAddDefault(_changes, quota, out _) += bytes;
+            try
+            {
+                if (_changes is null)
+                    (_changes, t_spare) = (t_spare ?? [], null);
+                CollectionsMarshal.GetValueRefOrAddDefault(_changes, quota, out _) += bytes;
+            }
+            catch (OutOfMemoryException)
+            {
+                // The cache has already changed. Without the table the total is still right when the call ends.
+                quota.Counter.Add(bytes);
+                Quota.WakeAll(quota);
+            }
         }
     }
 
@@ -31,7 +40,7 @@ internal ref struct QuotaChanges
             return;
 
         foreach ((Quota quota, long bytes) in _changes)
-            quota.Add(bytes);
+            quota.Counter.Add(bytes);
 
         foreach ((Quota quota, long bytes) in _changes)
         {

@@ -1,176 +1,228 @@
 namespace MemTrace;
 
-/// <summary>Grants the reservations of one tree. Thread-safe.</summary>
+/// <summary>Serves the requests of one tree that did not fit at once. Thread-safe.</summary>
 /// <remarks>
 /// A request passes the limits above its node one by one, from the innermost, and each limit serves its waiters in order.
 /// So a request that waits for its own group's limit does not hold up other groups, and a large request is not starved by
-/// small ones. Locks are taken in this order: a cache's gate, this lock, the gates of nodes, a quota's gate.
+/// small ones. Whatever changes a line or its room makes that line due, and every call ends by serving the due lines, so
+/// no wake-up is lost. Locks are taken in this order: a cache's gate, this lock, the gates of nodes, the gates of quotas.
 /// </remarks>
 internal sealed class ReservationQueue
 {
-    private readonly LinkedList<ReservationRequest> _requests = [];
+    private readonly Lock _lock = new();
+    private WaitingLine? _firstDue;
+    private long _lastNumber;
+    private volatile int _count;
 
-    public Lock Lock { get; } = new();
+    /// <summary>How many requests wait in the tree.</summary>
+    public int Count => _count;
 
-    /// <summary>Reserves the bytes if every limit has room and nobody waits for it.</summary>
+    /// <param name="reservation">An empty reservation, which the task gives once it has the bytes.</param>
+    /// <param name="bytes">How many bytes it needs.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
-    public bool TryReserve(MemoryTrace node, long bytes)
+    public Task<MemoryReservation> Enqueue(
+        MemoryReservation reservation,
+        long bytes,
+        CancellationToken cancellationToken
+    )
     {
-        lock (Lock)
+        lock (_lock)
         {
-            node.ThrowIfRemoved();
-            if (bytes > long.MaxValue - node.Own.Reserved)
-                return false;
-
-            foreach (Quota quota in node.Own.Quotas)
+            var request = new ReservationRequest(reservation, bytes, ++_lastNumber)
             {
-                if (bytes != 0 && (quota.Waiters.Count != 0 || !quota.HasRoomFor(bytes)))
-                    return false;
+                Origin = reservation.Claim.Origin,
+            };
+            reservation.Claims.AddWaiter(request);
+            _count++;
+            try
+            {
+                Start(request, cancellationToken);
+            }
+            catch (OutOfMemoryException) when (!request.Completion.Task.IsCompleted)
+            {
+                Finish(request, isGranted: false);
+                throw;
+            }
+            finally
+            {
+                ServeDueLines();
             }
 
-            node.AddReserved(bytes);
-            return true;
+            return request.Completion.Task;
         }
     }
 
-    public ValueTask<MemoryReservation> ReserveAsync(MemoryTrace node, long bytes, CancellationToken cancellationToken)
+    /// <summary>Makes the requests that already wait at these nodes pass a new quota too.</summary>
+    public void AddQuota(Quota quota, List<NodeClaims> nodes)
     {
-        if (cancellationToken.IsCancellationRequested)
-            return ValueTask.FromCanceled<MemoryReservation>(cancellationToken);
-
-        lock (Lock)
+        lock (_lock)
         {
-            if (TryReserve(node, bytes))
-                return new(new MemoryReservation(node, this, bytes));
-
-            var request = new ReservationRequest(node, bytes);
-            _requests.AddLast(request.InTree);
-            node.WaitingRequests++;
-            Start(request);
-            if (!request.Task.IsCompleted)
-                request.Cancellation = cancellationToken.UnsafeRegister((_, token) => Cancel(request, token), null);
-            return new(request.Task);
+            List<ReservationRequest> requests = [];
+            foreach (NodeClaims node in nodes)
+                node.CopyWaitersTo(requests);
+            foreach (ReservationRequest request in requests.OrderBy(request => request.Number))
+                request.AddLimit(quota);
         }
     }
 
-    /// <summary>Changes a limit. All waiting requests start again, in their order, because their quotas may differ now.</summary>
+    /// <summary>Changes a limit. It touches only the requests that it fails, sends back or serves.</summary>
     public void SetLimit(Quota quota, long? bytes)
     {
-        lock (Lock)
+        lock (_lock)
         {
             quota.LimitBytes = bytes;
-            Restart([.. _requests]);
+            if (quota.Line is not { } line)
+                return;
+
+            try
+            {
+                while (line.BySize.Max is { } largest && largest.Bytes > bytes)
+                    Refuse(largest, quota);
+            }
+            finally
+            {
+                RevokeExcessPromises(line);
+                MakeDue(line);
+                ServeDueLines();
+            }
         }
     }
 
     /// <summary>Lets the oldest waiters pass while there is room.</summary>
-    public void Serve(Quota quota)
+    public void Wake(Quota quota)
     {
-        lock (Lock)
+        lock (_lock)
         {
-            quota.HasWaiters = true;
-            while (quota.Waiters.First?.Value is { } request && quota.HasRoomFor(request.Bytes))
-            {
-                quota.Waiters.RemoveFirst();
-                quota.PromisedBytes += request.Bytes;
-                request.Passed++;
-                Advance(request);
-            }
-
-            quota.HasWaiters = quota.Waiters.Count != 0;
+            MakeDue(quota.Line!);
+            ServeDueLines();
         }
     }
 
-    // Takes the request out of its line, and ends the promises that it has.
-    private static void Withdraw(ReservationRequest request)
+    /// <summary>The size of the request that holds up the others at a limit, or null if none waits.</summary>
+    public long? OldestRequestBytes(Quota quota)
     {
-        request.AtQuota.List?.Remove(request.AtQuota);
-        foreach (Quota quota in request.Quotas.AsSpan(0, request.Passed))
-            quota.PromisedBytes -= request.Bytes;
-        request.Passed = 0;
+        lock (_lock)
+            return quota.Line?.Waiters.First?.Value.Bytes;
     }
 
-    private void Restart(ReservationRequest[] requests)
+    private void Start(ReservationRequest request, CancellationToken cancellationToken)
     {
-        foreach (ReservationRequest request in requests)
-            Withdraw(request);
-        foreach (ReservationRequest request in requests)
+        Quota[] quotas = request.Reservation.Claims.Node.Own.Quotas;
+        Quota? tooSmall = Array.Find(quotas, quota => quota.LimitBytes < request.Bytes);
+        if (tooSmall is not null || quotas.Length == 0)
         {
-            // Starting one request can restart the others.
-            if (request.AtQuota.List is null && !request.Task.IsCompleted)
-                Start(request);
-        }
-    }
-
-    private void Start(ReservationRequest request)
-    {
-        request.Quotas = request.Node.Own.Quotas;
-        Quota? tooSmall = Array.Find(request.Quotas, quota => quota.LimitBytes < request.Bytes);
-        if (
-            tooSmall is null
-            && (request.Quotas.Length != 0 || request.Bytes <= long.MaxValue - request.Node.Own.Reserved)
-        )
-        {
-            Advance(request);
+            Refuse(request, tooSmall);
             return;
         }
 
-        Finish(request);
-        request.SetException(
-            new InvalidOperationException(
-                $"A reservation of {request.Bytes} bytes at '{request.Node.Name}' can never fit: "
-                    + (
-                        tooSmall is null
-                            ? "the node's reservations would exceed the largest number."
-                            : $"the limit of '{tooSmall.Node.Name}' is {tooSmall.LimitBytes} bytes."
-                    )
-            )
-        );
+        foreach (Quota quota in quotas)
+            request.AddLimit(quota);
+        MakeDue(request.JoinNextLine());
+        request.Cancellation = cancellationToken.UnsafeRegister((_, token) => Cancel(request, token), null);
     }
 
-    private void Advance(ReservationRequest request)
+    private void MakeDue(WaitingLine line)
     {
-        if (request.Passed < request.Quotas.Length)
-        {
-            Quota next = request.Quotas[request.Passed];
-            next.Waiters.AddLast(request.AtQuota);
-            Serve(next);
-            return;
-        }
+        if (!line.IsDue)
+            (line.IsDue, line.NextDue, _firstDue) = (true, _firstDue, line);
+    }
 
-        // Caches and numbers are never refused, so they can fill an inner limit while the request waits for an outer one.
-        foreach (Quota passed in request.Quotas.AsSpan(0, Math.Max(0, request.Passed - 1)))
+    // The lines that it waits in or has passed.
+    private void MakeLinesDue(ReservationRequest request)
+    {
+        for (int at = Math.Min(request.Passed, request.Route.Count - 1); at >= 0; at--)
+            MakeDue(request.Route[at].Line);
+    }
+
+    private void ServeDueLines()
+    {
+        while (_firstDue is { } line)
         {
-            if (passed.UsedBytes > passed.LimitBytes - request.Bytes)
-            {
-                Restart([.. _requests.Where(waiting => waiting.Quotas.Contains(passed))]);
+            (_firstDue, line.NextDue, line.IsDue) = (line.NextDue, null, false);
+            Serve(line);
+        }
+    }
+
+    private void Serve(WaitingLine line)
+    {
+        while (line.Waiters.First?.Value is { } request)
+        {
+            if (RevokeExcessPromises(request))
+                continue;
+            if (!line.Quota.Counter.TryPromise(request.Bytes))
                 return;
+
+            request.Pass();
+            if (request.HasPassedAll)
+            {
+                Finish(request, isGranted: true);
+                request.Completion.SetResult(request.Reservation);
+            }
+            else
+            {
+                MakeDue(request.JoinNextLine());
             }
         }
 
-        request.Node.AddReserved(request.Bytes);
-        Finish(request);
-        request.SetResult(new MemoryReservation(request.Node, this, request.Bytes));
+        line.Quota.Counter.EndWaiting();
+    }
+
+    // Caches and numbers are never refused, so they can fill an inner limit while the request waits for an outer one.
+    // Returns whether that has sent the request back.
+    private bool RevokeExcessPromises(ReservationRequest request)
+    {
+        int passed = request.Passed;
+        for (int at = 0; at < request.Passed; at++)
+            RevokeExcessPromises(request.Route[at].Line);
+        return request.Passed != passed;
+    }
+
+    // The newest promises end first, which keeps the order of the line.
+    private void RevokeExcessPromises(WaitingLine line)
+    {
+        while (line.Quota.Counter.IsOverPromised())
+        {
+            ReservationRequest newest = line.Passed.Last!.Value;
+            MakeLinesDue(newest);
+            newest.ReturnTo(line);
+        }
+    }
+
+    private void Refuse(ReservationRequest request, Quota? tooSmall)
+    {
+        NodeClaims claims = request.Reservation.Claims;
+        string reason = tooSmall is null
+            ? "the node's reservations would exceed the largest number."
+            : $"the limit of '{tooSmall.Node.Name}' is {tooSmall.LimitBytes} bytes.";
+        var failure = new InvalidOperationException(
+            $"A reservation of {request.Bytes} bytes at '{claims.Node.Name}' can never fit: {reason}"
+        );
+        claims.CountRefusal();
+        Finish(request, isGranted: false);
+        request.Completion.SetException(failure);
     }
 
     private void Cancel(ReservationRequest request, CancellationToken cancellationToken)
     {
-        lock (Lock)
+        lock (_lock)
         {
-            if (request.Task.IsCompleted)
+            if (request.Completion.Task.IsCompleted)
                 return;
 
-            Finish(request);
-            request.SetCanceled(cancellationToken);
-            Quota.WakeAll(request.Quotas);
+            Finish(request, isGranted: false);
+            ServeDueLines();
+            request.Completion.SetCanceled(cancellationToken);
         }
     }
 
-    private void Finish(ReservationRequest request)
+    // Granted bytes count before their promises end, so that nobody else can take the room in between.
+    private void Finish(ReservationRequest request, bool isGranted)
     {
-        Withdraw(request);
-        _requests.Remove(request.InTree);
-        request.Node.WaitingRequests--;
+        request.Reservation.Claims.RemoveWaiter(request, isGranted ? request.Reservation.Claim : null);
+        MakeLinesDue(request);
+        request.Withdraw();
         request.Cancellation.Unregister();
+        _count--;
     }
 }

@@ -1,30 +1,107 @@
 namespace MemTrace;
 
-/// <summary>A call of <see cref="MemoryTrace.ReserveAsync"/> that waits. Used under the lock of its queue.</summary>
-internal sealed class ReservationRequest : TaskCompletionSource<MemoryReservation>
+/// <summary>A request that waits for a reservation. Used under the lock of its queue.</summary>
+/// <remarks>It has all objects that serving it needs, because the call that frees memory must not run out of it.</remarks>
+internal sealed class ReservationRequest(MemoryReservation reservation, long bytes, long number) : Holding
 {
-    public ReservationRequest(MemoryTrace node, long bytes)
-        : base(TaskCreationOptions.RunContinuationsAsynchronously)
-    {
-        (Node, Bytes) = (node, bytes);
-        (InTree, AtQuota) = (new(this), new(this));
-    }
+    public MemoryReservation Reservation => reservation;
 
-    public MemoryTrace Node { get; }
+    public long Bytes => bytes;
 
-    public long Bytes { get; }
+    /// <summary>Requests of one tree in the order of their arrival.</summary>
+    public long Number => number;
 
-    /// <summary>The limits that it must pass, innermost first.</summary>
-    public Quota[] Quotas { get; set; } = [];
-
-    /// <summary>How many of <see cref="Quotas"/> have promised it room. It waits for the next one.</summary>
-    public int Passed { get; set; }
-
-    /// <summary>Its place among all requests of the tree.</summary>
-    public LinkedListNode<ReservationRequest> InTree { get; }
-
-    /// <summary>Its place among the waiters of the next quota.</summary>
-    public LinkedListNode<ReservationRequest> AtQuota { get; }
+    public TaskCompletionSource<MemoryReservation> Completion { get; } =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public CancellationTokenRegistration Cancellation { get; set; }
+
+    /// <summary>The limits that it must pass, innermost first, each with the request's place in one of its lists.</summary>
+    public List<(WaitingLine Line, LinkedListNode<ReservationRequest> Place)> Route { get; } = [];
+
+    /// <summary>How many limits of <see cref="Route"/> have promised it room. It waits for the next one.</summary>
+    public int Passed { get; private set; }
+
+    public bool HasPassedAll => Passed == Route.Count;
+
+    /// <summary>The line that it waits in. May be read without the lock.</summary>
+    public WaitingLine? Line { get; private set; }
+
+    /// <summary>Adds a limit to the route. One that lies behind the request promises it room at once.</summary>
+    public void AddLimit(Quota quota)
+    {
+        WaitingLine line = quota.Line ??= new WaitingLine(quota);
+        int at = Route.Count;
+        while (at > 0 && Route[at - 1].Line.Quota.Node.Depth <= quota.Node.Depth)
+        {
+            if (Route[--at].Line == line)
+                return;
+        }
+
+        var place = new LinkedListNode<ReservationRequest>(this);
+        Route.EnsureCapacity(Route.Count + 1);
+        line.BySize.Add(this);
+        Route.Insert(at, (line, place));
+        if (Line is null || at > Passed)
+            return;
+
+        quota.Counter.AddPromised(bytes);
+        line.Passed.AddLast(place);
+        Passed++;
+    }
+
+    /// <summary>Joins the end of the next line.</summary>
+    public WaitingLine JoinNextLine()
+    {
+        Line = Route[Passed].Line;
+        Line.Waiters.AddLast(Route[Passed].Place);
+        return Line;
+    }
+
+    /// <summary>Leaves its line, whose counter has promised it room.</summary>
+    public void Pass()
+    {
+        (WaitingLine line, LinkedListNode<ReservationRequest> place) = Route[Passed++];
+        line.Waiters.Remove(place);
+        line.Passed.AddLast(place);
+    }
+
+    /// <summary>Returns to the front of a line that it has passed, because it is older than all who wait there.</summary>
+    public void ReturnTo(WaitingLine line)
+    {
+        int at = 0;
+        while (Route[at].Line != line)
+            at++;
+
+        WithdrawFrom(at);
+        Line = line;
+        line.Waiters.AddFirst(Route[at].Place);
+    }
+
+    /// <summary>Leaves all lines.</summary>
+    public void Withdraw()
+    {
+        WithdrawFrom(0);
+        foreach ((WaitingLine line, _) in Route)
+            line.BySize.Remove(this);
+    }
+
+    public override bool TryDescribe(MemoryTrace node, out HoldingRecord record)
+    {
+        record = new(MemoryHolderKind.WaitingRequest, node, Origin, TakenAt, bytes) { LimitedBy = Line?.Quota.Node };
+        return true;
+    }
+
+    private void WithdrawFrom(int first)
+    {
+        for (int at = first; at < Route.Count; at++)
+        {
+            (WaitingLine line, LinkedListNode<ReservationRequest> place) = Route[at];
+            place.List?.Remove(place);
+            if (at < Passed)
+                line.Quota.Counter.AddPromised(-bytes);
+        }
+
+        Passed = first;
+    }
 }

@@ -1,0 +1,21 @@
+namespace MemTrace;
+
+/// <summary>A reading of the <see cref="NodeClaims"/> of one node or several.</summary>
+internal readonly record struct ClaimCounts(long Reserved, long Rented, long Waiting, long LongestWaitMilliseconds)
+{
+    public long Refused { get; init; }
+
+    public long InvalidReturns { get; init; }
+
+    public static ClaimCounts operator +(ClaimCounts left, ClaimCounts right) =>
+        new(
+            Saturating.Add(left.Reserved, right.Reserved),
+            Saturating.Add(left.Rented, right.Rented),
+            left.Waiting + right.Waiting,
+            Math.Max(left.LongestWaitMilliseconds, right.LongestWaitMilliseconds)
+        )
+        {
+            Refused = left.Refused + right.Refused,
+            InvalidReturns = left.InvalidReturns + right.InvalidReturns,
+        };
+}

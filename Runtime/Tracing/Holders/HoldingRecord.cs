@@ -1,0 +1,22 @@
+namespace MemTrace;
+
+/// <summary>The state of a <see cref="Holding"/> at one moment. It may be used outside of the gate.</summary>
+internal readonly record struct HoldingRecord(
+    MemoryHolderKind Kind,
+    MemoryTrace Node,
+    CopyOrigin Origin,
+    long TakenAt,
+    long Bytes
+)
+{
+    /// <summary>Of a copy: the index of its first entry.</summary>
+    public long FirstIndex { get; init; }
+
+    /// <summary>Of a copy: how many entries it has.</summary>
+    public int Entries { get; init; }
+
+    public bool IsUnreportedCopy { get; init; }
+
+    /// <summary>Of a request: the node whose limit it waits for.</summary>
+    public MemoryTrace? LimitedBy { get; init; }
+}

@@ -1,0 +1,192 @@
+namespace MemTrace;
+
+/// <summary>The reservations, rented buffers and waiting requests of one node. Thread-safe.</summary>
+/// <remarks>
+/// It uses the gate of the node's <see cref="OwnCounter"/>, and allocates nothing inside it. A reservation that fits at
+/// once needs no other lock than the gates of the quotas.
+/// </remarks>
+internal sealed class NodeClaims(MemoryTrace node)
+{
+    private HoldingList _held;
+    private HoldingList _waiting;
+    private long _reservedBytes;
+    private long _rentedBytes;
+    private long _refusedRequests;
+    private long _invalidReturns;
+
+    public MemoryTrace Node => node;
+
+    public long ReservedBytes => Volatile.Read(ref _reservedBytes);
+
+    public long RentedBytes => Volatile.Read(ref _rentedBytes);
+
+    public long Bytes => Saturating.Add(ReservedBytes, RentedBytes);
+
+    /// <summary>Used inside the gate.</summary>
+    public int WaitingRequests { get; private set; }
+
+    private ref Gate Gate => ref node.Own.Gate;
+
+    /// <summary>Starts a reservation, if every limit has room and nobody waits for it.</summary>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public bool TryReserve(Claim claim, long bytes)
+    {
+        EnterUnlessRemoved();
+        bool fits = TryTakeRoom(bytes);
+        if (fits)
+            Hold(claim, bytes);
+        Gate.Exit();
+        return fits;
+    }
+
+    /// <exception cref="ObjectDisposedException">The reservation is released.</exception>
+    /// <exception cref="InvalidOperationException">It would grow, and the node has been removed.</exception>
+    public bool TryResize(Claim claim, long bytes)
+    {
+        Gate.Enter();
+        long growth = bytes - claim.Bytes;
+        if (!claim.IsHeld || (growth > 0 && node.IsRemoved))
+        {
+            bool isReleased = !claim.IsHeld;
+            Gate.Exit();
+            throw isReleased ? new ObjectDisposedException(typeof(MemoryReservation).FullName) : node.Removed();
+        }
+
+        if (growth < 0)
+            Quota.AddToAll(node.Own.Quotas, growth);
+        bool fits = growth <= 0 || TryTakeRoom(growth);
+        if (fits)
+            SetBytes(claim, bytes);
+        Gate.Exit();
+
+        if (growth < 0)
+            Quota.WakeAll(node.Own.Quotas);
+        return fits;
+    }
+
+    /// <summary>Charges a buffer. It is never refused, because its memory already exists.</summary>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public void Rent(Claim claim, long bytes)
+    {
+        EnterUnlessRemoved();
+        Quota.AddToAll(node.Own.Quotas, bytes);
+        Hold(claim, bytes);
+        Gate.Exit();
+    }
+
+    /// <summary>Ends a reservation or a rental. A second call does nothing.</summary>
+    public void Release(Claim claim)
+    {
+        Gate.Enter();
+        if (claim.IsHeld)
+        {
+            Quota.AddToAll(node.Own.Quotas, -claim.Bytes);
+            SetBytes(claim, 0);
+            _held.Remove(claim);
+            claim.IsHeld = false;
+        }
+
+        Gate.Exit();
+        Quota.WakeAll(node.Own.Quotas);
+    }
+
+    /// <summary>Lists a request. A limit that is added after this call finds it here.</summary>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public void AddWaiter(ReservationRequest request)
+    {
+        EnterUnlessRemoved();
+        _waiting.Add(request);
+        WaitingRequests++;
+        Gate.Exit();
+    }
+
+    /// <param name="request">A listed request.</param>
+    /// <param name="granted">The claim that gets the bytes which the quotas have promised, or null.</param>
+    public void RemoveWaiter(ReservationRequest request, Claim? granted)
+    {
+        Gate.Enter();
+        _waiting.Remove(request);
+        WaitingRequests--;
+        if (granted is not null)
+        {
+            Quota.AddToAll(node.Own.Quotas, request.Bytes);
+            Hold(granted, request.Bytes);
+        }
+
+        Gate.Exit();
+    }
+
+    /// <summary>Adds the listed requests to the list. Called under the queue's lock, so their number is stable.</summary>
+    public void CopyWaitersTo(List<ReservationRequest> requests)
+    {
+        requests.EnsureCapacity(requests.Count + WaitingRequests);
+        Gate.Enter();
+        for (Holding? holding = _waiting.Oldest; holding is not null; holding = holding.Next)
+        {
+            if (holding is ReservationRequest request)
+                requests.Add(request);
+        }
+
+        Gate.Exit();
+    }
+
+    public void CountRefusal() => Interlocked.Increment(ref _refusedRequests);
+
+    public void CountInvalidReturn() => Interlocked.Increment(ref _invalidReturns);
+
+    public void ReadHeld(HoldingReader reader) => reader.Read(node, ref Gate, ref _held);
+
+    public void ReadWaiting(HoldingReader reader) => reader.Read(node, ref Gate, ref _waiting);
+
+    /// <summary>The caller must not be inside the gate.</summary>
+    public ClaimCounts Read()
+    {
+        Gate.Enter();
+        Holding? oldest = _waiting.Oldest;
+        while (oldest is not (null or ReservationRequest))
+            oldest = oldest.Next;
+        long waited = oldest is null ? 0 : Environment.TickCount64 - oldest.TakenAt;
+        var counts = new ClaimCounts(_reservedBytes, _rentedBytes, WaitingRequests, waited)
+        {
+            Refused = Volatile.Read(ref _refusedRequests),
+            InvalidReturns = Volatile.Read(ref _invalidReturns),
+        };
+        Gate.Exit();
+        return counts;
+    }
+
+    /// <summary>Takes over the counts of a node that is removed.</summary>
+    public void Inherit(NodeClaims removed)
+    {
+        Interlocked.Add(ref _refusedRequests, Volatile.Read(ref removed._refusedRequests));
+        Interlocked.Add(ref _invalidReturns, Volatile.Read(ref removed._invalidReturns));
+    }
+
+    private void EnterUnlessRemoved()
+    {
+        Gate.Enter();
+        if (!node.IsRemoved)
+            return;
+
+        Gate.Exit();
+        throw node.Removed();
+    }
+
+    private bool TryTakeRoom(long bytes) =>
+        bytes == 0 || (bytes <= long.MaxValue - _reservedBytes && Quota.TryReserveAll(node.Own.Quotas, bytes));
+
+    private void Hold(Claim claim, long bytes)
+    {
+        _held.Add(claim);
+        claim.IsHeld = true;
+        SetBytes(claim, bytes);
+    }
+
+    private void SetBytes(Claim claim, long bytes)
+    {
+        ref long total = ref claim.Kind == MemoryHolderKind.Reservation ? ref _reservedBytes : ref _rentedBytes;
+        Volatile.Write(ref total, total + (bytes - claim.Bytes));
+        claim.Bytes = bytes;
+        node.NoteOwnPeak();
+    }
+}

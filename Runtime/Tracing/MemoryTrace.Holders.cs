@@ -1,0 +1,99 @@
+namespace MemTrace;
+
+/// <content>Who holds memory at this node or below, and who waits for it.</content>
+public sealed partial class MemoryTrace
+{
+    /// <summary>
+    /// For tests and shutdown: throws if a copy, a reservation or a rented buffer is outstanding at this node or below.
+    /// Cached entries and numbers from <see cref="Add"/> are not leaks.
+    /// </summary>
+    /// <exception cref="MemoryLeakException">It lists them, with their bytes and where they were taken.</exception>
+    public void ThrowIfLeaked()
+    {
+        if (FindHolders() is { Count: > 0 } holders)
+            throw new MemoryLeakException(this, holders);
+    }
+
+    /// <summary>
+    /// The outstanding copies, reservations and rented buffers at this node or below, by place and node, largest first.
+    /// The copies are those of <see cref="FindLeaks()"/>. Writers keep running during the call.
+    /// </summary>
+    /// <param name="minimumAge">How long ago each must have been taken.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The age is negative.</exception>
+    public IReadOnlyList<MemoryHolder> FindHolders(TimeSpan minimumAge = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
+        var table = new HolderTable();
+        ReadCopies(minimumAge, table.Add);
+        var reader = new HoldingReader(minimumAge, table.Add);
+        foreach (NodeClaims claims in CollectClaims([]))
+            claims.ReadHeld(reader);
+        return table.LargestFirst();
+    }
+
+    /// <summary>
+    /// The requests that wait to reserve at this node or below, by place and node, oldest first. It takes constant time if
+    /// no request waits in the tree.
+    /// </summary>
+    /// <param name="minimumAge">How long each must have waited.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The age is negative.</exception>
+    public IReadOnlyList<MemoryHolder> FindWaiters(TimeSpan minimumAge = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
+        if (EnsureTree().Reservations.Count == 0)
+            return [];
+
+        var table = new HolderTable();
+        var reader = new HoldingReader(minimumAge, table.Add);
+        foreach (NodeClaims claims in CollectClaims([]))
+            claims.ReadWaiting(reader);
+        return table.OldestFirst();
+    }
+
+    /// <summary>Whether the node is this one or below it, or was before it was removed.</summary>
+    internal bool Contains(MemoryTrace node) => node == this || (node.Parent is { } parent && Contains(parent));
+
+    // All copies of the caches here or below, and the copies of other caches that are reported here or below.
+    private void ReadCopies(TimeSpan minimumAge, Action<HoldingRecord> visit)
+    {
+        HashSet<CopyLedger> ledgers = [.. EnsureTree().DisposedCaches().Where(ledger => Contains(ledger.Node))];
+        CollectLedgersWithCopies(ledgers);
+        var all = new HoldingReader(minimumAge, visit);
+        var reportedHere = new HoldingReader(minimumAge, copy =>
+        {
+            if (Contains(copy.Node))
+                visit(copy);
+        });
+        foreach (CopyLedger ledger in ledgers.OrderBy(ledger => ledger.Number))
+            ledger.ReadCopies(Contains(ledger.Node) ? all : reportedHere);
+    }
+
+    private void CollectLedgersWithCopies(HashSet<CopyLedger> ledgers)
+    {
+        _gate.Enter();
+        try
+        {
+            for (PartCharges? charges = _charges; charges is not null; charges = charges.NextAtNode)
+            {
+                if (charges.Ledger.HasOutstandingCopies)
+                    ledgers.Add(charges.Ledger);
+            }
+
+            foreach (MemoryTrace child in _children?.Values ?? Enumerable.Empty<MemoryTrace>())
+                child.CollectLedgersWithCopies(ledgers);
+        }
+        finally
+        {
+            _gate.Exit();
+        }
+    }
+
+    private List<NodeClaims> CollectClaims(List<NodeClaims> all)
+    {
+        if (_own.Claims is { } claims)
+            all.Add(claims);
+        foreach (MemoryTrace child in GetChildren())
+            child.CollectClaims(all);
+        return all;
+    }
+}
