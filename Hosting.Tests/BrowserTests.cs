@@ -13,7 +13,7 @@ public sealed class BrowserTests : HostTest
     {
         string? chromium = Environment.GetEnvironmentVariable("MEMTRACE_CHROMIUM");
         Assert.SkipWhen(chromium is null, "Set MEMTRACE_CHROMIUM to the path of Chromium or Chrome.");
-        await StartAsync("Name=<b>store</b> LimitBytes=20000");
+        await StartAsync("Name=<b>store</b> LimitBytes=20000 StallAge=00:00:00.1");
         MemoryTrace odd = Root.Child("<b>a/b</b> & #?% 日志" + new string('x', 200));
         using EntryCache cache = CacheWithOneEntry(odd);
         using CachedEntries copy = cache.CopyRange(1, 2, filePath: "<b>Apply.cs", lineNumber: 7);
@@ -27,6 +27,14 @@ public sealed class BrowserTests : HostTest
         await page.GoToAsync($"{Http.BaseAddress}debug/memory");
         await ShowsAsync("#tree", odd.Name);
         await ShowsAsync("#copies", "<b>Apply.cs:7");
+        MemoryReservation held = await odd.ReserveAsync(1000, Token, "<b>Held.cs", 8);
+        using var writer = new CancellationTokenSource();
+        _ = odd.ReserveAsync(15_000, writer.Token, "<b>Blocked.cs", 9).AsTask();
+        await ShowsAsync("#stall:not([hidden])", "stalled");
+        await ShowsAsync("#waiting", "held up by the limit of <b>store</b>");
+        await ShowsAsync("#reservations", "<b>Held.cs:8");
+        Assert.Single(await page.QuerySelectorAllAsync("#parts line.limit"));
+        Assert.Empty(await page.QuerySelectorAllAsync("#heap .limit"));
         Assert.Empty(await page.QuerySelectorAllAsync("b"));
         Assert.Equal(PhoneWidth, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
         Assert.True(
@@ -41,6 +49,8 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync("#parts", "added 2.0 KiB");
         Assert.Empty(errors);
 
+        await writer.CancelAsync();
+        held.Dispose();
         copy.Dispose();
         cache.Dispose();
         odd.Subtract(2048);

@@ -26,6 +26,44 @@ public sealed class EndpointTests : HostTest
     }
 
     [Fact]
+    public async Task Json_HasTheBytesOfEachPlace_LargestFirst()
+    {
+        await StartAsync();
+        using EntryCache small = CacheWithOneEntry(Root.Child("small"), bytes: 10);
+        using EntryCache large = CacheWithOneEntry(Root.Child("large"));
+        using CachedEntries first = small.CopyRange(1, 2, filePath: "Small.cs", lineNumber: 1);
+        using CachedEntries second = small.CopyRange(1, 2, filePath: "Both.cs", lineNumber: 1);
+        using CachedEntries third = large.CopyRange(1, 2, filePath: "Both.cs", lineNumber: 1);
+        await UntilAsync(async () => (double?)(await ReportAsync())["copies"]?[0]?["ageSeconds"] > 0);
+
+        JsonArray sites = (await ReportAsync())["copies"]!.AsArray();
+
+        Assert.Equal(
+            [("Both.cs", second.TotalBytes + third.TotalBytes), ("Small.cs", first.TotalBytes)],
+            sites.Select(site => ((string)site!["filePath"]!, (long)site["bytes"]!))
+        );
+    }
+
+    [Fact]
+    public async Task Json_HasTheMeasuredUsage_TheLargestReservations_AndWhoWaits()
+    {
+        await StartAsync("TraceLimit=100B ProcessLimit=1TB");
+        foreach (int bytes in Enumerable.Range(1, 12))
+            await Root.Child($"{bytes}").ReserveAsync(bytes, Token);
+        _ = Root.Child("writer").ReserveAsync(50, Token).AsTask();
+
+        JsonNode report = await ReportAsync();
+
+        Assert.Equal(("Process", 100), ((string?)report["source"], (long?)report["traceLimitBytes"]));
+        Assert.InRange((long)report["current"]!["usedBytes"]!, 1 << 20, (long)report["limitBytes"]!);
+        JsonNode reservations = report["reservations"]!;
+        Assert.Equal("""["12"]""", reservations["items"]?[0]?["path"]?.ToJsonString());
+        Assert.Equal((2, 3), ((int?)reservations["omittedCount"], (int?)reservations["omittedBytes"]));
+        JsonNode waiter = Assert.Single(report["waiting"]!["items"]!.AsArray())!;
+        Assert.Equal((50, "[]"), ((int?)waiter["bytes"], waiter["limitedBy"]?.ToJsonString()));
+    }
+
+    [Fact]
     public async Task ManyGroups_GiveASmallAnswerThatAddsUp()
     {
         await StartAsync("SampleInterval=01:00:00");

@@ -38,6 +38,57 @@ public sealed class MonitoringTests : HostTest
     }
 
     [Fact]
+    public async Task TraceOverItsOwnLimit_IsUnhealthy_WhileTheProcessHasRoom()
+    {
+        await StartAsync("TraceLimit=100B ProcessLimit=1TB CheckInterval=00:00:00.01");
+
+        Root.Add(101);
+        await UntilAsync(() => Events.Length > 0);
+
+        Assert.Equal(HealthStatus.Unhealthy, await HealthAsync());
+        Assert.Contains("101 of 100 bytes", Events[0].Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task RegisteredCache_IsEvictedForARequestThatWaits()
+    {
+        await StartAsync("LimitBytes=100000 CheckInterval=00:00:00.01");
+        using EntryCache cache = CacheWithOneEntry(Root.Child("log"), bytes: 50_000);
+        App.Services.GetRequiredService<MemoryPressure>().Register(cache);
+
+        using MemoryReservation room = await Root.ReserveAsync(60_000, Token)
+            .AsTask()
+            .WaitAsync(TimeSpan.FromMinutes(1), Token);
+
+        Assert.Equal(0, cache.Count);
+    }
+
+    [Fact]
+    public async Task WaitThatLasts_IsDegradedAndLoggedOnce_UntilItEnds()
+    {
+        await StartAsync("StallAge=00:00:00.02 CheckInterval=00:00:00.01");
+        MemoryTrace group = Root.Child("group");
+        group.LimitBytes = 100;
+        MemoryReservation held = await group.ReserveAsync(70, Token);
+
+        Task request = group.ReserveAsync(50, Token, "Write.cs", 7).AsTask();
+        await UntilAsync(() => Events.Length > 0);
+        Assert.Equal(HealthStatus.Degraded, await HealthAsync());
+
+        held.Dispose();
+        await request;
+        await UntilAsync(() => Events.Length > 1);
+
+        Assert.Equal(HealthStatus.Healthy, await HealthAsync());
+        Assert.Equal([(6, LogLevel.Warning), (7, LogLevel.Information)], Events.Select(one => (one.Id.Id, one.Level)));
+        Assert.EndsWith(
+            "from Write.cs:7, waits for the limit of 'app/group', where 70 of 100 bytes are in use.",
+            Events[0].Message,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task FailingSource_IsLoggedOnce_AndIsUnhealthyUntilItRecovers()
     {
         var source = new BrokenSource();
@@ -45,6 +96,7 @@ public sealed class MonitoringTests : HostTest
         await StartAsync("CheckInterval=00:00:00.01");
         await UntilAsync(() => source.Reads > 3);
         Assert.Equal(HealthStatus.Unhealthy, await HealthAsync());
+        Assert.False(App.Services.GetRequiredService<MemoryPressure>().MustReject(1));
 
         source.IsFixed = true;
         await UntilAsync(async () => await HealthAsync() == HealthStatus.Healthy);
@@ -75,6 +127,9 @@ public sealed class MonitoringTests : HostTest
         Root.Report(App.Services.GetRequiredService<CachedEntries>());
         Root.Report(CacheWithOneEntry(Root).CopyRange(1, 2, filePath: "Leaked.cs", lineNumber: 7));
         await Root.ReserveAsync(30, Token);
+        using (EntryCache disposed = CacheWithOneEntry(Root, bytes: 1))
+            disposed.CopyRange(1, 2, filePath: "Unreported.cs", lineNumber: 8);
+        new TracedMemoryPool<byte>(Root).Rent(64, "Rented.cs", 9);
 
         await App.StopAsync(Token);
         await App.DisposeAsync();
@@ -82,7 +137,9 @@ public sealed class MonitoringTests : HostTest
         Assert.Equal(
             [
                 "Copies taken at Leaked.cs:7 were never released. Count: 1.",
+                "Copies taken at Unreported.cs:8 were never released. Count: 1.",
                 "Reservations of 30 bytes were never released.",
+                "Buffers of 64 bytes rented at Rented.cs:9 were never returned. Count: 1.",
             ],
             EventsIn(log).Select(one => one.Message)
         );

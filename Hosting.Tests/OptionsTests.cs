@@ -24,6 +24,10 @@ public sealed class OptionsTests : HostTest
     [InlineData("SampleInterval=00:00:00", "SampleInterval")]
     [InlineData("LeakAge=-00:00:01", "LeakAge")]
     [InlineData("MetricsDepth=-1", "MetricsDepth")]
+    [InlineData("StallAge=00:00:00", "StallAge")]
+    [InlineData("TraceLimit=512M", "MemTrace:TraceLimit: '512M'")]
+    [InlineData("TraceLimit=0GB", "MemTrace:TraceLimit")]
+    [InlineData("ProcessLimit=120%", "MemTrace:ProcessLimit: '120%'")]
     [InlineData("Source=9", "Source")]
     [InlineData("Source=Heap", "Source")]
     [InlineData("Source=Process", "LimitBytes")]
@@ -32,6 +36,33 @@ public sealed class OptionsTests : HostTest
         Exception failure = await Assert.ThrowsAnyAsync<Exception>(() => StartAsync(setting, map: _ => { }));
 
         Assert.Contains(named, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("TraceLimit=512MiB", 512L << 20, 512L << 20)]
+    [InlineData("TraceLimit=1KB LimitBytes=5", 1000, 1000)]
+    [InlineData("TraceLimit=1KB ProcessLimit=2TB", 1000, 2_000_000_000_000)]
+    [InlineData("LimitBytes=5 ProcessLimit=1TiB Source=GarbageCollector", 5, 1L << 40)]
+    public async Task TraceAndProcess_HaveSeparateLimits(string settings, long trace, long measured)
+    {
+        await StartAsync(settings);
+
+        Assert.Equal(
+            (trace, measured),
+            (Root.LimitBytes, App.Services.GetRequiredService<MemoryPressure>().LimitBytes)
+        );
+    }
+
+    [Fact]
+    public async Task BadValueAtAReload_IsIgnored()
+    {
+        await StartAsync("LimitBytes=500");
+        Builder.Configuration["MemTrace:HighMark"] = "2";
+        Builder.Configuration["MemTrace:LimitBytes"] = "much";
+
+        ((IConfigurationRoot)Builder.Configuration).Reload();
+
+        Assert.Equal(500, Root.LimitBytes);
     }
 
     [Theory]

@@ -10,8 +10,21 @@ public sealed class MemTraceOptions
 
     /// <summary>
     /// The limit in bytes for reservations and for <see cref="Source"/>. If it is null, only the source's own limit applies.
+    /// <see cref="TraceLimit"/> and <see cref="ProcessLimit"/> each take its place.
     /// </summary>
     public long? LimitBytes { get; set; }
+
+    /// <summary>
+    /// The limit of the root trace, such as <c>512MiB</c>, <c>2 GB</c> or <c>25%</c> of the container's memory. See
+    /// <see cref="MemorySize.Parse(string)"/>. Reservations wait for it and caches are evicted for it, with any source.
+    /// </summary>
+    public string? TraceLimit { get; set; }
+
+    /// <summary>
+    /// The limit for what <see cref="Source"/> measures of the process, written like <see cref="TraceLimit"/>. With the
+    /// source <see cref="UsageSource.Trace"/>, it applies to the working set.
+    /// </summary>
+    public string? ProcessLimit { get; set; }
 
     /// <summary>What the pressure checks measure.</summary>
     public UsageSource Source { get; set; }
@@ -36,6 +49,9 @@ public sealed class MemTraceOptions
 
     /// <summary>The age from which a copy is logged as a possible leak. It is also the time between searches.</summary>
     public TimeSpan LeakAge { get; set; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long a request may wait for a reservation before the log, the health check and the page call it a stall.</summary>
+    public TimeSpan StallAge { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How many levels below the root get metric series of their own.</summary>
     public int MetricsDepth { get; set; } = MemoryTraceMetrics.DefaultDepth;

@@ -22,9 +22,29 @@ internal sealed class MemTraceOptionsValidator : IValidateOptions<MemTraceOption
         RequireInterval(nameof(options.CheckInterval), options.CheckInterval);
         RequireInterval(nameof(options.SampleInterval), options.SampleInterval);
         RequireInterval(nameof(options.LeakAge), options.LeakAge);
-        if (options is { Source: UsageSource.Process, LimitBytes: null })
-            result.AddError("MemTrace:LimitBytes must be set, because the source Process has no limit of its own.");
+        RequireInterval(nameof(options.StallAge), options.StallAge);
+        RequireSize(nameof(options.TraceLimit), options.TraceLimit);
+        RequireSize(nameof(options.ProcessLimit), options.ProcessLimit);
+        if (options is { Source: UsageSource.Process, LimitBytes: null, ProcessLimit: null })
+        {
+            result.AddError(
+                "MemTrace:ProcessLimit or MemTrace:LimitBytes must be set, because the source Process has no limit of its own."
+            );
+        }
+
         return result.Build();
+
+        void RequireSize(string key, string? value)
+        {
+            try
+            {
+                Require(value is null || MemorySize.Parse(value) > 0, key, value, "positive");
+            }
+            catch (FormatException exception)
+            {
+                result.AddError($"MemTrace:{key}: {exception.Message}");
+            }
+        }
 
         void RequireMark(string key, double value, double highest) =>
             Require(

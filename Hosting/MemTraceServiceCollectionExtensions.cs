@@ -23,17 +23,19 @@ public static class MemTraceServiceCollectionExtensions
         ArgumentNullException.ThrowIfNull(services);
         if (!services.Any(service => service.ServiceType == typeof(RootTrace)))
         {
+            // The hosted service validates the options at startup by reading them. ValidateOnStart would also validate
+            // them at each reload of the configuration, and throw from there.
             services
                 .AddOptions<MemTraceOptions>()
-                .BindConfiguration("MemTrace", binder => binder.ErrorOnUnknownConfiguration = true)
-                .ValidateOnStart();
+                .BindConfiguration("MemTrace", binder => binder.ErrorOnUnknownConfiguration = true);
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
+            services.AddSingleton<HostLimits>().AddSingleton<StallMonitor>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);
             services.AddHostedService<MonitorService>();
-            services.AddHealthChecks().AddCheck<PressureMonitor>("memtrace");
+            services.AddHealthChecks().AddCheck<MemoryHealthCheck>("memtrace");
         }
 
         return configure is null ? services : services.Configure(configure);

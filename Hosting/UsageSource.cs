@@ -9,7 +9,7 @@ public enum UsageSource
     /// <summary>The managed heap. See <see cref="GarbageCollectorMemoryUsage"/>.</summary>
     GarbageCollector,
 
-    /// <summary>The working set. It needs <see cref="MemTraceOptions.LimitBytes"/>.</summary>
+    /// <summary>The working set. It needs <see cref="MemTraceOptions.ProcessLimit"/> or <see cref="MemTraceOptions.LimitBytes"/>.</summary>
     Process,
 
     /// <summary>The Linux control group. See <see cref="CgroupMemoryUsage"/>.</summary>

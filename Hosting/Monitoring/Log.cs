@@ -43,4 +43,37 @@ internal static partial class Log
 
     [LoggerMessage(5, LogLevel.Warning, "Reservations of {Bytes} bytes were never released.")]
     public static partial void ReservationsLeaked(this ILogger logger, long bytes);
+
+    [LoggerMessage(
+        6,
+        LogLevel.Warning,
+        "Requests have waited longer than {Age} for memory. Count: {Requests}. The oldest, from {FilePath}:{LineNumber}, "
+            + "waits for the limit of '{Node}', where {UsedBytes} of {LimitBytes} bytes are in use."
+    )]
+    public static partial void RequestsStalled(
+        this ILogger logger,
+        int requests,
+        TimeSpan age,
+        string filePath,
+        int lineNumber,
+        string node,
+        long usedBytes,
+        long? limitBytes
+    );
+
+    [LoggerMessage(7, LogLevel.Information, "No request waits longer than {Age} for memory any more.")]
+    public static partial void StallEnded(this ILogger logger, TimeSpan age);
+
+    [LoggerMessage(
+        8,
+        LogLevel.Warning,
+        "Buffers of {Bytes} bytes rented at {FilePath}:{LineNumber} were never returned. Count: {Buffers}."
+    )]
+    public static partial void BuffersLeaked(
+        this ILogger logger,
+        long bytes,
+        string filePath,
+        int lineNumber,
+        int buffers
+    );
 }

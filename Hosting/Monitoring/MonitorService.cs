@@ -8,6 +8,7 @@ namespace MemTrace.Hosting;
 internal sealed class MonitorService(
     RootTrace root,
     PressureMonitor monitor,
+    StallMonitor stalls,
     MemoryHistory history,
     IMeterFactory meters,
     IOptions<MemTraceOptions> options
@@ -35,10 +36,16 @@ internal sealed class MonitorService(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(
-            RepeatAsync(monitor.Check, options.Value.CheckInterval, stoppingToken),
+            RepeatAsync(Check, options.Value.CheckInterval, stoppingToken),
             RepeatAsync(history.Record, options.Value.SampleInterval, stoppingToken),
             RepeatAsync(root.LogOldCopies, options.Value.LeakAge, stoppingToken)
         );
+
+    private void Check()
+    {
+        monitor.Check();
+        stalls.LogChange();
+    }
 
     private static async Task RepeatAsync(Action action, TimeSpan interval, CancellationToken stoppingToken)
     {

@@ -1,38 +1,40 @@
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Runs pressure checks, and tells the log and the health check what they found.</summary>
-internal sealed class PressureMonitor : IHealthCheck
+/// <summary>Runs pressure checks, logs what they find, and keeps it for the health check and the page.</summary>
+internal sealed class PressureMonitor
 {
     private readonly ILogger _logger;
-    private readonly IMemoryUsageSource _source;
+    private readonly MemoryTrace? _guardedTrace;
     private volatile Exception? _failure;
 
     public PressureMonitor(
         MemoryTrace trace,
         IOptions<MemTraceOptions> accessor,
+        HostLimits limits,
         ILoggerFactory loggers,
         IMemoryUsageSource? source = null
     )
     {
         MemTraceOptions options = accessor.Value;
         _logger = loggers.CreateLogger(Log.Category);
-        _source = source
-            ?? options.Source switch
-            {
-                UsageSource.GarbageCollector => new GarbageCollectorMemoryUsage(),
-                UsageSource.Process => new ProcessMemoryUsage(),
-                UsageSource.Cgroup => new CgroupMemoryUsage(),
-                _ => new RootUsage(trace),
-            };
+        SourceName = source is null ? limits.Source.ToString() : "Custom";
+        source ??= limits.Source switch
+        {
+            UsageSource.GarbageCollector => new GarbageCollectorMemoryUsage(),
+            UsageSource.Process => new ProcessMemoryUsage(),
+            UsageSource.Cgroup => new CgroupMemoryUsage(),
+            _ => new RootUsage(trace),
+        };
+        _guardedTrace = limits.AreSeparate && source is not RootUsage ? trace : null;
         Pressure = new MemoryPressure(
-            _source,
+            source,
             new MemoryPressureOptions
             {
-                LimitBytes = _source is RootUsage ? null : options.LimitBytes,
+                LimitBytes = source is RootUsage ? null : limits.SourceBytes,
+                Trace = _guardedTrace,
                 HighMark = options.HighMark,
                 NearHighMark = options.NearHighMark,
                 LowMark = options.LowMark,
@@ -43,6 +45,15 @@ internal sealed class PressureMonitor : IHealthCheck
     }
 
     public MemoryPressure Pressure { get; }
+
+    /// <summary>The name of a <see cref="UsageSource"/>, or <c>Custom</c>.</summary>
+    public string SourceName { get; }
+
+    /// <summary>Why the last check failed, or null.</summary>
+    public Exception? Failure => _failure;
+
+    public bool IsOverLimit =>
+        Pressure.UsedBytes > Pressure.LimitBytes || _guardedTrace?.TotalBytes > _guardedTrace?.LimitBytes;
 
     public void Check()
     {
@@ -58,21 +69,6 @@ internal sealed class PressureMonitor : IHealthCheck
                 _logger.CheckFailed(exception);
             _failure = exception;
         }
-    }
-
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken)
-    {
-        if (_failure is { } failure)
-            return Task.FromResult(HealthCheckResult.Unhealthy("The memory pressure check failed.", failure));
-
-        // A full cache passes through NearHigh before every eviction, so that level is healthy.
-        MemoryPressureLevel level = Pressure.Level;
-        long used = _source.Read().UsedBytes;
-        HealthStatus status =
-            level != MemoryPressureLevel.High ? HealthStatus.Healthy
-            : used <= Pressure.LimitBytes ? HealthStatus.Degraded
-            : HealthStatus.Unhealthy;
-        return Task.FromResult(new HealthCheckResult(status, $"Memory pressure is {level}: {used} bytes are in use."));
     }
 
     private void LogLevelChange(MemoryPressureLevel level, MemoryUsage usage) =>

@@ -2,7 +2,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace MemTrace.Hosting;
 
-internal sealed class JsonEndpoint(MemoryTrace root, MemoryPressure pressure, MemoryHistory history)
+internal sealed class JsonEndpoint(
+    MemoryTrace root,
+    PressureMonitor monitor,
+    StallMonitor stalls,
+    MemoryHistory history
+)
 {
     public Task HandleAsync(HttpContext context)
     {
@@ -23,15 +28,23 @@ internal sealed class JsonEndpoint(MemoryTrace root, MemoryPressure pressure, Me
         }
 
         var summary = new TreeSummary(node);
+        MemoryPressure pressure = monitor.Pressure;
+        IReadOnlyList<MemoryHolder> holders = node.FindHolders();
         var report = new MemoryReport(
             root.Name,
             pressure.Level,
+            monitor.SourceName,
             pressure.LimitBytes is not long.MaxValue and long limit ? limit : null,
-            MemorySample.Now(root.GetStatistics()),
+            root.LimitBytes,
+            IsStalled: stalls.Find() is not null,
+            MemorySample.Now(root, pressure),
             history.ToArray(),
             summary.Tree,
             summary.Largest,
-            node.FindLeaks().Sites
+            CopySite.LargestFirst(holders),
+            HolderList.Of(holders.Where(holder => holder.Kind == MemoryHolderKind.Reservation)),
+            HolderList.Of(holders.Where(holder => holder.Kind == MemoryHolderKind.RentedBuffer)),
+            HolderList.Of(node.FindWaiters())
         );
         return Results.Json(report, ReportJsonContext.Default.MemoryReport);
     }

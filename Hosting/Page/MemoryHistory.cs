@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace MemTrace.Hosting;
 
 /// <summary>The recent samples for the page's chart. It records nothing unless the page is mapped.</summary>
-internal sealed class MemoryHistory(MemoryTrace trace)
+internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
 {
     private const int Capacity = 300;
 
@@ -21,6 +21,6 @@ internal sealed class MemoryHistory(MemoryTrace trace)
 
         if (_samples.Count == Capacity)
             _samples.TryDequeue(out _);
-        _samples.Enqueue(MemorySample.Now(trace.GetStatistics()));
+        _samples.Enqueue(MemorySample.Now(trace, pressure));
     }
 }

@@ -7,18 +7,29 @@ namespace MemTrace.Hosting;
 internal sealed record MemoryReport(
     string Name,
     MemoryPressureLevel Level,
+    string Source,
     long? LimitBytes,
+    long? TraceLimitBytes,
+    bool IsStalled,
     MemorySample Current,
     MemorySample[] History,
     TreeNode Tree,
     LargeNode[] Largest,
-    IReadOnlyList<LeakSite> Copies
+    CopySite[] Copies,
+    HolderList Reservations,
+    HolderList Rented,
+    HolderList Waiting
 );
 
-internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, MemoryTraceStatistics Trace)
+internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, long UsedBytes, MemoryTraceStatistics Trace)
 {
-    public static MemorySample Now(MemoryTraceStatistics trace) =>
-        new(DateTimeOffset.UtcNow, GC.GetTotalMemory(forceFullCollection: false), trace);
+    public static MemorySample Now(MemoryTrace root, MemoryPressure pressure) =>
+        new(
+            DateTimeOffset.UtcNow,
+            GC.GetTotalMemory(forceFullCollection: false),
+            pressure.UsedBytes,
+            root.GetStatistics()
+        );
 }
 
 // A struct, because most nodes of a large tree are read and then dropped.

@@ -11,7 +11,7 @@ internal sealed class TreeSummary
     public TreeSummary(MemoryTrace node)
     {
         Tree = Read(node, Levels);
-        Largest = [.. LargestFirst(_largest).Select(item => new LargeNode(PathOf(item.Element), item.Bytes))];
+        Largest = [.. LargestFirst(_largest).Select(item => new LargeNode(item.Element.PathFromRoot(), item.Bytes))];
     }
 
     public TreeNode Tree { get; }
@@ -57,6 +57,4 @@ internal sealed class TreeSummary
 
     private static IEnumerable<(T Element, long Bytes)> LargestFirst<T>(PriorityQueue<T, long> kept) =>
         kept.UnorderedItems.OrderByDescending(item => item.Priority);
-
-    private static string[] PathOf(MemoryTrace node) => node.Parent is { } parent ? [.. PathOf(parent), node.Name] : [];
 }

@@ -2,14 +2,19 @@
 
 /**
  * These mirror MemoryReport.cs.
- * @typedef {{ parts: Record<string, number>, addedBytes: number, reservedBytes: number, totalBytes: number,
- *   hits: number, misses: number }} Statistics
- * @typedef {{ time: string, heapBytes: number, trace: Statistics }} Sample
+ * @typedef {{ parts: Record<string, number>, addedBytes: number, reservedBytes: number, rentedBytes: number,
+ *   totalBytes: number, hits: number, misses: number, waitingRequests: number, refusedRequests: number }} Statistics
+ * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics }} Sample
  * @typedef {{ name: string, totalBytes: number, limitBytes: number | null, own: Statistics, children: TreeNode[],
  *   omittedChildren: number, omittedBytes: number }} TreeNode
- * @typedef {{ filePath: string, lineNumber: number, copies: number, unreportedCopies: number, entries: number }} Site
- * @typedef {{ name: string, level: string, limitBytes: number | null, current: Sample, history: Sample[],
- *   tree: TreeNode, largest: { path: string[], ownBytes: number }[], copies: Site[] }} MemoryReport
+ * @typedef {{ filePath: string, lineNumber: number, bytes: number, ageSeconds: number }} Place
+ * @typedef {Place & { copies: number, unreportedCopies: number, entries: number }} Site
+ * @typedef {Place & { path: string[], count: number, limitedBy: string[] | null }} Holder
+ * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
+ * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
+ *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
+ *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
+ *   waiting: HolderList }} MemoryReport
  */
 
 /** @typedef {Node | string} Content */
@@ -23,9 +28,13 @@ const meanings = {
     storage: "The caches' own tables",
     idle: "Kept for reuse",
     reserved: "Reservations",
+    rented: "Buffers from traced pools",
     added: "Bytes that were added as a number",
 };
 const parts = Object.keys(meanings);
+
+/** @type {Record<string, string>} */
+const sources = { GarbageCollector: "Measured heap", Process: "Working set", Cgroup: "Container", Custom: "Measured usage" };
 
 /** @type {(id: string) => HTMLElement} */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -57,11 +66,19 @@ function size(bytes) {
     return power ? `${(bytes / 1024 ** power).toFixed(1)} ${"KMGTPE"[power - 1]}iB` : `${Math.round(bytes)} B`;
 }
 
+/** @type {(seconds: number) => string} */
+function age(seconds) {
+    if (seconds < 1) return `${Math.round(1000 * seconds)} ms`;
+    if (seconds < 120) return `${Math.round(seconds)} s`;
+    return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+}
+
 /** @type {(number: number, one: string, many: string) => string} */
 const count = (number, one, many) => `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
 
 /** @type {(trace: Statistics, part: string) => number} */
-const bytesOf = (trace, part) => trace.parts[part] ?? (part === "added" ? trace.addedBytes : trace.reservedBytes);
+const bytesOf = (trace, part) =>
+    trace.parts[part] ?? { added: trace.addedBytes, reserved: trace.reservedBytes, rented: trace.rentedBytes }[part];
 
 /** @type {(path: string[]) => string} */
 const query = (path) => new URLSearchParams(path.map((name) => ["node", name])).toString();
@@ -112,8 +129,11 @@ function chart(samples, areas, limit) {
     ];
 }
 
+/** @type {(limit: number | null) => [string, number][]} */
+const limitKey = (limit) => (limit === null ? [] : [["limit", limit]]);
+
 /** @type {(report: MemoryReport) => void} */
-function showCharts({ history, current, limitBytes }) {
+function showParts({ history, current, traceLimitBytes }) {
     const samples = [...history, current];
     /** @type {[string, number[]][]} */
     const stack = [];
@@ -121,35 +141,66 @@ function showCharts({ history, current, limitBytes }) {
         stack.unshift([part, samples.map(({ trace }, at) => bytesOf(trace, part) + (stack[0]?.[1][at] ?? 0))]);
     /** @type {[string, number][]} */
     const keys = parts.map((part) => [part, bytesOf(current.trace, part)]);
-    /** @type {[string, number][]} */
-    const limitKey = limitBytes === null ? [] : [["limit", limitBytes]];
-    fill("parts", [...chart(samples, stack, limitBytes), legend([...keys, ...limitKey])]);
+    fill("parts", [...chart(samples, stack, traceLimitBytes), legend([...keys, ...limitKey(traceLimitBytes)])]);
+}
 
+/**
+ * The trace's limit says nothing about the heap, so a limit is drawn only with the usage that it applies to.
+ * @type {(report: MemoryReport) => void}
+ */
+function showProcess({ history, current, source, limitBytes }) {
+    const samples = [...history, current];
+    const measured = sources[source];
     /** @type {[string, number[]][]} */
     const totals = [
         ["heap", samples.map((sample) => sample.heapBytes)],
         ["trace", samples.map((sample) => sample.trace.totalBytes)],
     ];
+    if (measured) totals.unshift(["measured", samples.map((sample) => sample.usedBytes)]);
+    const limit = measured ? limitBytes : null;
+    /** @type {[string, number][]} */
+    const keys = totals.map(([name, bytes]) => [name, bytes[bytes.length - 1]]);
+    byId("heap-title").textContent = measured ? `${measured}, heap and trace` : "Trace and managed heap";
     fill("heap", [
-        ...chart(samples, totals, limitBytes),
-        legend([["heap", current.heapBytes], ["trace", current.trace.totalBytes], ...limitKey]),
+        ...chart(samples, totals, limit),
+        legend([...keys, ...limitKey(limit)]),
         small("The heap includes garbage and objects that the trace does not count."),
     ]);
 }
 
+/** @type {(name: string, value: string, note: string, style?: string) => Element} */
+const figure = (name, value, note, style = "") =>
+    element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
+
 /** @type {(report: MemoryReport) => void} */
-function showFigures({ current: { trace, heapBytes }, limitBytes, level }) {
+function showFigures({ current: { trace, heapBytes, usedBytes }, source, limitBytes, traceLimitBytes, level, isStalled }) {
+    /** @type {(limit: number | null) => string} */
+    const of = (limit) => (limit === null ? "no limit" : `of ${size(limit)}`);
     const lookups = trace.hits + trace.misses;
-    const figures = [
-        ["Trace", size(trace.totalBytes)],
-        ["Limit", limitBytes === null ? "None" : size(limitBytes)],
-        ["Pressure", level === "NearHigh" ? "Near high" : level, level],
-        ["Managed heap", size(heapBytes)],
-        ["Cache hit rate", lookups ? `${((100 * trace.hits) / lookups).toFixed(1)}%` : "–"],
-    ].map(([name, value, style = ""]) =>
-        element("div", {}, element("dt", {}, name), element("dd", { class: style }, value)),
-    );
-    fill("figures", figures);
+    const measured = sources[source];
+    fill("figures", [
+        figure("Trace", size(trace.totalBytes), of(traceLimitBytes)),
+        ...(measured ? [figure(measured, size(usedBytes), of(limitBytes))] : []),
+        figure(
+            "Pressure",
+            level === "NearHigh" ? "Near high" : level,
+            measured ? "at the last check" : `${size(usedBytes)} at the last check`,
+            level,
+        ),
+        figure(
+            "Waiting requests",
+            trace.waitingRequests.toLocaleString("en"),
+            `${trace.refusedRequests.toLocaleString("en")} refused so far`,
+            isStalled ? "High" : "",
+        ),
+        figure("Managed heap", size(heapBytes), "with garbage"),
+        figure(
+            "Cache hit rate",
+            lookups ? `${((100 * trace.hits) / lookups).toFixed(1)}%` : "–",
+            count(lookups, "lookup", "lookups"),
+        ),
+    ]);
+    byId("stall").hidden = !isStalled;
 }
 
 /** @type {(node: TreeNode, path: string[], fullBytes: number) => Element} */
@@ -180,24 +231,56 @@ function treeItem(node, path, fullBytes) {
     );
 }
 
+/** @type {(place: Place, ...detail: Content[]) => Element} */
+function placeItem({ filePath, lineNumber, bytes, ageSeconds }, ...detail) {
+    const name = filePath ? `${filePath.split(/[/\\]/).slice(-2).join("/")}:${lineNumber}` : "Unknown place";
+    return element(
+        "li",
+        {},
+        row(element("span", { title: filePath }, name), size(bytes)),
+        element("small", {}, ...detail, `, oldest ${age(ageSeconds)}`),
+    );
+}
+
 /** @type {(site: Site) => Element} */
-function siteItem({ filePath, lineNumber, copies, entries, unreportedCopies }) {
-    const place = element("span", { title: filePath }, `${filePath.split(/[/\\]/).slice(-2).join("/")}:${lineNumber}`);
-    const detail = `${count(entries, "entry", "entries")}, ${count(unreportedCopies, "copy", "copies")} not reported`;
-    return element("li", {}, row(place, count(copies, "copy", "copies")), small(detail));
+const siteItem = (site) =>
+    placeItem(
+        site,
+        `${count(site.copies, "copy", "copies")} with ${count(site.entries, "entry", "entries")}`,
+        site.unreportedCopies ? `, ${site.unreportedCopies.toLocaleString("en")} not reported` : "",
+    );
+
+/** @type {(list: HolderList, noun: string, nodeLink: (path: string[]) => Element) => Element[]} */
+function holderItems({ items, omittedCount, omittedBytes }, noun, nodeLink) {
+    const shown = items.map((holder) =>
+        placeItem(
+            holder,
+            `${count(holder.count, noun, `${noun}s`)} at `,
+            nodeLink(holder.path),
+            ...(holder.limitedBy ? [", held up by the limit of ", nodeLink(holder.limitedBy)] : []),
+        ),
+    );
+    const rest = element("li", {}, row(count(omittedCount, `more ${noun}`, `more ${noun}s`), size(omittedBytes)));
+    return omittedCount ? [...shown, rest] : shown;
 }
 
 /** @type {(report: MemoryReport, path: string[]) => void} */
 function show(report, path) {
     document.title = byId("title").textContent = `Memory of ${report.name}`;
     showFigures(report);
-    showCharts(report);
+    showParts(report);
+    showProcess(report);
     fill("tree", [treeItem(report.tree, path, report.tree.totalBytes || 1)]);
-    const largest = report.largest.map((node) =>
-        element("li", {}, row(link(node.path, node.path.join(" › ") || report.name), size(node.ownBytes))),
-    );
-    for (const [id, items] of Object.entries({ largest, copies: report.copies.map(siteItem) }))
-        fill(id, items.length ? items : [element("li", {}, "None")]);
+    /** @type {(path: string[]) => Element} */
+    const nodeLink = (path) => link(path, path.join(" › ") || report.name);
+    const lists = {
+        largest: report.largest.map((node) => element("li", {}, row(nodeLink(node.path), size(node.ownBytes)))),
+        copies: report.copies.map(siteItem),
+        waiting: holderItems(report.waiting, "request", nodeLink),
+        reservations: holderItems(report.reservations, "reservation", nodeLink),
+        rented: holderItems(report.rented, "buffer", nodeLink),
+    };
+    for (const [id, items] of Object.entries(lists)) fill(id, items.length ? items : [element("li", {}, "None")]);
 }
 
 async function refresh() {
