@@ -25,9 +25,18 @@ public sealed class ClusterTests(ITestOutputHelper output)
         using Process demo = Start("--seconds", "1", "--stay");
         try
         {
-            List<Uri> pages = [];
+            List<string> lines = [];
             while (await demo.StandardOutput.ReadLineAsync(Token) is { } line && !line.Contains("Ctrl+C"))
-                pages.AddRange(line.Split(' ').Where(word => word.StartsWith("http:")).Select(word => new Uri(word)));
+                lines.Add(line);
+            List<Uri> pages =
+            [
+                .. lines
+                    .SelectMany(line => line.Split(' '))
+                    .Where(word => word.StartsWith("http:"))
+                    .Select(word => new Uri(word)),
+            ];
+            Assert.Contains(lines, line => line.Contains("writes/s. Traces:"));
+            Assert.Contains(lines, line => line.Contains("─ resident"));
             Assert.Equal(3, pages.Count);
             using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
             Assert.Contains("Trace tree", await http.GetStringAsync(pages[0], Token));

@@ -12,6 +12,8 @@ internal static class Figures
             ? $"{process}."
             : $"{process}, trace {Peak(node => node.PeakTraceBytes)}. Hit rate {100.0 * nodes.Sum(node => node.Hits) / lookups:F1}%.";
 
-        string Peak(Func<NodeStatus, long> bytes) => $"{nodes.Max(bytes) / 1048576.0:F2} MiB";
+        string Peak(Func<NodeStatus, long> bytes) => Size(nodes.Max(bytes));
     }
+
+    public static string Size(long bytes) => $"{bytes / 1048576.0:F2} MiB";
 }

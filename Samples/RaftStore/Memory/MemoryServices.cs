@@ -17,7 +17,9 @@ internal static class MemoryServices
         services.AddSingleton<MemoryBudget>();
         services.AddSingleton(provider =>
         {
-            var cache = new EntryCache(provider.GetRequiredService<MemoryBudget>().Log);
+            // Every entry is read into an array of its own.
+            var options = new EntryCacheOptions { PayloadPolicy = PayloadPolicy.Own };
+            var cache = new EntryCache(provider.GetRequiredService<MemoryBudget>().Log, options);
             provider.GetRequiredService<MemoryPressure>().Register(cache);
             return cache;
         });

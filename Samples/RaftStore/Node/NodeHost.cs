@@ -42,6 +42,7 @@ internal static class NodeHost
         {
             app.MapMemTrace(PagePath);
             app.MapHealthChecks("/health");
+            app.MapGet("/trace", () => trace.Snapshot().ToString());
         }
 
         await using (app)

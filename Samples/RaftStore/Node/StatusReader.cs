@@ -10,6 +10,7 @@ internal sealed record NodeStatus(
     long CommittedIndex,
     long Hits,
     long Misses,
+    long TraceBytes,
     long PeakTraceBytes,
     long PeakHeapBytes,
     long PeakWorkingSetBytes
@@ -31,6 +32,7 @@ internal sealed class StatusReader(RaftCluster cluster, MemoryTrace? trace = nul
             cluster.AuditTrail.LastCommittedEntryIndex,
             statistics.Hits,
             statistics.Misses,
+            statistics.TotalBytes,
             trace?.PeakBytes ?? 0,
             _peakHeapBytes,
             process.PeakWorkingSet64
