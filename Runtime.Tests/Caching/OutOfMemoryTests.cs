@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MemTrace.Tests.Caching;
 
-/// <summary>Another process makes the calls, with a small heap that it fills.</summary>
+/// <summary>Another process makes the calls, because it limits its heap.</summary>
 public sealed class OutOfMemoryTests
 {
     [Fact]
@@ -10,8 +10,7 @@ public sealed class OutOfMemoryTests
     {
         string subject = Path.Combine(AppContext.BaseDirectory, "MemTrace.Tests.Subject.dll");
         var start = new ProcessStartInfo("dotnet", [subject, "out-of-memory"]) { RedirectStandardOutput = true };
-        start.Environment["DOTNET_GCHeapHardLimit"] = $"{16 << 20:X}";
-        start.Environment["DOTNET_TieredCompilation"] = "0";
+        start.Environment["DOTNET_gcConcurrent"] = "0";
         using Process process = Process.Start(start)!;
         string[] lines;
         try
@@ -34,7 +33,10 @@ public sealed class OutOfMemoryTests
         [
             .. lines.Select(line => line.Split(' ')).Where(words => words[1] == "threw").Select(words => words[0]),
         ];
-        Assert.Superset(new HashSet<string> { "Append", "Overwrite", "Prepend", "Report" }, failed);
+        Assert.Superset(
+            new HashSet<string> { "Append", "Overwrite", "Prepend", "CopyRange", "CopyOf", "Report" },
+            failed
+        );
         Assert.Empty(failed.Intersect(["Release", "CompactTo", "Evict", "TruncateFrom", "Reset"]));
     }
 }

@@ -65,6 +65,20 @@ public sealed class GarbageCollectionTests
         Assert.Equal(collections, GC.CollectionCount(GC.MaxGeneration) - before);
     }
 
+    [Fact]
+    public void ChecksThatFollowEachOther_DoNotEachStartACollection()
+    {
+        const int Checks = 100;
+        var pressure = new MemoryPressure(_source);
+        GC.Collect();
+        int before = GC.CollectionCount(GC.MaxGeneration);
+
+        for (int check = 0; check < Checks; check++)
+            pressure.Check();
+
+        Assert.InRange(GC.CollectionCount(GC.MaxGeneration) - before, 1, 10);
+    }
+
     private sealed class Source : IMemoryUsageSource
     {
         public bool ShowsFreedBytesAtOnce => false;

@@ -1,28 +1,28 @@
 namespace MemTrace.Tests.Subject;
 
 /// <summary>
-/// Makes each call that changes something while the heap is full. It prints a line for each: the call's name, whether it
+/// Makes each call that changes something while the heap has no room for its tables. It prints a line for each: the call's name, whether it
 /// threw, and whether the store then equals one that made the call with memory to spare, or did not make it.
 /// </summary>
+/// <remarks>Small objects always fit, because .NET itself can crash on a heap that is completely full.</remarks>
 internal static class FullHeapRun
 {
+    private const int Batch = FullHeapStore.Batch;
+
     private static readonly (string Name, Action<FullHeapStore> Call)[] s_calls =
     [
-        ("Append", store => store.Cache.Append(store.Next)),
-        ("Overwrite", store => store.Cache.Append(store.Conflicting)),
-        ("Prepend", store => store.Cache.Prepend(store.Earlier)),
-        ("CopyRange", store => store.Extra = store.Cache.CopyRange(1100, 1900)),
-        ("CopyOf", store => store.Extra = store.Cache.CopyOf(store.Earlier)),
+        ("Append", store => store.Cache.Append(FullHeapStore.Next)),
+        ("Overwrite", store => store.Cache.Append(FullHeapStore.Conflicting)),
+        ("Prepend", store => store.Cache.Prepend(FullHeapStore.Earlier)),
+        ("CopyRange", store => store.Extra = store.Cache.CopyRange(Batch + 1, 2 * Batch)),
+        ("CopyOf", store => store.Extra = store.Cache.CopyOf(FullHeapStore.Earlier)),
         ("Report", store => store.Other.Report(store.Unreported)),
         ("Release", store => store.Reported.Dispose()),
-        ("CompactTo", store => store.Cache.CompactTo(1950)),
+        ("CompactTo", store => store.Cache.CompactTo(2 * Batch - 50)),
         ("Evict", store => store.Cache.Evict(EvictionScope.All)),
-        ("TruncateFrom", store => store.Cache.TruncateFrom(1050)),
+        ("TruncateFrom", store => store.Cache.TruncateFrom(Batch + 50)),
         ("Reset", store => store.Cache.Reset(5)),
         ("Dispose", store => store.Cache.Dispose()),
-        ("Add", store => store.Other.Add(5)),
-        ("Reserve", store => store.Other.TryReserve(5, out store.Reservation)),
-        ("Remove", store => store.Root.Remove("other")),
     ];
 
     public static void PrintAll()
@@ -31,39 +31,28 @@ internal static class FullHeapRun
         {
             foreach ((string name, Action<FullHeapStore> call) in s_calls)
             {
+                var twin = new FullHeapStore(policy);
+                string before = twin.Describe();
+                call(twin);
+                string after = twin.Describe();
+
                 // With little room a call fails at its first allocation, and with more at a later one.
-                foreach (int spareBytes in (int[])[0, 60_000, 240_000])
-                    Console.WriteLine(
-                        $"{name} {Run(policy, call, spareBytes)} with {policy} and {spareBytes} spare bytes"
-                    );
+                foreach (int spareBytes in (int[])[512 << 10, 2 << 20, 5 << 20])
+                {
+                    var store = new FullHeapStore(policy);
+                    bool hasThrown = ThrowsOnAFullHeap(store, call, spareBytes);
+                    bool isTrue = store.Describe() == (hasThrown ? before : after) && store.EndsAtZero();
+                    string outcome = $"{(hasThrown ? "threw" : "returned")} {(isTrue ? "intact" : "CORRUPT")}";
+                    Console.WriteLine($"{name} {outcome} with {policy} and {spareBytes} spare bytes");
+                }
             }
         }
     }
 
-    private static string Run(PayloadPolicy policy, Action<FullHeapStore> call, int spareBytes)
-    {
-        // The twin goes first, so that no code has to be compiled while the heap is full.
-        var twin = new FullHeapStore(policy);
-        string before = twin.Describe();
-        call(twin);
-        string after = twin.Describe();
-
-        var store = new FullHeapStore(policy);
-        bool hasThrown = ThrowsOnAFullHeap(store, call, spareBytes);
-        bool isTrue = store.Describe() == (hasThrown ? before : after) && store.EndsAtZero();
-        return $"{(hasThrown ? "threw" : "returned")} {(isTrue ? "intact" : "CORRUPT")}";
-    }
-
     private static bool ThrowsOnAFullHeap(FullHeapStore store, Action<FullHeapStore> call, int spareBytes)
     {
-        object?[]? spare = Fill(spareBytes);
-        object?[]? ballast = Fill(long.MaxValue);
-
-        // The collector can find more room after it has failed once.
-        object?[]? moreBallast = Fill(long.MaxValue);
-        for (; spare is not null; spare = (object?[]?)spare[0])
-            spare[1] = null;
-
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        SetHeapLimit(GC.GetGCMemoryInfo().TotalCommittedBytes + spareBytes);
         try
         {
             call(store);
@@ -75,28 +64,13 @@ internal static class FullHeapRun
         }
         finally
         {
-            GC.KeepAlive(ballast);
-            GC.KeepAlive(moreBallast);
+            SetHeapLimit(1 << 30);
         }
     }
 
-    // A chain of blocks, which get smaller until not even the smallest fits.
-    private static object?[]? Fill(long bytes)
+    private static void SetHeapLimit(long bytes)
     {
-        object?[]? chain = null;
-        for (int size = 60_000; size > 0 && bytes > 0; )
-        {
-            try
-            {
-                chain = [chain, new byte[size]];
-                bytes -= size;
-            }
-            catch (OutOfMemoryException)
-            {
-                size /= 200;
-            }
-        }
-
-        return chain;
+        AppContext.SetData("GCHeapHardLimit", (ulong)bytes);
+        GC.RefreshMemoryLimit();
     }
 }

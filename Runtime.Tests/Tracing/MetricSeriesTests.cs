@@ -75,7 +75,7 @@ public sealed class MetricSeriesTests
     }
 
     [Fact]
-    public void PublishedNodeThatIsRemoved_KeepsItsOwnSeries()
+    public void PublishedNodeThatIsRemoved_KeepsAllItsSeries()
     {
         var parent = new MemoryTrace("store");
         MemoryTrace root = parent.Child("removed-root");
@@ -86,7 +86,7 @@ public sealed class MetricSeriesTests
 
         parent.Remove(root.Name);
 
-        Assert.Equal(1, Collect(root, "memtrace.cache.misses")[("removed-root", "")]);
+        Assert.Equal([1, 2], Collect(root, "memtrace.cache.misses").Values.Order());
     }
 
     [Fact]

@@ -167,6 +167,27 @@ public sealed class ReservationTests
     }
 
     [Fact]
+    public void OneEviction_MovesPayloadIntoManyLimits()
+    {
+        var root = new MemoryTrace("store") { LimitBytes = 1 << 30 };
+        using var cache = new EntryCache(root.Child("log"));
+        cache.Append(Entries(1, 50));
+        cache.MarkPersisted(50);
+        MemoryTrace[] peers = [.. Enumerable.Range(1, 50).Select(index => root.Child($"peer-{index}"))];
+        foreach ((int at, MemoryTrace peer) in peers.Index())
+        {
+            peer.LimitBytes = 10_000;
+            peer.Report(cache.CopyRange(at + 1, at + 2));
+        }
+
+        long peak = root.PeakBytes;
+        cache.Evict(EvictionScope.All);
+
+        Assert.All([root, .. peers], node => Assert.Equal(node.Snapshot().TotalBytes, node.TotalBytes));
+        Assert.Equal((peak, Cost(1000)), (root.PeakBytes, peers[^1].GetStatistics().Parts.Dangling));
+    }
+
+    [Fact]
     public void Remove_KeepsTheExactPeakAndTheRefusalsOfALimitedChild()
     {
         var root = new MemoryTrace("store");

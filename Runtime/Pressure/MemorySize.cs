@@ -1,10 +1,9 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 
 namespace MemTrace;
 
 /// <summary>Reads amounts of memory as people write them. Thread-safe.</summary>
-public static partial class MemorySize
+public static class MemorySize
 {
     /// <summary>Converts a text such as <c>1048576</c>, <c>512MiB</c>, <c>1.5 GB</c> or <c>25%</c> to bytes, rounded down.</summary>
     /// <remarks>
@@ -19,26 +18,41 @@ public static partial class MemorySize
     internal static long Parse(string text, IMemoryUsageSource container)
     {
         ArgumentNullException.ThrowIfNull(text);
-        Match match = Form().Match(text);
-        if (!match.Success)
+        string trimmed = text.Trim();
+        string digits = string.Concat(trimmed.TakeWhile(character => character is '.' or (>= '0' and <= '9')));
+        string unit = trimmed[digits.Length..].TrimStart().ToUpperInvariant();
+        bool hasNumber = decimal.TryParse(
+            digits,
+            NumberStyles.AllowDecimalPoint,
+            CultureInfo.InvariantCulture,
+            out decimal number
+        );
+        if (!hasNumber || (unit != "%" && BytesOf(unit) is null))
             throw new FormatException($"'{text}' is not an amount of memory such as 512MiB, 2 GB or 25%.");
-
-        decimal number = decimal.Parse(match.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
-        string unit = match.Groups["unit"].Value.ToUpperInvariant();
         if (unit == "%" && number > 100)
             throw new FormatException($"'{text}' is more than 100%.");
 
-        decimal unitBytes = unit == "%" ? AvailableBytes(container) / 100m : BytesOf(unit);
+        decimal unitBytes = BytesOf(unit) ?? AvailableBytes(container) / 100m;
         if (number > long.MaxValue / Math.Max(1, unitBytes))
             throw new FormatException($"'{text}' is more than {long.MaxValue} bytes.");
         return (long)(number * unitBytes);
     }
 
-    private static long BytesOf(string unit)
-    {
-        int power = unit is "" or "B" ? 0 : "KMGT".IndexOf(unit[0], StringComparison.Ordinal) + 1;
-        return (long)Math.Pow(unit.Contains('I', StringComparison.Ordinal) ? 1024 : 1000, power);
-    }
+    // A bare K, M or G is refused: Docker takes it for a power of 1024, and Kubernetes for a power of 1000.
+    private static long? BytesOf(string unit) =>
+        unit switch
+        {
+            "" or "B" => 1,
+            "KB" => 1_000,
+            "MB" => 1_000_000,
+            "GB" => 1_000_000_000,
+            "TB" => 1_000_000_000_000,
+            "KIB" or "KI" => 1L << 10,
+            "MIB" or "MI" => 1L << 20,
+            "GIB" or "GI" => 1L << 30,
+            "TIB" or "TI" => 1L << 40,
+            _ => null,
+        };
 
     private static long AvailableBytes(IMemoryUsageSource container)
     {
@@ -55,11 +69,4 @@ public static partial class MemorySize
 
         return GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
     }
-
-    // A bare K, M or G is refused: Docker takes it for a power of 1024, and Kubernetes for a power of 1000.
-    [GeneratedRegex(
-        @"^\s*(?<number>[0-9]{1,20}(\.[0-9]{1,8})?)\s*(?<unit>%|B|[KMGT](B|iB?))?\s*$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex Form();
 }

@@ -9,11 +9,13 @@ internal static class WaiterRelief
     /// </summary>
     public static IEnumerable<(EntryCache Cache, EvictionScope Scope)> Evictions(RegisteredCaches caches)
     {
-        // A request that passes one limit may then wait for the next. Each limit starts one pass at most, so new requests
-        // cannot keep a check running.
+        // A request that passes one limit may then wait for the next, so there is a pass for each limit on the longest
+        // route. New requests cannot keep a check running.
         Dictionary<Quota, long> fixedBytes = [];
-        while (AddBlockedQuotas(caches, fixedBytes))
+        int passes = 1;
+        for (int pass = 0; pass < passes && AddBlockedQuotas(caches, fixedBytes); pass++)
         {
+            passes = fixedBytes.Keys.Max(quota => quota.Node.Own.Quotas.Length);
             foreach ((EntryCache cache, EvictionScope scope) in caches.EvictionOrder(CanHelp))
             {
                 if (CanHelp(cache))

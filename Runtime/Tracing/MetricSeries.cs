@@ -67,18 +67,15 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
     // A removed node's counts are now in its parent. Only those that its own series never showed are news there.
     private Dictionary<string, NodeSeries> EndRemovedSeries()
     {
+        // Below a removed root, the nodes stay where they are and keep their series.
         Dictionary<string, NodeSeries> ended = [];
-        foreach (
-            NodeSeries series in _chosen.Values.Where(series => series.Node.IsRemoved && series.Node != root).ToList()
-        )
+        foreach (NodeSeries series in _chosen.Values.Where(one => one.Node.IsRemoved && !root.IsRemoved).ToList())
         {
             MemoryTrace heir = series.Node;
-            while (heir.IsRemoved && heir != root)
+            while (heir.IsRemoved)
                 heir = heir.Parent!;
 
-            // Below a removed root, the counts have left the published tree.
-            if (!heir.IsRemoved)
-                _chosen[heir].Offset -= series.LastRead;
+            _chosen[heir].Offset -= series.LastRead;
             _chosen.Remove(series.Node);
             ended[series.Path] = series;
         }

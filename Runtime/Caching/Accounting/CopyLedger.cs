@@ -139,7 +139,7 @@ internal sealed class CopyLedger
         // The old entries must stay until nothing can fail, so the new ones cannot be prepared in their places.
         if (_copiesPayload)
             entries = CopyPayload(entries);
-        _payload.MakeRoom(PayloadSurvey.Of(entries).Buffers, holds: 0);
+        _payload.MakeRoomToAdd(entries, _copiesPayload, skipsWhole: false);
         TruncateFrom(first);
         _ring.Stage(entries);
         Admit(first, entries.Length, owns: false);
@@ -242,9 +242,7 @@ internal sealed class CopyLedger
             throw ReportedAlready(account, node);
 
         // A copy that holds by index needs room too, because dropping its entries must not allocate.
-        bool holdsByIndex = _owned is not null && OwnedArrays.OwnsAll(_ring, entries);
-        int missing = holdsByIndex ? account.Buffers : Math.Min(account.Buffers, _payload.CountMissing(entries, _ring));
-        _payload.MakeRoom(missing, holds: account.Buffers);
+        _payload.MakeRoomToHold(account, entries, _ring);
         if (!_charges.IsAttached)
         {
             node.PrepareDetach();
@@ -253,9 +251,9 @@ internal sealed class CopyLedger
 
         _copies.MarkReported(account, copy, _charges.At(node));
         _charges.Add(account.Charges!, MemoryPart.Copies, copy.ObjectBytes);
-        if (holdsByIndex)
+        if (_owned is not null && OwnedArrays.OwnsAll(_ring, entries))
         {
-            _owned!.Hold(_ring, account);
+            _owned.Hold(_ring, account);
             return;
         }
 
@@ -383,7 +381,7 @@ internal sealed class CopyLedger
     {
         // An entry that comes back while a copy holds its array must be looked up, or the array would count twice.
         bool owns = _owned is not null && !_payload.MayHoldFrom(entries[0].Index);
-        _payload.MakeRoom(_copiesPayload ? entries.Length : PayloadSurvey.Of(entries, skipsWhole: owns).Buffers, holds: 0);
+        _payload.MakeRoomToAdd(entries, _copiesPayload, skipsWhole: owns);
         if (_copiesPayload)
             StageCopies(entries);
         else

@@ -49,12 +49,18 @@ internal struct HoldTable()
             hold = ++_lastHold;
         }
 
+        ref Hold added = ref this[hold];
+        (added.Copy, added.Slot, added.NextOfCopy) = (copy, slot, copy.FirstHold);
         if (oldest == 0)
-            oldest = newest = hold;
+        {
+            added.Older = added.Newer = oldest = hold;
+        }
+        else
+        {
+            (added.Older, added.Newer) = (newest, oldest);
+            this[newest].Newer = this[oldest].Older = hold;
+        }
 
-        this[hold] = new Hold(copy, slot, copy.FirstHold) { Older = newest, Newer = oldest };
-        this[newest].Newer = hold;
-        this[oldest].Older = hold;
         copy.FirstHold = hold;
         Count++;
     }
@@ -66,13 +72,19 @@ internal struct HoldTable()
     {
         int hold = copy.FirstHold;
         ref Hold removed = ref this[hold];
-        this[removed.Older].Newer = removed.Newer;
-        this[removed.Newer].Older = removed.Older;
-        if (oldest == hold)
-            oldest = removed.Newer == hold ? 0 : removed.Newer;
+        if (removed.Newer == hold)
+        {
+            oldest = 0;
+        }
+        else
+        {
+            this[removed.Older].Newer = removed.Newer;
+            this[removed.Newer].Older = removed.Older;
+            oldest = oldest == hold ? removed.Newer : oldest;
+        }
 
         copy.FirstHold = removed.NextOfCopy;
-        removed = new Hold(null, 0, _firstFree);
+        (removed.Copy, removed.NextOfCopy) = (null, _firstFree);
         _firstFree = hold;
         Count--;
     }

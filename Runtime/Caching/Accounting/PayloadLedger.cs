@@ -20,6 +20,8 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
 
     public long StorageBytes => _buffers.StorageBytes + _holds.StorageBytes;
 
+    private int SpareSlots => _buffers.Capacity - _buffers.Count - KeptRoom;
+
     /// <summary>The entry's context buffer, unless its data is in the same one.</summary>
     public static object? SecondBuffer(in LogEntry entry) =>
         ReferenceEquals(entry.DataBuffer, entry.ContextBuffer) ? null : entry.ContextBuffer;
@@ -27,16 +29,23 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     /// <summary>Whether a reported copy may hold an entry with this index or a later one.</summary>
     public bool MayHoldFrom(long index) => _holds.Count != 0 && index < _heldEnd;
 
-    /// <summary>Grows the tables for so many more buffers and holds.</summary>
-    public void MakeRoom(int buffers, int holds)
+    /// <summary>Makes room for entries that will enter the cache.</summary>
+    /// <param name="entries">The entries.</param>
+    /// <param name="isPooled">Each will get a buffer of its own.</param>
+    /// <param name="skipsWhole">Whole arrays will stay out of the table.</param>
+    public void MakeRoomToAdd(ReadOnlySpan<LogEntry> entries, bool isPooled, bool skipsWhole)
     {
-        _buffers.EnsureCapacity(checked(_buffers.Count + KeptRoom + buffers));
-        _holds.EnsureCapacity(checked(_holds.Count + KeptRoom + holds));
+        if (2L * entries.Length > SpareSlots)
+            AddSlots(isPooled ? entries.Length : PayloadSurvey.Of(entries, skipsWhole).Buffers);
     }
 
-    /// <summary>How many buffers of a copy's entries may be missing from the table.</summary>
-    public int CountMissing(ReadOnlySpan<LogEntry> entries, in EntryRing ring)
+    /// <summary>Makes room for a copy that will be reported, and for those of its buffers that are not in the table.</summary>
+    public void MakeRoomToHold(CopyAccount copy, ReadOnlySpan<LogEntry> entries, in EntryRing ring)
     {
+        _holds.EnsureCapacity(checked(_holds.Count + KeptRoom + copy.Buffers));
+        if (copy.Buffers <= SpareSlots)
+            return;
+
         int missing = 0;
         foreach (ref readonly LogEntry entry in entries)
         {
@@ -45,7 +54,7 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
                 missing += SecondBuffer(entry) is null ? 1 : 2;
         }
 
-        return missing;
+        AddSlots(Math.Min(copy.Buffers, missing));
     }
 
     /// <summary>Charges up to <see cref="BufferTable.PrefetchBatch"/> entries that have just entered the ring.</summary>
@@ -71,7 +80,7 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     /// <param name="isPooled">Its buffer came from the pool, and may go back there.</param>
     public EntryMark AddToCache(in LogEntry entry, bool isPooled)
     {
-        int slot = entry.DataBuffer is { } data ? AddToCache(data, isPooled) : 0;
+        int slot = entry.DataBuffer is { } data ? AddToCache(data, isPooled, entry.IsWhole ? entry.DataLength : 0) : 0;
         if (SecondBuffer(entry) is { } context)
             AddToCache(context, isPooled);
         return EntryMark.InTable(slot);
@@ -86,17 +95,21 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     public void Hold(CopyAccount copy, in EntryRing ring)
     {
         _heldEnd = _holds.Count == 0 ? copy.EndIndex : Math.Max(_heldEnd, copy.EndIndex);
+        long shared = 0;
         foreach (ref readonly LogEntry entry in copy.Copy!.Span)
         {
             if (entry.DataBuffer is { } data)
-                Hold(copy, data, ring.Contains(entry.Index) ? ring.MarkOf(entry.Index) : default);
+                shared += Hold(copy, data, ring.Contains(entry.Index) ? ring.MarkOf(entry.Index) : default);
             if (SecondBuffer(entry) is { } context)
-                Hold(copy, context, default);
+                shared += Hold(copy, context, default);
         }
+
+        charges.Home.Move(MemoryPart.Resident, MemoryPart.Shared, shared);
     }
 
     public void Release(CopyAccount copy)
     {
+        long resident = 0;
         while (copy.FirstHold != 0)
         {
             int number = _holds[copy.FirstHold].Slot;
@@ -113,9 +126,11 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
             }
             else if (slot.OldestHold == 0)
             {
-                charges.Home.Move(MemoryPart.Shared, MemoryPart.Resident, slot.Bytes);
+                resident += slot.Bytes;
             }
         }
+
+        charges.Home.Move(MemoryPart.Shared, MemoryPart.Resident, resident);
     }
 
     /// <summary>Adds one pin to, or takes one from, the pooled buffer of each entry.</summary>
@@ -223,24 +238,27 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
     private int Find(object buffer, EntryMark hint) =>
         _buffers.IsAt(hint.Slot, buffer) ? hint.Slot : _buffers.Find(buffer);
 
+    private void AddSlots(int count) => _buffers.EnsureCapacity(checked(_buffers.Count + KeptRoom + count));
+
     private PartCharges PayerOf(in BufferSlot slot) => _holds[slot.OldestHold].Copy!.Charges!;
 
-    private int FindOrAdd(object buffer, bool isPooled)
+    private int FindOrAdd(object buffer, bool isPooled, int wholeLength = 0)
     {
         int number = _buffers.FindOrAdd(buffer, out bool isNew);
         if (isNew)
         {
             ref BufferSlot slot = ref _buffers[number];
-            slot.Bytes = SizeOf(buffer);
+            slot.Bytes = wholeLength == 0 ? SizeOf(buffer) : (uint)HeapSize.OfBytes(wholeLength);
             slot.Pins = isPooled ? 0 : BufferSlot.NeverReuse;
         }
 
         return number;
     }
 
-    private int AddToCache(object buffer, bool isPooled)
+    // The length of an array that the entry covers entirely, or zero, saves asking the buffer for its type and size.
+    private int AddToCache(object buffer, bool isPooled, int wholeLength = 0)
     {
-        int number = FindOrAdd(buffer, isPooled);
+        int number = FindOrAdd(buffer, isPooled, wholeLength);
         ref BufferSlot slot = ref _buffers[number];
         if (slot.CacheReferences++ != 0)
             return number;
@@ -265,7 +283,8 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         return 0;
     }
 
-    private void Hold(CopyAccount copy, object buffer, EntryMark hint)
+    // Returns the resident bytes that become shared.
+    private long Hold(CopyAccount copy, object buffer, EntryMark hint)
     {
         // A buffer that is new here has been out of the table. Other unreported copies may use it, so it is never reused.
         int number = _buffers.IsAt(hint.Slot, buffer) ? hint.Slot : FindOrAdd(buffer, isPooled: false);
@@ -273,12 +292,12 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         bool isFirst = slot.OldestHold == 0;
         _holds.Add(copy, number, ref slot.OldestHold);
         if (!isFirst)
-            return;
+            return 0;
+        if (slot.CacheReferences != 0)
+            return slot.Bytes;
 
-        if (slot.CacheReferences == 0)
-            charges.Add(copy.Charges!, MemoryPart.Dangling, slot.Bytes);
-        else
-            charges.Home.Move(MemoryPart.Resident, MemoryPart.Shared, slot.Bytes);
+        charges.Add(copy.Charges!, MemoryPart.Dangling, slot.Bytes);
+        return 0;
     }
 
     // Returns the bytes that leave the trace: none if the pool keeps the buffer.
