@@ -1,20 +1,23 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 
 namespace MemTrace.Benchmarks;
 
-/// <summary>A list under a lock, with a counter that is updated for each entry. It counts shared payload twice.</summary>
-/// <param name="removesLazily">
-/// Clears compacted entries, and shifts the list only when half of it is cleared. Otherwise each compaction shifts it.
-/// </param>
-internal sealed class PlainLog(bool removesLazily) : ILog
+/// <summary>
+/// The baseline: a circular queue under a lock, and a counter that each call updates once. It counts shared payload twice.
+/// </summary>
+/// <param name="capacity">How many entries it holds at most.</param>
+internal sealed class QueueLog(int capacity) : ILog
 {
     private const int ArrayHeader = 24;
 
     private readonly Lock _lock = new();
-    private readonly List<LogEntry> _entries = [];
-    private long _listStart = 1;
-    private int _cleared;
+    private readonly LogEntry[] _entries = new LogEntry[BitOperations.RoundUpToPowerOf2((uint)capacity)];
+    private long _first = 1;
+    private long _end = 1;
     private long _bytes;
+
+    private ref LogEntry this[long index] => ref _entries[index & (_entries.Length - 1)];
 
     public void Append(ReadOnlySpan<LogEntry> entries)
     {
@@ -22,44 +25,50 @@ internal sealed class PlainLog(bool removesLazily) : ILog
         {
             foreach (ref readonly LogEntry entry in entries)
             {
-                if (entry.Index != _listStart + _entries.Count)
+                if (entry.Index != _end)
                     throw new ArgumentException("Entries must be consecutive.", nameof(entries));
-                _entries.Add(entry);
-                Interlocked.Add(ref _bytes, BytesOf(entry));
+                this[_end++] = entry;
             }
         }
+
+        Interlocked.Add(ref _bytes, BytesOf(entries));
     }
 
     public void Apply(long first, long end)
     {
         var copy = new LogEntry[end - first];
         lock (_lock)
-            _entries.CopyTo((int)(first - _listStart), copy, 0, copy.Length);
+        {
+            for (int at = 0; at < copy.Length; at++)
+                copy[at] = this[first + at];
+        }
 
-        foreach (ref readonly LogEntry entry in copy.AsSpan())
-            Interlocked.Add(ref _bytes, BytesOf(entry));
-        foreach (ref readonly LogEntry entry in copy.AsSpan())
-            Interlocked.Add(ref _bytes, -BytesOf(entry));
+        long bytes = BytesOf(copy);
+        Interlocked.Add(ref _bytes, bytes);
+        Interlocked.Add(ref _bytes, -bytes);
     }
 
     public void CompactTo(long index)
     {
+        long bytes = 0;
         lock (_lock)
         {
-            for (; _listStart + _cleared < index; _cleared++)
+            for (; _first < index; _first++)
             {
-                Interlocked.Add(ref _bytes, -BytesOf(_entries[_cleared]));
-                if (removesLazily)
-                    _entries[_cleared] = default;
+                bytes += BytesOf(this[_first]);
+                this[_first] = default;
             }
-
-            if (removesLazily && _cleared < _entries.Count / 2)
-                return;
-
-            _entries.RemoveRange(0, _cleared);
-            _listStart += _cleared;
-            _cleared = 0;
         }
+
+        Interlocked.Add(ref _bytes, -bytes);
+    }
+
+    private static long BytesOf(ReadOnlySpan<LogEntry> entries)
+    {
+        long bytes = 0;
+        foreach (ref readonly LogEntry entry in entries)
+            bytes += BytesOf(entry);
+        return bytes;
     }
 
     private static long BytesOf(in LogEntry entry) =>

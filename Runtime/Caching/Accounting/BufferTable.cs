@@ -17,6 +17,7 @@ internal struct BufferTable()
     public const int PrefetchBatch = 64;
 
     private const int SmallestPrefetched = 16 * 1024;
+    private const int PrefetchedLinks = 2;
 
     private BufferSlot[] _slots = [];
 
@@ -127,12 +128,17 @@ internal struct BufferTable()
     // The multiplication spreads the runtime's hash over the high bits, which choose the bucket.
     private static uint HashOf(object buffer) => (uint)RuntimeHelpers.GetHashCode(buffer) * 0x9E3779B9;
 
+    // Each result is stored, because the compiler drops a load that nothing uses, even a volatile one. The loops have no
+    // branch that depends on a load. At the end of a chain they read the last slot, which stays in the cache.
     private readonly void PrefetchChains(Span<uint> hashes)
     {
         foreach (ref uint value in hashes)
             value = (uint)BucketOf(value);
-        foreach (uint slot in hashes)
-            Volatile.Read(in this[Math.Max(1, (int)slot)].Next);
+        for (int link = 0; link < PrefetchedLinks; link++)
+        {
+            foreach (ref uint slot in hashes)
+                slot = (uint)_slots[((int)slot - 1) & (Capacity - 1)].Next;
+        }
     }
 
     private readonly ref int BucketOf(uint hash) => ref _buckets[(int)(((ulong)hash * (uint)_buckets.Length) >> 32)];
