@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MemTrace.Benchmarks;
 
-/// <summary>Two threads against one. Each has a group of its own, and reserves for every entry under the root's limit.</summary>
+/// <summary>Two threads against one. Each has a group of its own, and reserves for every entry.</summary>
 internal static class ThreadTable
 {
     private const int Window = 1_024;
@@ -15,41 +15,41 @@ internal static class ThreadTable
         Console.WriteLine("Throughput of two against one. Target under one limit: at least 1.5.\n");
         Console.WriteLine("| Groups | One thread, ns for each entry | Two threads |");
         Console.WriteLine("|---|---:|---:|");
-        PrintRow("Under one limit", sharesRoot: true);
-        PrintRow("In separate trees, which is the most that the machine allows", sharesRoot: false);
+        PrintRow("Under one limit", root => Group(root, requests: null));
+        PrintRow("Under one limit, reserving at the same node", root => Group(root, root.Child("requests")));
+        PrintRow("In separate trees: the most that the machine allows", _ => Group(LimitedRoot(), requests: null));
     }
 
-    private static void PrintRow(string name, bool sharesRoot)
+    private static void PrintRow(string name, Func<MemoryTrace, Writer> createWriter)
     {
-        double[][] rounds = Rounds.Run([1, 2], threads => EntriesPerSecond(threads, sharesRoot));
+        double[][] rounds = Rounds.Run([1, 2], threads => EntriesPerSecond(threads, createWriter));
         Console.WriteLine(
             $"| {name} | {rounds.Median(round => 1e9 / round[0]):N0} | {rounds.Ratio(round => round[1] / round[0])} |"
         );
     }
 
-    private static double EntriesPerSecond(int threads, bool sharesRoot)
+    private static double EntriesPerSecond(int threads, Func<MemoryTrace, Writer> createWriter)
     {
-        MemoryTrace shared = LimitedRoot();
+        MemoryTrace root = LimitedRoot();
         using var start = new Barrier(threads);
-        Task<double>[] writers =
-        [
-            .. Enumerable
-                .Range(0, threads)
-                .Select(number =>
-                    Task.Factory.StartNew(
-                        () => Write((sharesRoot ? shared : LimitedRoot()).Child($"group-{number}"), start),
-                        TaskCreationOptions.LongRunning
-                    )
-                ),
-        ];
-        return writers.Sum(writer => writer.Result);
+        Writer[] writers = [.. Enumerable.Range(0, threads).Select(_ => createWriter(root))];
+        Task<double>[] runs = Array.ConvertAll(writers, writer =>
+            Task.Factory.StartNew(() => Write(writer, start), TaskCreationOptions.LongRunning)
+        );
+        return runs.Sum(run => run.Result);
     }
 
     private static MemoryTrace LimitedRoot() => new("store") { LimitBytes = 1 << 30 };
 
-    private static double Write(MemoryTrace group, Barrier start)
+    private static Writer Group(MemoryTrace root, MemoryTrace? requests)
     {
-        using var cache = new EntryCache(group);
+        MemoryTrace group = root.Child($"group-{root.GetChildren().Count}");
+        return new Writer(new EntryCache(group), requests ?? group);
+    }
+
+    private static double Write(Writer writer, Barrier start)
+    {
+        using EntryCache cache = writer.Cache;
         start.SignalAndWait();
         Run(s_duration / 3);
         return Run(s_duration);
@@ -61,24 +61,26 @@ internal static class ThreadTable
             while (clock.Elapsed < duration)
             {
                 for (int step = 0; step < 256; step++)
-                    Step(group, cache);
+                    Step(cache, writer.Requests);
             }
 
             return (cache.LastIndex - first) / clock.Elapsed.TotalSeconds;
         }
     }
 
-    private static void Step(MemoryTrace group, EntryCache cache)
+    private static void Step(EntryCache cache, MemoryTrace requests)
     {
         long index = cache.LastIndex + 1;
-        if (!group.TryReserve(ApplyLoop.PayloadBytes, out MemoryReservation? room))
+        if (!requests.TryReserve(ApplyLoop.PayloadBytes, out MemoryReservation? room))
             throw new InvalidOperationException("The limit is too low for the benchmark.");
         using (room)
             cache.Append([new LogEntry(index, term: 1, type: 0, new byte[ApplyLoop.PayloadBytes])]);
 
         cache.MarkPersisted(index);
         using (CachedEntries copy = cache.CopyRange(index, index + 1))
-            group.Report(copy);
+            cache.Trace.Report(copy);
         cache.CompactTo(index - Window);
     }
+
+    private sealed record Writer(EntryCache Cache, MemoryTrace Requests);
 }
