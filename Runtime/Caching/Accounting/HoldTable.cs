@@ -29,7 +29,7 @@ internal struct HoldTable()
             Array.Resize(ref _holds, (int)BitOperations.RoundUpToPowerOf2((uint)count));
     }
 
-    /// <summary>Makes the copy the newest holder of a buffer, unless it already is.</summary>
+    /// <summary>Makes the copy the newest holder of a buffer, unless it already is. There must be room for the hold.</summary>
     /// <param name="copy">The copy.</param>
     /// <param name="slot">The buffer's slot.</param>
     /// <param name="oldest">The buffer's oldest hold, or zero.</param>
@@ -46,16 +46,21 @@ internal struct HoldTable()
         }
         else
         {
-            EnsureCapacity(Count + 1);
             hold = ++_lastHold;
         }
 
+        ref Hold added = ref this[hold];
+        (added.Copy, added.Slot, added.NextOfCopy) = (copy, slot, copy.FirstHold);
         if (oldest == 0)
-            oldest = newest = hold;
+        {
+            added.Older = added.Newer = oldest = hold;
+        }
+        else
+        {
+            (added.Older, added.Newer) = (newest, oldest);
+            this[newest].Newer = this[oldest].Older = hold;
+        }
 
-        this[hold] = new Hold(copy, slot, copy.FirstHold) { Older = newest, Newer = oldest };
-        this[newest].Newer = hold;
-        this[oldest].Older = hold;
         copy.FirstHold = hold;
         Count++;
     }
@@ -67,13 +72,19 @@ internal struct HoldTable()
     {
         int hold = copy.FirstHold;
         ref Hold removed = ref this[hold];
-        this[removed.Older].Newer = removed.Newer;
-        this[removed.Newer].Older = removed.Older;
-        if (oldest == hold)
-            oldest = removed.Newer == hold ? 0 : removed.Newer;
+        if (removed.Newer == hold)
+        {
+            oldest = 0;
+        }
+        else
+        {
+            this[removed.Older].Newer = removed.Newer;
+            this[removed.Newer].Older = removed.Older;
+            oldest = oldest == hold ? removed.Newer : oldest;
+        }
 
         copy.FirstHold = removed.NextOfCopy;
-        removed = new Hold(null, 0, _firstFree);
+        (removed.Copy, removed.NextOfCopy) = (null, _firstFree);
         _firstFree = hold;
         Count--;
     }
