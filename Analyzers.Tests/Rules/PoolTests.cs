@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Contracts;
 using MemTrace.Analyzers.Rules.Releasing;
 
@@ -112,6 +113,32 @@ public sealed class PoolTests
             [],
             annotations: "ReportsMemory ; System.Buffers.ArrayPool<T>.Return ; #0"
         );
+
+    [Fact]
+    public async Task TracedPools_AreCheckedLikeTheirBaseTypes()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            """
+            class C(TracedArrayPool<byte> arrays, TracedMemoryPool<byte> owners)
+            {
+                public void Run()
+                {
+                    var array = arrays.Rent(1);
+                    var owner = owners.Rent(1);
+                    arrays.Return(arrays.Rent(1));
+                    owners.Rent(1).Dispose();
+                }
+            }
+            """,
+        ]);
+
+        Assert.Equal(
+            [("MT2001", "array"), ("MT2001", "owner")],
+            (await workspace.FindingsAsync()).Select(finding =>
+                (finding.Id, finding.Properties[FindingProperties.Local])
+            )
+        );
+    }
 
     [Fact]
     public Task SubclassesOfAPool_NeedNoAttributes() =>

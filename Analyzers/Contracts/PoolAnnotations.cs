@@ -18,6 +18,9 @@ internal static class PoolAnnotations
             Parameter: 0
         ),
         new(Rents, "M:System.Buffers.MemoryPool`1.Rent(System.Int32)"),
+        // These overloads record their caller. They override nothing, so they inherit no annotation.
+        new(Rents, "M:MemTrace.TracedArrayPool`1.Rent(System.Int32,System.String,System.Int32)"),
+        new(Rents, "M:MemTrace.TracedMemoryPool`1.Rent(System.Int32,System.String,System.Int32)"),
     ];
 
     public static bool IsPoolMember(ISymbol definition) =>
