@@ -68,6 +68,9 @@ internal sealed class Fault
     /// <summary>Whether a field or parameter without <c>[OwnsMemory]</c> keeps the copy. A release here would come too early.</summary>
     public bool IsKept => Diagnostic.Properties.ContainsKey(FindingProperties.Keeper);
 
+    /// <summary>Whether the finding is about a release, and not about a report.</summary>
+    public bool IsAboutRelease => Diagnostic.Descriptor.Category == RuleCategory.Releasing;
+
     /// <summary>Where the copy is stored, returned or passed to an owner. No fix may release it on such a path.</summary>
     public KeptOn KeptOn => Enum.TryParse(Property(FindingProperties.KeptOn), out KeptOn paths) ? paths : KeptOn.NoPath;
 

@@ -52,12 +52,12 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public bool IsContent => Origin.Source.Kind == AcquisitionKind.Field;
 
     /// <summary>Whether this path stored the copy, returned it or passed it to an owner. Staying in its field does not count.</summary>
-    public bool IsHandedOff =>
-        Has(CopyFlags.HandedOff | CopyFlags.Transferred | CopyFlags.InExistingObject)
+    public bool IsKept =>
+        Has(CopyFlags.OutlivesCall | CopyFlags.Transferred | CopyFlags.InExistingObject)
         || (KeptPortion is not null && !IsContent);
 
     /// <summary>Other code has the copy, and no contract makes that code release it.</summary>
-    public bool IsKeptWithoutOwner => IsHandedOff && KeptPortion is null && !Has(CopyFlags.Transferred);
+    public bool IsKeptWithoutOwner => IsKept && KeptPortion is null && !Has(CopyFlags.Transferred);
 
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
 
@@ -123,7 +123,7 @@ internal enum CopyFlags
     InExistingObject = 32768,
 
     /// <summary>It was returned, or left in an object that outlives the call.</summary>
-    HandedOff = 65536,
+    OutlivesCall = 65536,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -28,7 +28,7 @@ internal static class FieldInference
 
         // A copy that is released and stays in its field causes no finding until the field is known to own it.
         var released = members
-            .All.SelectMany(check => check.Seen.HandOffs)
+            .All.SelectMany(check => check.Seen.KeptPaths)
             .Where(path => path is { IsReleased: true, Copy: { StoredIn: not null, KeptPortion: null } })
             .Select(path => (path.Copy, Unreported: Portion.None));
         var candidates = lost.Concat(released.Where(stored => stored.Copy.Has(CopyFlags.InExistingObject)))

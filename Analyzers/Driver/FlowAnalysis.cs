@@ -49,7 +49,7 @@ internal static class FlowAnalysis
     private static ImmutableArray<Location> ReleasesOfKeptCopies(MemberChecks members) =>
         [
             .. members
-                .All.SelectMany(check => check.Seen.HandOffs)
+                .All.SelectMany(check => check.Seen.KeptPaths)
                 .Where(path => path.IsReleased)
                 .Select(path => path.Copy.LastEvent)
                 .Distinct()

@@ -15,7 +15,7 @@ internal static class StaleFields
 {
     public static IEnumerable<Verdict> Check(MemberCheck check, LoweringContext context, OwnerHistory history)
     {
-        var stale = check.Seen.HandOffs.Where(path => path.IsReleased && IsLeftInField(path.Copy, check.Method));
+        var stale = check.Seen.KeptPaths.Where(path => path.IsReleased && IsLeftInField(path.Copy, check.Method));
         foreach (
             var copy in stale.Select(path => path.Copy).GroupBy(copy => copy.Origin.Site, (_, same) => same.First())
         )

@@ -17,7 +17,7 @@ internal static class Boundaries
                 break;
             case Boundary.Exposed or Boundary.Lent:
                 KeepForOwners(state);
-                HandOffs.Mark(state, values);
+                KeptCopies.Flag(state, values);
                 Borrows.Return(path, values[0], mayLend: boundary == Boundary.Lent);
                 path.Abandon(
                     state
@@ -46,7 +46,7 @@ internal static class Boundaries
                 break;
             case Boundary.Returned:
                 KeepForOwners(state);
-                HandOffs.Mark(state, values);
+                KeptCopies.Flag(state, values);
                 Borrows.Return(path, values[0], mayLend: true);
                 var returned = state.CopiesBehind(values, entersOwner: false);
                 path.Seen.LeavesCopies |=

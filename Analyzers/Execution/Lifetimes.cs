@@ -86,7 +86,7 @@ internal static class Lifetimes
     {
         ExemptEmptyCopies(path.State);
         KeepForDeadOwners(path.State, _ => false);
-        HandOffs.MarkAtExit(path.State);
+        KeptCopies.FlagAtExit(path.State);
         foreach (var copy in path.State.Copies)
             Judge(path, copy, exception);
         path.End();
@@ -105,7 +105,7 @@ internal static class Lifetimes
     {
         var state = path.State;
         state.Copies = state.Copies.Remove(copy);
-        HandOffs.Record(path, copy);
+        KeptCopies.Record(path, copy);
         if (state.ObligationOf(copy) is not { } obligation || path.IsOver)
             return;
         if (exception is not { IsExplicit: false })

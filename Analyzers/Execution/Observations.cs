@@ -13,7 +13,7 @@ internal sealed class Observations
 
     public List<CopyEnd> Ends { get; } = [];
 
-    public List<HandOff> HandOffs { get; } = [];
+    public List<KeptPath> KeptPaths { get; } = [];
 
     /// <summary>The nodes at which each source made a copy.</summary>
     public List<(Acquisition Source, PathNode Node)> Acquisitions { get; } = [];
@@ -116,7 +116,7 @@ internal sealed class Observations
         Skipped.UnionWith(other.Skipped);
         foreach (var work in other.Settled)
             Settle(work.Key, work.Value);
-        HandOffs.AddRange(other.HandOffs);
+        KeptPaths.AddRange(other.KeptPaths);
         Emptied.UnionWith(other.Emptied);
         Passes.UnionWith(other.Passes);
         Closures.UnionWith(other.Closures);

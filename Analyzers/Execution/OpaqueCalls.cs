@@ -82,7 +82,7 @@ internal static class OpaqueCalls
                 path.Seen.Passes.Add((passed.Origin.Source, callee, i));
         }
         if (callee.Has(CalleeTraits.Constructor))
-            HandOffs.Mark(state, arguments);
+            KeptCopies.Flag(state, arguments);
         var sizes =
             copies.Count == 0
                 ? []

@@ -25,25 +25,7 @@ internal static class FindingBuilder
             : site.Tree.GetText().ToString(site.Span);
         var acquisition = verdict.Origin?.Site as SourceSite;
         var portion = (MemoryPortion)(example?.Portion ?? Portion.All);
-        var properties = ImmutableDictionary<string, string?>
-            .Empty.Add(FindingProperties.Portion, portion.ToString())
-            .Add(FindingProperties.HasReleaseHalf, example?.Copy.Layout.NeedsRelease == true ? "true" : "false");
-        properties = properties
-            .Add(FindingProperties.Subject, KindOf(example).ToString())
-            .Add(FindingProperties.KeptOn, verdict.KeptOn.ToString());
-        if (verdict.IsAlsoReportedTwice)
-            properties = properties.Add(FindingProperties.AlsoReportedTwice, "true");
-        var keeper = (
-            verdict.Keeper is IFieldSymbol field ? field.AssociatedSymbol ?? CapturedParameters.In(field) : null
-        )
-            ?? verdict.Keeper as ISymbol;
-        if (keeper is not null)
-            properties = properties
-                .Add(
-                    FindingProperties.Keeper,
-                    (keeper is IParameterSymbol ? keeper.ContainingSymbol : keeper).GetDocumentationCommentId()
-                )
-                .Add(FindingProperties.KeeperParameter, (keeper as IParameterSymbol)?.Name);
+        var keeper = KeeperOf(verdict);
         var location = FindingLocation.Of(verdict, method);
         var finding = new Finding(
             verdict.Kind,
@@ -53,7 +35,7 @@ internal static class FindingBuilder
             portion,
             verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict),
             [.. FindingPath.Of(verdict, location)],
-            variable is null ? properties : properties.Add(FindingProperties.Local, variable)
+            PropertiesOf(verdict, portion, variable, keeper)
         )
         {
             Keeper = keeper,
@@ -112,6 +94,39 @@ internal static class FindingBuilder
                 when copy.Layout.Type?.Has(TypeTraits.Reportable) != true => SubjectKind.Buffer,
             _ => SubjectKind.Copy,
         };
+
+    /// <summary>The keeper as the source declares it. A field that the compiler made stands for its property or parameter.</summary>
+    private static ISymbol? KeeperOf(Verdict verdict) =>
+        verdict.Keeper is IFieldSymbol field
+            ? field.AssociatedSymbol ?? (ISymbol?)CapturedParameters.In(field) ?? field
+            : verdict.Keeper as ISymbol;
+
+    /// <summary>The facts that the code fixes read from the diagnostic.</summary>
+    private static ImmutableDictionary<string, string?> PropertiesOf(
+        Verdict verdict,
+        MemoryPortion portion,
+        string? variable,
+        ISymbol? keeper
+    )
+    {
+        var properties = ImmutableDictionary.CreateBuilder<string, string?>();
+        properties[FindingProperties.Portion] = portion.ToString();
+        properties[FindingProperties.HasReleaseHalf] =
+            verdict.Example?.Copy.Layout.NeedsRelease == true ? "true" : "false";
+        properties[FindingProperties.Subject] = KindOf(verdict.Example).ToString();
+        properties[FindingProperties.KeptOn] = verdict.KeptOn.ToString();
+        if (verdict.IsAlsoReportedTwice)
+            properties[FindingProperties.AlsoReportedTwice] = "true";
+        if (variable is not null)
+            properties[FindingProperties.Local] = variable;
+        if (keeper is not null)
+        {
+            var member = keeper is IParameterSymbol ? keeper.ContainingSymbol : keeper;
+            properties[FindingProperties.Keeper] = member.GetDocumentationCommentId();
+            properties[FindingProperties.KeeperParameter] = (keeper as IParameterSymbol)?.Name;
+        }
+        return properties.ToImmutable();
+    }
 
     private static string MemberName(SourceSite site, IMethodSymbol? method) =>
         method is not null && MemberWords.Of(method) is { Length: > 0 } name

@@ -201,7 +201,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
 
     /// <summary>The call that did not take the copy on this path, if other paths store it. That holds even where no path is correct.</summary>
     private static Trail? RefusalOn(Violation loss, Verdict verdict) =>
-        loss is { Kind: ViolationKind.Unreleased, Copy.IsHandedOff: false } && verdict.KeptOn != KeptOn.NoPath
+        loss is { Kind: ViolationKind.Unreleased, Copy.IsKept: false } && verdict.KeptOn != KeptOn.NoPath
             ? Trail.Between(loss.Copy.Start, loss.Trail).FindLast(step => step.IsResult)
             : null;
 
@@ -250,7 +250,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
             Variable = seen.NameOf(origin),
             KeptOn =
                 violations.Exists(violation => violation.Copy.IsKeptWithoutOwner) ? KeptOn.FaultyPath
-                : seen.HandOffs.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
+                : seen.KeptPaths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
                 : KeptOn.NoPath,
         };
         HashSet<PathNode> acquisitions =

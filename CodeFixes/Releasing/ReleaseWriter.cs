@@ -13,7 +13,9 @@ internal static class ReleaseWriter
     /// <summary>The best first: as it is released elsewhere, by itself, by who it was reported to.</summary>
     public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place)
     {
-        foreach (var known in fault.Calls.Releases.Where(release => release is { IsAmount: false, Statement: not null } && release.IsOf(place) && !NullGuard.HasNullWarning(fault, place)))
+        // A release from elsewhere may rely on a null test that is missing here.
+        var repeatable = NullGuard.HasNullWarning(fault, place) ? [] : fault.Calls.Releases;
+        foreach (var known in repeatable.Where(release => release is { IsAmount: false, Statement: not null } && release.IsOf(place)))
             yield return [NewStatement.Line(known.Statement!.ToString())];
         foreach (var way in EachCopy.Ways(fault, place.Name, place.Type, place.Symbol, (name, type, _) => ByItself(fault, place, name, type)))
             yield return way;
@@ -32,7 +34,9 @@ internal static class ReleaseWriter
         MethodsOf(fault, place, type)
             .Where(method => Releases(fault, method) && method.Parameters.All(static parameter => parameter.IsOptional))
             .OrderBy(static method => method.Name == nameof(IDisposable.Dispose) ? 0 : 1)
-            .Select(method => new[] { NewStatement.Line(name + (name == place.Name && (place.MayBeNull || NullGuard.HasNullWarning(fault, place)) ? "?." : ".") + method.Name + "();") });
+            .Select(method => new[] { NewStatement.Line(name + (name == place.Name && MayBeNull(fault, place) ? "?." : ".") + method.Name + "();") });
+
+    private static bool MayBeNull(Fault fault, CopyPlace place) => place.MayBeNull || NullGuard.HasNullWarning(fault, place);
 
     private static IEnumerable<NewStatement[]> ByOthers(Fault fault, CopyPlace place, string name, ITypeSymbol type) =>
         from receiver in fault.Calls.Reports.Select(static report => report.Receiver).Append(PoolOf(fault)).OfType<ExpressionSyntax>()

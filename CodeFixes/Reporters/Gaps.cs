@@ -26,8 +26,6 @@ internal sealed class Gaps
     private Gaps(Fault fault, CopyPlace place) =>
         (_fault, _place, _function) = (fault, place, Bodies.Around(fault.Acquisition));
 
-    private bool IsForRelease => _fault.Diagnostic.Descriptor.Category == RuleCategory.Releasing;
-
     /// <summary>The gaps where the copy's name is in scope, the nearest to the exit first.</summary>
     public static IEnumerable<Gap> For(Fault fault, CopyPlace place)
     {
@@ -77,9 +75,9 @@ internal sealed class Gaps
     private IEnumerable<Gap> AtExit(SyntaxNode node)
     {
         // A path that ends after a statement must not release the copy before it: the statement may read entries of the copy.
-        if (IsForRelease && node.FirstAncestorOrSelf<StatementSyntax>() is ExpressionStatementSyntax final)
+        if (_fault.IsAboutRelease && node.FirstAncestorOrSelf<StatementSyntax>() is ExpressionStatementSyntax final)
             yield return After(final);
-        if (IsForRelease && node is ReturnStatementSyntax { Expression: { } value } exit && Reads(value))
+        if (_fault.IsAboutRelease && node is ReturnStatementSyntax { Expression: { } value } exit && Reads(value))
             yield return new(value.Span.End, statements =>
                 Edit().ReplaceStatement(exit, LateReturn.Statements(exit, value.ToString(), statements))
             )

@@ -18,14 +18,13 @@ internal static class MissingPath
     {
         foreach (var edit in new RefusedCalls(fault, ways).Edits())
             yield return edit;
-        var isRelease = fault.Diagnostic.Descriptor.Category == RuleCategory.Releasing;
         // A copy in a local collection is released through that collection.
-        var places = isRelease && Holders.OutliveLocal(fault) ? [] : CopyPlaces.Of(fault).Where(static place => place.Symbol is not null).ToArray();
+        var places = fault.IsAboutRelease && Holders.OutliveLocal(fault) ? [] : CopyPlaces.Of(fault).Where(static place => place.Symbol is not null).ToArray();
         var named = places.Take(1).Select(first => first with { MayBeNull = places.Any(static place => place.MayBeNull) });
         // What a collection still holds there is gone through.
-        foreach (var place in named.Concat(Holders.TakenOut(fault)).Concat(Holders.Of(fault)).Where(place => MayCover(fault, place, isRelease)))
+        foreach (var place in named.Concat(Holders.TakenOut(fault)).Concat(Holders.Of(fault)).Where(place => MayCover(fault, place)))
         {
-            foreach (var gap in Gaps.For(fault, place).Where(gap => !RepeatsForEachElement(fault, place, gap.Position) && (!isRelease || !IsReadAfter(fault, place, gap.Position))))
+            foreach (var gap in Gaps.For(fault, place).Where(gap => IsSafe(fault, place, gap)))
             {
                 var here = place with { Position = gap.Position, NeedsNullTest = fault.Source.MayBeNull(place.Name, gap.Position) };
                 foreach (var way in ways(fault, here).Take(2))
@@ -34,13 +33,17 @@ internal static class MissingPath
         }
     }
 
+    /// <summary>The new statements must run only once, and a release must come after the last use.</summary>
+    private static bool IsSafe(Fault fault, CopyPlace place, Gap gap) =>
+        !RepeatsForEachElement(fault, place, gap.Position) && !(fault.IsAboutRelease && IsReadAfter(fault, place, gap.Position));
+
     /// <summary>
     /// A path that runs to its end has dealt with the other elements of a collection, if any code does. Statements about all elements
     /// would repeat that.
     /// </summary>
-    private static bool MayCover(Fault fault, CopyPlace place, bool isRelease) =>
+    private static bool MayCover(Fault fault, CopyPlace place) =>
         fault.Source.Shapes.OfMarked(place.Type).Kind != ShapeKind.Collection
-        || (isRelease ? fault.Calls.Releases : fault.Calls.Reports).IsEmpty
+        || (fault.IsAboutRelease ? fault.Calls.Releases : fault.Calls.Reports).IsEmpty
         || fault.Path.Any(step => step.Kind == PathStepKind.Exception || (step.Kind == PathStepKind.Exit && fault.NodeAt(step.Location) is StatementSyntax and not BlockSyntax));
 
     /// <summary>

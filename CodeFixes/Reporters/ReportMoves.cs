@@ -20,9 +20,12 @@ internal static class ReportMoves
         if (reports.IsEmpty || reports.Any(static report => report.Statement is null || report.Method.MethodKind == MethodKind.DelegateInvoke) || fault.Calls.Traces.Count > 1
             || ReportedNumbers.LeaveMember(fault) || reports.Any(fault.Calls.MayBeOfAnotherCopy))
             return [];
-        // The author may know that the copy can be null where the compiler does not.
-        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place with { NeedsNullTest = !place.MayBeNull && reports.Any(report => report.IsGuardedFor(place.Name)) }));
+        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place with { NeedsNullTest = OnlyAuthorExpectsNull(fault, place) }));
     }
+
+    /// <summary>A report is under a null test that the copy's type does not call for. That test must move with the report.</summary>
+    private static bool OnlyAuthorExpectsNull(Fault fault, CopyPlace place) =>
+        !place.MayBeNull && fault.Calls.Reports.Any(report => report.IsGuardedFor(place.Name));
 
     private static IEnumerable<SourceEdit> At(Fault fault, CopyPlace place)
     {

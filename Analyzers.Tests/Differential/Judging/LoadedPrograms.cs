@@ -13,24 +13,11 @@ namespace MemTrace.Analyzers.Tests.Differential.Judging;
 /// <summary>Programs that are instrumented, compiled into one assembly and loaded. Each has a namespace of its own.</summary>
 internal sealed class LoadedPrograms : IDisposable
 {
-    private const string Usings = """
-        global using System;
-        global using System.Collections.Concurrent;
-        global using System.Collections.Generic;
-        global using System.Diagnostics.CodeAnalysis;
-        global using System.IO;
-        global using System.Linq;
-        global using System.Threading;
-        global using System.Threading.Channels;
-        global using System.Threading.Tasks;
-        global using MemTrace;
-        global using Vocabulary;
-        """;
-
+    // The only source of TestCompilation.Empty is the global usings of the vocabulary.
     private static readonly CSharpCompilation Empty = TestCompilation
         .Library.RemoveAllSyntaxTrees()
         .AddReferences(MetadataReference.CreateFromFile(typeof(Vocabulary.Batch).Assembly.Location))
-        .AddSyntaxTrees(CSharpSyntaxTree.ParseText(Usings, TestCompilation.ParseOptions));
+        .AddSyntaxTrees(TestCompilation.Empty.SyntaxTrees);
 
     private readonly AssemblyLoadContext _context = new("programs", isCollectible: true);
 
