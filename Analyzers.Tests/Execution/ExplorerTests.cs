@@ -22,7 +22,7 @@ public class ExplorerTests
             (ViolationKind.Unreported, TrailStep.False, 7),
             (loss.Kind, loss.Trail!.Step, loss.Trail.Site.Position)
         );
-        Assert.Single(seen.Ends, end => end.IsClean);
+        Assert.Single(seen.Copies.Ends, end => end.IsClean);
         Assert.Null(seen.Start.Doubt);
     }
 
@@ -85,7 +85,7 @@ public class ExplorerTests
     {
         CountThenReport();
         var seen = _code.Explore();
-        Assert.True(seen.WasWidened);
+        Assert.True(seen.Effort.Took(Shortcuts.Widened));
         AssertClean(seen);
     }
 
@@ -94,7 +94,7 @@ public class ExplorerTests
     {
         CountThenReport();
         var seen = _code.Explore(new() { StatesPerJoin = int.MaxValue, Steps = 100 });
-        Assert.True(seen.RanOutOfBudget);
+        Assert.True(seen.Effort.RanOutOfBudget);
         Assert.Empty(seen.Violations);
     }
 
@@ -102,12 +102,12 @@ public class ExplorerTests
     public void Cancellation_stops_the_exploration() =>
         Assert.Throws<OperationCanceledException>(() => _code.Explore(new() { Cancellation = new(canceled: true) }));
 
-    private static void AssertClean(Observations seen)
+    private static void AssertClean(Exploration seen)
     {
-        Assert.False(seen.RanOutOfBudget);
+        Assert.False(seen.Effort.RanOutOfBudget);
         Assert.Empty(seen.Violations);
-        Assert.Empty(seen.Abandoned);
-        Assert.Contains(seen.Ends, end => end.IsClean);
+        Assert.Empty(seen.Copies.Abandoned);
+        Assert.Contains(seen.Copies.Ends, end => end.IsClean);
     }
 
     private void CountThenReport()

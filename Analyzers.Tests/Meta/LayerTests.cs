@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Tests.Meta;
 
 public class LayerTests
 {
-    private static readonly string[] Core = ["Ir", "Domain", "Execution", "Models", "Verdicts"];
+    private static readonly string[] Core = ["Ir", "Domain", "Execution", "Checks", "Models", "Verdicts"];
 
     [Fact]
     public void The_core_references_neither_Roslyn_nor_the_other_layers()

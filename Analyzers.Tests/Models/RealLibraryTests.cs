@@ -33,7 +33,7 @@ public class RealLibraryTests
         Assert.Contains(runs, run => run.Real is not null);
         Assert.All(runs, run =>
         {
-            Assert.False(run.Seen.RanOutOfBudget);
+            Assert.False(run.Seen.Effort.RanOutOfBudget);
             Assert.True(run.Real is null || run.Matches.Contains(true), $"No path gives the real result: {line}");
             Assert.True(line.StartsWith('~') || !run.Matches.Contains(false), $"A path gives another result: {line}");
         });
@@ -42,7 +42,7 @@ public class RealLibraryTests
     [Fact]
     public void Every_comparable_row_is_entered_by_a_snippet()
     {
-        var entered = Runs.Value.SelectMany(runs => runs).SelectMany(run => run.Seen.Coverage.Keys).ToHashSet();
+        var entered = Runs.Value.SelectMany(runs => runs).SelectMany(run => run.Seen.Coverage.Entered.Keys).ToHashSet();
         var missed = ModelTable.Shipped.Models.Where(model => !entered.Contains(model.Callee.Body!));
         Assert.Equal(NotComparable.Order(), missed.Select(model => model.Callee.Name).Order());
     }

@@ -10,13 +10,13 @@ namespace MemTrace.Analyzers.Tests.Models;
 /// <param name="Length">The number of elements.</param>
 /// <param name="Real">The result from .NET. Null if the snippet throws.</param>
 /// <param name="Seen">What the engine saw.</param>
-internal sealed record SnippetRun(int Length, int? Real, Observations Seen)
+internal sealed record SnippetRun(int Length, int? Real, Exploration Seen)
 {
     private static readonly TestSite Comparison = new(2);
 
     /// <summary>For each path on which the snippet returns, whether it returns the real result.</summary>
     public IEnumerable<bool> Matches =>
-        Seen.Ends.Where(end => end.Trail?.Site == Comparison).Select(end => end.Trail!.Step == TrailStep.True);
+        Seen.Copies.Ends.Where(end => end.Trail?.Site == Comparison).Select(end => end.Trail!.Step == TrailStep.True);
 
     public static ILookup<string, SnippetRun> All(string[] snippets)
     {
@@ -79,7 +79,7 @@ internal sealed record SnippetRun(int Length, int? Real, Observations Seen)
         }
     }
 
-    private static Observations Explore(Function body, int length, int? real)
+    private static Exploration Explore(Function body, int length, int? real)
     {
         // The open copy keeps each path running, and its end records how the comparison went.
         var code = new TestFunction();

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Verdicts;
 
 namespace MemTrace.Analyzers.Tests.Support;
 
@@ -29,7 +30,7 @@ internal sealed class TestFunction : FunctionBuilder
 
     public Function Build(int? result = null) => Build("test", FunctionKind.Member, result ?? Null());
 
-    public Observations Explore(ExecutionOptions? options = null) => Explorer.Explore(Build(), options ?? new());
+    public Exploration Explore(ExecutionOptions? options = null) => Run.Of(Build(), options ?? new()).Exploration;
 
     private sealed class CopyType : IrType
     {

@@ -34,6 +34,29 @@ internal static class Balance
         return progress;
     }
 
+    /// <summary>What has happened to some bytes of a part, also through the objects around it.</summary>
+    public static Progress Done(this State state, Symbol part)
+    {
+        var done = state.Partly(part);
+        for (var outer = part; outer.Source != SymbolSource.Copy; )
+            done |= state[outer = outer.Parent!].Progress;
+        return done;
+    }
+
+    /// <summary>The progress that would happen to some bytes of a part for the second time.</summary>
+    public static Progress Repeated(this State state, Symbol part, Progress progress) =>
+        state.Done(part) & progress & ~state.Needless(part);
+
+    /// <summary>What the analyzed code has done with a copy. A transfer counts as a report and a release.</summary>
+    public static Progress Achieved(this State state, Symbol copy)
+    {
+        var obligation = state[copy].Obligation!;
+        var progress = state.Partly(copy) & ~Reported(Portion.All & ~obligation.Origin.Source.Portion);
+        return obligation.KeptPortion is not null || obligation.Has(CopyFlags.Transferred)
+            ? progress | Progress.Released | Reported(obligation.KeptPortion ?? Portion.None)
+            : progress;
+    }
+
     /// <summary>What need not happen because the object is null or empty, or a portion has no bytes.</summary>
     public static Progress Needless(this State state, Symbol symbol)
     {
@@ -68,6 +91,8 @@ internal static class Balance
     public static Progress Reported(Portion portion) => (Progress)portion;
 
     public static Progress Subtracted(Portion portion) => (Progress)((int)portion << 2);
+
+    public static Portion SubtractedIn(Progress progress) => (Portion)((int)progress >> 2) & Portion.All;
 
     public static Portion Unreported(this State state, Symbol copy) =>
         state.ObligationOf(copy) is { } obligation

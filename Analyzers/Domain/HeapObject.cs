@@ -33,6 +33,15 @@ internal sealed record HeapObject
 
     public Obligation? Obligation { get; init; }
 
+    /// <summary>It is a collection whose elements are known.</summary>
+    public bool IsList => Items is not null && Behavior is null;
+
+    /// <summary>It computes its elements as it is enumerated.</summary>
+    public bool IsLazy => Behavior is Iterator or CopySource { Layout.IsLazy: true };
+
+    /// <summary>It stands for the variable behind a <c>ref</c> or <c>out</c> argument.</summary>
+    public bool IsReferenceCell => Fields is [{ Field.Kind: FieldKind.Reference }];
+
     public Value? this[Field field]
     {
         get

@@ -49,7 +49,15 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
     public bool IsPayload => Origin.Source.Loan == Loan.Payload;
     public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
+
+    /// <summary>The portions that a report of the copy is about. For a copy that arrives reported, any report is one too many.</summary>
+    public Portion Reportable => Origin.Source.Portion == Portion.None ? Portion.All : Origin.Source.Portion;
+
+    /// <summary>It was in an owned field before the analyzed member was called.</summary>
     public bool IsContent => Origin.Source.Kind == AcquisitionKind.Field;
+
+    /// <summary>It was the value of such a field, and not one of several in a collection or an object.</summary>
+    public bool IsSingleContent => IsContent && Origin.Source.Layout is CopyLayout;
 
     /// <summary>Whether this path stored the copy, returned it or passed it to an owner. Staying in its field does not count.</summary>
     public bool IsKept =>
@@ -59,9 +67,14 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>Other code has the copy, and no contract makes that code release it.</summary>
     public bool IsKeptWithoutOwner => IsKept && KeptPortion is null && !Has(CopyFlags.Transferred);
 
+    /// <summary>Where to show that it was lost.</summary>
+    public Site LossSite => RemovedAt ?? Origin.Site;
+
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
 
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
+
+    public Obligation Without(CopyFlags flags) => this with { Flags = Flags & ~flags };
 }
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>

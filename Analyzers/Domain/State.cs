@@ -48,6 +48,14 @@ internal sealed class State(Frame frame)
             ? obligation
             : null;
 
+    /// <summary>The obligation of the copy that a part belongs to, also if it is exempt.</summary>
+    public Obligation ObligationAround(Symbol part) => this[part.Copy!].Obligation!;
+
+    public bool IsNull(Value value) => Facts.Is(value, Constants.Null);
+
+    /// <summary>Whether the value itself was released as an object.</summary>
+    public bool IsReleased(Value value) => (this[value].Progress & Progress.Released) != 0;
+
     public void Update(Symbol copy, Func<Obligation, Obligation> change)
     {
         if (this[copy] is { Obligation: { } obligation } content)

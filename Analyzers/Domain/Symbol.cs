@@ -63,6 +63,18 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
 
     public Symbol Root => Parent?.Root ?? this;
 
+    /// <summary>The value, and the objects through which it was reached.</summary>
+    public IEnumerable<Symbol> Holders
+    {
+        get
+        {
+            for (var holder = this; holder is not null; holder = holder.Parent)
+                yield return holder;
+        }
+    }
+
+    public bool IsSizeOfCopy => Source == SymbolSource.Size && Copy is not null;
+
     /// <summary>The field of the analyzed object through which the value was reached.</summary>
     public Field? OwnerField => Parent?.Role == InputRole.This ? Field : Parent?.OwnerField;
 
@@ -80,6 +92,9 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
                 : [this];
 
     public static Symbol Unknown(Doubt doubt, IrType? type = null) => new(SymbolSource.Input, type) { Doubt = doubt };
+
+    /// <summary>Whether its type has any of the traits, or is not known.</summary>
+    public bool MayHave(TypeTraits traits) => Type?.Has(traits) != false;
 
     public override int GetHashCode() => (int)Id;
 }

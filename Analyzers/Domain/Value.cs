@@ -21,6 +21,9 @@ internal abstract class Value
 
     public static Value Of(bool condition) => condition ? One : Zero;
 
+    /// <summary>Whether it is a symbol whose type has any of the traits.</summary>
+    public bool Has(TypeTraits traits) => this is Symbol { Type: { } type } && type.Has(traits);
+
     public Value Plus(double constant) => constant == 0 ? this : Make(Terms, Offset + constant);
 
     public Value Times(double factor) => factor == 1 ? this : Zero.Plus(this, factor);

@@ -66,7 +66,7 @@ internal static class FieldInference
         }
         members.Finish();
         return members
-            .All.SelectMany(check => check.Seen.Settled)
+            .All.SelectMany(check => check.Seen.Runs.SelectMany(run => run.Copies.Settled))
             .Where(work => work.Key == context.Fields.Of(field).Owned)
             .Aggregate((Progress?)null, (all, work) => (all ?? Progress.None) | work.Value);
     }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Checks;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -28,7 +29,7 @@ internal static class GroupCheck
             if (
                 Failures.Catch(SourceSite.Of(type)!, () =>
                     verdicts.AddRange(
-                        new OwnerCheck(context, type, members)
+                        new OwnerDisposal(context, type, members)
                             .Check()
                             .Select(verdict => (verdict, type, (MemberCheck?)null))
                     )
@@ -95,11 +96,12 @@ internal static class GroupCheck
     }
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
-    private static IEnumerable<Verdict> WrongTraces(Observations seen, MemberChecks members)
+    private static IEnumerable<Verdict> WrongTraces(Outcome seen, MemberChecks members)
     {
         foreach (
             var (release, trace) in seen
-                .ContentReleases.GroupBy(found => (found.Release.Site, found.Trace.Field))
+                .Runs.SelectMany(run => run.Checks.Traces.ContentReleases)
+                .GroupBy(found => (found.Release.Site, found.Trace.Field))
                 .Select(same => same.First())
         )
         {
@@ -112,14 +114,16 @@ internal static class GroupCheck
                 yield return new(FindingKind.WrongTrace, release.Site, release.Copy.Origin)
                 {
                     Example = release,
-                    Reason = Traces.Contrast(reports[0]!, trace),
+                    Reason = TraceCheck.Contrast(reports[0]!, trace),
                 };
         }
     }
 
-    private static IEnumerable<Verdict> NumberReports(Observations seen) =>
-        seen.NumberReports.Select(report => new Verdict(FindingKind.ReportedAsNumber, report.Key, report.Value)
-        {
-            Variable = seen.NameOf(report.Value),
-        });
+    private static IEnumerable<Verdict> NumberReports(Outcome seen) =>
+        seen
+            .Runs.SelectMany(run => run.Checks.Amounts.NumberReports)
+            .Select(report => new Verdict(FindingKind.ReportedAsNumber, report.Key, report.Value)
+            {
+                Variable = seen.NameOf(report.Value),
+            });
 }

@@ -43,11 +43,12 @@ internal static class Keepers
         // If a correct path leaves the copy in the same field, the field is not the cause.
         var keeper = StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field => !check.Seen.Ends.Exists(end => end.IsClean && end.Copy.StoredIn == field))
+            .FirstOrDefault(field => !check.Seen.Ends.Any(end => end.IsClean && end.Copy.StoredIn == field))
             ?.Member;
         Failures.Catch(verdict.Site, () =>
             keeper ??= check
-                .Seen.Passes.Where(pass => pass.Source == verdict.Origin!.Source)
+                .Seen.Runs.SelectMany(run => run.Checks.KeptCopies.Passes)
+                .Where(pass => pass.Source == verdict.Origin!.Source)
                 .Select(pass => KeepingParameter(pass.Callee, pass.Argument, context))
                 .FirstOrDefault(parameter => parameter is not null)
         );

@@ -86,7 +86,7 @@ internal sealed class MemberChecks
         var site = nested?.Site ?? EntryBuilder.SiteOf(method);
         MemberCheck? check = null;
         if (Failures.Catch(site, () => check = Explore(method, nested, site)) is { } failure)
-            check = new(method, nested, null, [failure], new());
+            check = new(method, nested, null, [failure], new([], []));
         if (check is not null)
             _checks.Add(check);
         return check;
@@ -102,7 +102,7 @@ internal sealed class MemberChecks
         else if (
             nested.Contract == MemberContract.None
             && CallersOf(body).Any()
-            && !_checks.Exists(other => other.Seen.Skipped.Contains(nested.Callee))
+            && !_checks.Exists(other => other.Seen.HasSkipped(nested.Callee))
         )
             return null;
 
@@ -110,7 +110,7 @@ internal sealed class MemberChecks
         var hasBorrowed = entry.Code.Any(instruction => instruction.Data is InputRole.Borrowed);
         if (!EffectSummaries.Contains(entry, instruction => Matters(instruction, hasBorrowed), _ => false))
             return null;
-        var (verdicts, seen) = Outcome.Of(
+        var seen = Refinement.Explore(
             entry,
             site,
             hasBorrowed && !_context.MayAcquire(member.Declaration)
@@ -120,15 +120,17 @@ internal sealed class MemberChecks
                 }
                 : OptionsFor(method.ContainingType)
         );
+        var verdicts = seen.Verdicts;
         if (nested is not null)
             verdicts.AddRange(
-                seen.Returned.Select(origin =>
-                    Verdict.Undecided(
-                        origin,
-                        new(origin.Site, "it is returned by a delegate whose callers are not known"),
-                        site
+                seen.Runs.SelectMany(run => run.Checks.Contracts.Returned)
+                    .Select(origin =>
+                        Verdict.Undecided(
+                            origin,
+                            new(origin.Site, "it is returned by a delegate whose callers are not known"),
+                            site
+                        )
                     )
-                )
             );
         verdicts.RemoveAll(verdict =>
             verdict.Origin?.Source.Kind == AcquisitionKind.Field && IsExcused(method, verdict, seen)
@@ -161,7 +163,7 @@ internal sealed class MemberChecks
         if (
             nested is not null
             && _members[method] is { Seen.RanOutOfBudget: false } outer
-            && !outer.Seen.Closures.Contains(nested.Callee)
+            && !outer.Seen.Runs.SelectMany(run => run.Coverage.Closures).Contains(nested.Callee)
             && outer.Body?.Code.Any(instruction =>
                 instruction.Op == OpCode.Closure && instruction.Data == nested.Callee
             ) == true
@@ -180,14 +182,15 @@ internal sealed class MemberChecks
     }
 
     /// <summary>Whether a member runs when its object's fields are not simply full: before its life, or at the end of it.</summary>
-    private bool IsExcused(IMethodSymbol method, Verdict verdict, Observations seen) =>
+    private bool IsExcused(IMethodSymbol method, Verdict verdict, Outcome seen) =>
         method.MethodKind == MethodKind.Destructor
         || method.IsInitOnly
         || (verdict.Kind == FindingKind.ReleasedUnreported && _context.Contracts.IsReportable(method.ContainingType))
         || (
             verdict.Example is { StaysInOwner: true }
             && (
-                seen.Coverage.Keys.Any(function => function.Name is "Dispose" or "DisposeAsync")
+                seen.Runs.SelectMany(run => run.Coverage.Entered.Keys)
+                    .Any(function => function.Name is "Dispose" or "DisposeAsync")
                 || MayEndOwner(method, verdict.Origin!.Source)
             )
         );
@@ -199,23 +202,25 @@ internal sealed class MemberChecks
             field.Layout is CopyLayout
             || method.Parameters.All(parameter => parameter.Type.Name == nameof(CancellationToken))
         )
-        && !new OwnerCheck(_context, method.ContainingType, this).Methods.Exists(other =>
+        && !new OwnerDisposal(_context, method.ContainingType, this).Methods.Exists(other =>
             EntryBuilder.EndsOwner(_context, other)
         );
 
     /// <summary>A disposal that drops a field, and deals with it on no path, is wrong in any state of the owner.</summary>
-    private static bool IsNeverSettled(Verdict verdict, Observations seen) =>
+    private static bool IsNeverSettled(Verdict verdict, Outcome seen) =>
         verdict
             is {
                 NeedsHistory: true,
                 Example.Kind: ViolationKind.Unreported or ViolationKind.Unreleased,
                 Origin.Source: { Layout: CopyLayout { IsWrapper: false } } source
             }
-        && !seen.Settled.ContainsKey(source)
-        && seen.Abandoned.Count == 0
+        && !seen.WorkOn(source).HasValue
+        && seen.Runs[0].Copies.Abandoned.Count == 0
         && (
             verdict.Example.Kind == ViolationKind.Unreleased
-            || !seen.Coverage.Keys.Any(function => function.Code.Any(instruction => instruction.Op == OpCode.Report))
+            || !seen
+                .Runs.SelectMany(run => run.Coverage.Entered.Keys)
+                .Any(function => function.Code.Any(instruction => instruction.Op == OpCode.Report))
         );
 
     private bool Matters(Instruction instruction, bool hasBorrowed) =>
@@ -258,13 +263,13 @@ internal sealed class MemberChecks
         return _running.Contains(method.OriginalDefinition)
             || Check(method) is { } check
                 && (
-                    check.Seen.LeavesCopies
-                    || check.Seen.ReleasesArguments
-                    || check.Seen.TouchesOwnedFields
+                    check.Seen.Runs.Any(run => run.Checks.Contracts.LeavesCopies || run.Coverage.PassesToDelegate)
+                    || check.Seen.Runs[0].Coverage.ReleasesArguments
+                    || check.Seen.Runs.Any(run => run.Coverage.TouchesOwnedFields)
                     || (check.Body?.IsIterator ?? false)
                     || (
                         check.Verdicts.Exists(verdict => verdict.Example is not null)
-                        && check.Seen.Steps < 2 * Outcome.CheapSteps
+                        && check.Seen.Runs[0].Effort.Steps < 2 * Refinement.CheapSteps
                         && Level(check) < ConfirmingLevels
                     )
                 );
@@ -274,15 +279,13 @@ internal sealed class MemberChecks
     private int Level(MemberCheck check) =>
         _checks
             .TakeWhile(other => other != check)
-            .Where(other =>
-                other is { Body: not null, Verdicts.Count: > 0 } && check.Seen.Coverage.ContainsKey(other.Body)
-            )
+            .Where(other => other is { Body: not null, Verdicts.Count: > 0 } && check.Seen.HasEntered(other.Body))
             .Select(other => 1 + Level(other))
             .DefaultIfEmpty()
             .Max();
 
     private IEnumerable<MemberCheck> CallersOf(Function body) =>
-        _checks.Where(other => other.Body != body && other.Seen.Coverage.ContainsKey(body));
+        _checks.Where(other => other.Body != body && other.Seen.HasEntered(body));
 
     /// <summary>
     /// Whether an internal member overwrites a field that it never uses. Pooled objects are prepared in this way, and only
@@ -317,7 +320,7 @@ internal sealed class MemberChecks
             && isVisible
             && (
                 nested.CaptureCount > 0
-                || _checks.Exists(other => other != check && other.Seen.Settled.ContainsKey(verdict.Origin!.Source))
+                || _checks.Exists(other => other != check && other.Seen.WorkOn(verdict.Origin!.Source).HasValue)
             )
         )
             return verdict with { Doubt = new(verdict.Site, "a delegate leaves it for other code") };
@@ -386,7 +389,7 @@ internal sealed class MemberCheck(
     NestedFunction? nested,
     Function? body,
     List<Verdict> verdicts,
-    Observations seen
+    Outcome seen
 )
 {
     public IMethodSymbol Method => method;
@@ -398,5 +401,5 @@ internal sealed class MemberCheck(
 
     public List<Verdict> Verdicts => verdicts;
 
-    public Observations Seen => seen;
+    public Outcome Seen => seen;
 }

@@ -30,15 +30,15 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
                 return suspect with { Doubt = null };
             if (
-                life.Seen.RanOutOfBudget
+                life.RanOutOfBudget
                 || (
                     calls == MaxCalls
                     && (
                         related.Count > 0
                         || life.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
-                        || !life.Seen.FillsOwner
-                        || life.Seen.HasIndexAboveBound
-                        || NeverRan(life.Seen, suspect.Site)
+                        || !life.Runs[0].Checks.Owners.HasFilledOwner
+                        || life.Runs[0].Effort.Took(Shortcuts.CutAtIndex)
+                        || NeverRan(life, suspect.Site)
                         || type.GetMembers().Any(IsSetFromOutside)
                     )
                 )
@@ -55,7 +55,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
         var isPossible = false;
         for (var calls = 1; calls <= MaxCalls; calls++)
         {
-            if (LivesOf(calls) is not { Seen.RanOutOfBudget: false } life)
+            if (LivesOf(calls) is not { RanOutOfBudget: false } life)
                 return suspect;
             var related = life.Verdicts.FindAll(verdict =>
                 verdict.Origin?.Source == suspect.Origin!.Source
@@ -72,7 +72,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
     /// <summary>The outcome of all lives with up to that many calls. Null if there are too many to run.</summary>
     private Outcome? LivesOf(int calls)
     {
-        if (calls > 1 && _lives[calls - 1]!.Seen.Steps * 3 > _options.Steps)
+        if (calls > 1 && _lives[calls - 1]!.Runs[0].Effort.Steps * 3 > _options.Steps)
             return null;
         return _lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls);
     }
@@ -83,10 +83,11 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
         && EffectSummaries.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
 
     /// <summary>A longer history may reach code that these did not, such as the growth of a full array.</summary>
-    private static bool NeverRan(Observations seen, Site? site)
+    private static bool NeverRan(Outcome seen, Site? site)
     {
         var ran = seen
-            .Coverage.SelectMany(pair => pair.Value.Where((_, index) => pair.Key.Code[index].Site == site))
+            .Runs.SelectMany(run => run.Coverage.Entered)
+            .SelectMany(pair => pair.Value.Where((_, index) => pair.Key.Code[index].Site == site))
             .ToList();
         return ran.Count > 0 && !ran.Contains(true);
     }
@@ -108,7 +109,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
 
     private Outcome? Run(int calls)
     {
-        var owner = new OwnerCheck(context, type, checks);
+        var owner = new OwnerDisposal(context, type, checks);
         var members = owner.Methods.FindAll(method =>
             (method.DeclaredAccessibility >= Accessibility.Internal || !method.ExplicitInterfaceImplementations.IsEmpty)
             && !method.IsImplicitlyDeclared
@@ -152,7 +153,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             });
         }
 
-        return Outcome.Explore(
+        return Outcome.Of(
             code.Build(),
             SourceSite.Of(type)!,
             _options with

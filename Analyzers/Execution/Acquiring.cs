@@ -57,8 +57,8 @@ internal static class Acquiring
     public static Value Create(PathRun path, Layout layout, Origin origin, Symbol? parent = null, Field? field = null)
     {
         var state = path.State;
-        if (!path.Seen.Sources.Contains(origin.Source))
-            path.Seen.Sources.Add(origin.Source);
+        if (!path.Copies.Sources.Contains(origin.Source))
+            path.Copies.Sources.Add(origin.Source);
         if (path.Explorer.Options.Focus is { } focus && focus != origin.Source)
             return new Symbol(SymbolSource.Input, layout.Type)
             {
@@ -76,20 +76,18 @@ internal static class Acquiring
         switch (layout)
         {
             case CopyLayout copy:
-                path.Seen.Acquisitions.Add((origin.Source, path.Node));
+                path.Copies.Acquisitions.Add((origin.Source, path.Node));
                 state.Copies = state.Copies.Add(symbol);
                 state.Heap[symbol] = new()
                 {
-                    Obligation = new(origin, copy)
-                    {
-                        Start = path.Trail,
-                        Flags = InitialFlags(path, origin.Source, copy),
-                    },
+                    Obligation = new(origin, copy) { Start = path.Trail },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper
                         ? new(origin.Site, $"it is not known when a '{copy.Type}' holds a copy")
                         : null,
                 };
+                foreach (var check in path.Checks)
+                    check.OnAcquire(path, symbol);
                 break;
             case ListLayout list:
                 state.Heap[symbol] = new() { Behavior = new CopySource(list, origin) };
@@ -104,28 +102,6 @@ internal static class Acquiring
         return symbol;
     }
 
-    /// <summary>
-    /// A copy that has its own release method is presumed to be counted as a number only if it comes from a field. There, the
-    /// members that fill the field can confirm it.
-    /// </summary>
-    private static CopyFlags InitialFlags(PathRun path, Acquisition source, CopyLayout copy) =>
-        source is { Portion: Portion.None, Loan: Loan.None }
-        && (!copy.NeedsRelease || source.Kind == AcquisitionKind.Field)
-            ? FlagsOfReported(path, copy)
-            : CopyFlags.None;
-
-    /// <summary>A copy that arrives reported is presumed to be counted in the way that its class counts such copies.</summary>
-    public static CopyFlags FlagsOfReported(PathRun path, CopyLayout copy)
-    {
-        var uses =
-            copy.Type!.Has(TypeTraits.Reportable) && !copy.Type.Has(TypeTraits.Library)
-                ? path.Explorer.Options.SizeUses(copy.Type)
-                : SizeUses.None;
-        if (uses == SizeUses.None || (copy.NeedsRelease && !uses.HasFlag(SizeUses.Reports)))
-            return CopyFlags.None;
-        return CopyFlags.AsNumber | (uses.HasFlag(SizeUses.ReleasesCurrent) ? CopyFlags.NeedsNumber : CopyFlags.None);
-    }
-
     /// <summary>Remembers the first variable that holds a copy, for messages and code fixes.</summary>
     public static Value Name(PathRun path, Value value, string? name)
     {
@@ -133,9 +109,8 @@ internal static class Acquiring
             name is not null
             && path.State[path.State.Unwrap(value)].Obligation?.Origin is { } origin
             && origin.Depth == path.State.Frame.Depth
-            && !path.Seen.Names.ContainsKey(origin.Site)
         )
-            path.Seen.Names.Add(origin.Site, name);
+            path.Copies.Name(origin, name);
         return value;
     }
 }

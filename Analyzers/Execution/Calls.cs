@@ -18,7 +18,7 @@ internal static class Calls
 
     public static Value Closure(PathRun path, Callee callee)
     {
-        path.Seen.Closures.Add(callee);
+        path.Coverage.Closures.Add(callee);
         return path.State.Create(new() { Behavior = new Closure(callee), Items = [.. path.Arguments()] });
     }
 
@@ -42,9 +42,9 @@ internal static class Calls
             )
         )
             Escapes.Escape(path, arguments, path.DoubtHere("it is passed to a delegate whose target is not known"));
-        path.Seen.LeavesCopies |= path.State.CopiesBehind(arguments, entersOwner: false).Count > 0;
-        OpaqueCalls.Interleave(path);
-        OpaqueCalls.Call(path, s_unknownDelegate, [target, .. arguments]);
+        path.Coverage.PassesToDelegate |= path.State.CopiesBehind(arguments, entersOwner: false).Count > 0;
+        SideEffects.Interleave(path);
+        UnknownCall.Run(path, s_unknownDelegate, [target, .. arguments]);
     }
 
     public static void Call(PathRun path, Callee callee, Value[] arguments)
@@ -137,10 +137,10 @@ internal static class Calls
                 arguments,
                 path.DoubtHere($"the call of {callee.Words} is nested too deeply, or its target is not known")
             );
-        path.Seen.Skipped.Add(callee);
-        path.Seen.WasCoarse |=
-            path.Explorer.Options.IsCoarse && callee.Kind == CalleeKind.Private && callee.Has(CalleeTraits.Small);
-        OpaqueCalls.Call(path, callee, arguments);
+        path.Coverage.Skipped.Add(callee);
+        if (path.Explorer.Options.IsCoarse && callee.Kind == CalleeKind.Private && callee.Has(CalleeTraits.Small))
+            path.Effort.Take(Shortcuts.Sliced);
+        UnknownCall.Run(path, callee, arguments);
     }
 
     public static void Return(PathRun path, Value result)

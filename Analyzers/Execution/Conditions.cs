@@ -39,8 +39,8 @@ internal static class Conditions
     public static bool IsLimitLowered(this PathRun path, double count, double limit)
     {
         var lowered = path.Explorer.Options.Limits;
-        var isReached = count >= limit || (path.Seen.Limits.TryGetValue(path.Site, out var before) && before is null);
-        path.Seen.Limits[path.Site] = isReached ? null : limit;
+        var isReached = count >= limit || (path.Effort.Limits.TryGetValue(path.Site, out var before) && before is null);
+        path.Effort.Limits[path.Site] = isReached ? null : limit;
         if (count >= limit || !lowered.ContainsValue(limit))
             return false;
         if (lowered.Values.Any(other => other != limit))

@@ -6,6 +6,8 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>The rules by which a copy becomes undecided because code that is not followed may deal with it.</summary>
 internal static class Escapes
 {
+    public const string RunsLater = "it is left to a delegate or sequence that runs later";
+
     /// <summary>Gives up on the copies in the values, and on those that are stored there later.</summary>
     public static void Escape(PathRun path, IEnumerable<Value> values, Doubt doubt)
     {
@@ -16,11 +18,11 @@ internal static class Escapes
         {
             var content = state[symbol];
             if (content.Behavior is CopySource { Layout.IsLazy: true } source)
-                path.Seen.Abandoned.Add((source.Origin, doubt));
+                path.Copies.Abandoned.Add((source.Origin, doubt));
             if (content.Behavior is Closure closure)
-                path.Seen.Skipped.Add(closure.Callee);
+                path.Coverage.Skipped.Add(closure.Callee);
             if (CodeOf(content) is { } code && content.Behavior is Iterator && Does(code, OpCode.Acquire))
-                path.Seen.Abandoned.Add((null, doubt));
+                path.Copies.Abandoned.Add((null, doubt));
             if (
                 content.Behavior is null
                 && symbol.Copy is null
@@ -28,6 +30,15 @@ internal static class Escapes
             )
                 state.Heap[symbol] = content.WithoutItems(doubt) with { Escape = doubt };
         }
+    }
+
+    /// <summary>A value escapes with the object that it is stored in, if other code can use that object.</summary>
+    public static void EscapeInto(PathRun path, Symbol holder, Value value)
+    {
+        var content = path.State[holder];
+        var wrapperDoubt = content.Obligation is { Layout.IsWrapper: true } ? content.Doubt : null;
+        if ((content.Escape ?? holder.Doubt ?? wrapperDoubt) is { } doubt)
+            Escape(path, [value], doubt);
     }
 
     /// <summary>Lets the delegates, iterators and private objects in the values escape. Returns whether one may account for a copy.</summary>
@@ -41,7 +52,7 @@ internal static class Escapes
             if (content.Behavior is CopySource { Layout.IsLazy: true } && !onlyWithCopies)
                 Escape(path, [symbol], doubt);
             if (content.Behavior is Closure closure)
-                path.Seen.Skipped.Add(closure.Callee);
+                path.Coverage.Skipped.Add(closure.Callee);
             if (
                 symbol.Source == SymbolSource.Created
                 && symbol.Type?.Has(TypeTraits.Callback) == true
@@ -97,86 +108,12 @@ internal static class Escapes
                             .Select(entry => entry.Value),
                         doubt
                     );
-                    OpaqueCalls.Invalidate(path, owner, doubt, field => fields.Contains(field.Id));
+                    SideEffects.ForgetFields(state, owner, doubt, field => fields.Contains(field.Id));
                 }
             }
         }
 
         return mayAccount;
-    }
-
-    /// <summary>Handles a report or release of a value that is not known to be a copy. It may be one under another name.</summary>
-    public static void AccountForOther(PathRun path, Symbol value, IrType? type, bool isNegated = false)
-    {
-        var (state, op) = (path.State, isNegated ? OpCode.Release : path.Instruction.Op);
-        if (
-            state.Facts.Is(value, Constants.Null)
-            || (value.Source == SymbolSource.Created && state[value].Doubt is null && type is not null)
-            || state.CopiesIn(value).Count > 0
-        )
-            return;
-        for (var holder = value; holder is not null; holder = holder.Parent)
-        {
-            if (holder.Role == InputRole.OtherCopy)
-                return;
-        }
-
-        if (value.Root is { Role: InputRole.Borrowed, Site: { } parameter })
-        {
-            path.AssumeOwnerState();
-            if (
-                (
-                    op == OpCode.Report
-                    || path.Instruction.Data is Accounting { Portion: not Portion.None, Form: not ArgumentForm.Result }
-                        && op == OpCode.Transfer
-                )
-                && (type?.Has(TypeTraits.Library) == false || type?.Element is not null || path.Seen.Sources.Count == 0)
-                && !path.Seen.ReportedParameters.ContainsKey(parameter)
-                && !path.IsOver
-            )
-                path.Seen.ReportedParameters.Add(parameter, path.Site);
-            return;
-        }
-
-        if (
-            op != OpCode.Dispose
-            && (
-                value.OwnerField is not null
-                    ? type is null || value.Parent!.Role != InputRole.This || op == OpCode.Report
-                    : value.Root is { Role: InputRole.Plain or InputRole.This, Site: not null }
-            )
-        )
-            path.AssumeOwnerState();
-        foreach (var copy in state.Copies)
-        {
-            if (
-                state.ObligationOf(copy) is not { IsBorrow: false } obligation
-                || (op == OpCode.Dispose && obligation.Layout.Disposal == Disposal.None)
-            )
-                continue;
-            var doubt = value.Doubt ?? state[value].Doubt;
-            var isSameType =
-                type is null
-                || type.Has(TypeTraits.Generic)
-                || Related(type, obligation.Layout.Type!)
-                || (type.Element is { } element && Related(element, obligation.Layout.Type!));
-            if (
-                (isSameType || (doubt is not null && op == OpCode.Report))
-                && (
-                    doubt is not null && state.IsOpen(copy)
-                    || (
-                        type is null
-                            ? obligation.Has(CopyFlags.SizeLent) && state.IsOpen(copy)
-                            : path.LoanOf(copy) is not null
-                                && value.Id > copy.Id
-                                && !(value.Parent?.Role == InputRole.This && obligation.IsContent)
-                    )
-                )
-            )
-                path.Abandon([copy], path.LoanOf(copy) ?? doubt!);
-        }
-
-        static bool Related(IrType one, IrType other) => one.IsSubtypeOf(other) || other.IsSubtypeOf(one);
     }
 
     private static Function? CodeOf(HeapObject content) =>

@@ -3,11 +3,9 @@ using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 
-/// <summary>Throws and unwinds. An async method runs at once, and its task keeps the result or the exception.</summary>
+/// <summary>Throws and unwinds.</summary>
 internal static class Exceptions
 {
-    private static readonly Field s_failure = new("<exception>");
-
     /// <summary>Forks off a path on which the current call throws, if the author or the options expect that.</summary>
     public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
     {
@@ -115,48 +113,7 @@ internal static class Exceptions
         return exception;
     }
 
-    public static void Await(PathRun path, Value value)
-    {
-        var state = path.State;
-        BackgroundUses.Wait(state);
-        if (state[value][s_failure] is Symbol exception)
-        {
-            // A blocking wait may wrap the exception.
-            if (
-                state.Frame is { Caller: not null, Function.IsAsync: false }
-                && Symbol.Unknown(path.DoubtHere("the type of the exception is not known")) is var wrapper
-            )
-            {
-                path.Facts.Assume(wrapper, Interval.NotNull);
-                (state.Heap[wrapper], exception) = (new() { Behavior = state[exception].Behavior }, wrapper);
-            }
-
-            Unwind(path, exception);
-            return;
-        }
-
-        if (value is not Symbol task || task.Source == SymbolSource.Copy || state.Unwrap(task) != task)
-        {
-            path.Advance(value);
-            return;
-        }
-
-        if (state[task] is { Unread: Unread.Default } pending && pending[Field.Result] is null)
-            Escapes.Escape(path, [task], path.DoubtHere("the task is completed by other code"));
-        if (task.OwnerField is { Owned: null })
-            path.AssumeOwnerState(PathRun.IdleWorker);
-        if (state[task].Unread != Unread.Default && path.Instruction.Data is not true)
-        {
-            // A task that fails delivers no copies.
-            MayThrow(path, null, failed => failed.CopiesIn(task).ForEach(copy => failed.Flag(copy, CopyFlags.Exempt)));
-        }
-
-        var result = Fields.Load(path, task, Field.Result);
-        state.Heap[task] = state[task] with { Unread = Unread.Default };
-        path.Advance(result);
-    }
-
-    private static void Unwind(PathRun path, Symbol exception)
+    public static void Unwind(PathRun path, Symbol exception)
     {
         var state = path.State;
         while (state.Frame is { Instruction.Region.Handler: null } frame)
@@ -170,7 +127,7 @@ internal static class Exceptions
             Calls.Leave(path, Value.Null);
             if (frame is { Function.IsAsync: true, Enumerator: null })
             {
-                path.Advance(state.Create(HeapObject.Empty.With(s_failure, exception)));
+                path.Advance(state.Create(HeapObject.Empty.With(Tasks.Failure, exception)));
                 return;
             }
         }

@@ -12,28 +12,31 @@ internal sealed class Explorer
     private readonly Slice _slice;
     private int _budget;
 
-    private Explorer(ExecutionOptions options) => (Options, _budget, _slice) = (options, options.Steps, new(options));
+    private Explorer(ExecutionOptions options, Check[] checks) =>
+        (Options, Checks, _budget, _slice) = (options, checks, options.Steps, new(options));
 
     public ExecutionOptions Options { get; }
 
-    public Observations Seen { get; } = new();
+    public Check[] Checks { get; }
+
+    public Exploration Result { get; } = new();
 
     public Fingerprint Fingerprint { get; } = new();
 
     public WorkList Pending { get; } = new();
 
-    public static Observations Explore(Function entry, ExecutionOptions options)
+    public static Exploration Explore(Function entry, ExecutionOptions options, Check[] checks)
     {
-        var explorer = new Explorer(options);
+        var explorer = new Explorer(options, checks);
         var joins = new JoinTable(explorer);
-        explorer.Pending.Add(new PathRun(explorer, new State(new Frame(entry, null)), explorer.Seen.Start));
+        explorer.Pending.Add(new PathRun(explorer, new State(new Frame(entry, null)), explorer.Result.Start));
         while (explorer.Pending.Take() is { } path)
         {
             options.Cancellation.ThrowIfCancellationRequested();
             explorer.Run(path, joins);
         }
 
-        return explorer.Seen;
+        return explorer.Result;
     }
 
     public Symbol Intern(Formula formula, Func<Symbol> create) =>
@@ -44,9 +47,9 @@ internal sealed class Explorer
     {
         while (!path.IsOver)
         {
-            if (++Seen.Steps > _budget)
+            if (++path.Effort.Steps > _budget)
             {
-                Seen.RanOutOfBudget = true;
+                path.Effort.Take(Shortcuts.OutOfBudget);
                 path.End();
                 return;
             }
@@ -64,16 +67,16 @@ internal sealed class Explorer
             }
 
             var frame = path.State.Frame;
-            if (!Seen.Coverage.TryGetValue(frame.Function, out var covered))
+            if (!path.Coverage.Entered.TryGetValue(frame.Function, out var covered))
             {
-                Seen.Coverage[frame.Function] = covered = new bool[frame.Function.Code.Length];
+                path.Coverage.Entered[frame.Function] = covered = new bool[frame.Function.Code.Length];
                 _budget += covered.Length * StepsPerInstruction;
             }
 
             covered[frame.Position] = true;
             if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && !_slice.HasWorkLeft(path.State))
             {
-                Seen.WasShortened = true;
+                path.Effort.Take(Shortcuts.Shortened);
                 Lifetimes.Finish(path, null);
                 return;
             }

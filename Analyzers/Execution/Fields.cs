@@ -34,7 +34,7 @@ internal static class Fields
             return Symbol.Unknown(path.DoubtHere($"{field.Words} has no model"), field.Type);
         var state = path.State;
         var content = state[symbol];
-        path.Seen.TouchesOwnedFields |=
+        path.Coverage.TouchesOwnedFields |=
             field.Owned is not null && (symbol.Role == InputRole.This || symbol == state.Statics);
         if (
             symbol.Role == InputRole.This
@@ -118,124 +118,27 @@ internal static class Fields
                 state.CopiesBehind([value, old ?? Value.Null]),
                 path.DoubtHere($"the setter of {field.Words} has no model")
             );
-        if (!value.Equals(old))
+        var isChange = !value.Equals(old);
+        if (isChange)
         {
             state.HasChangedOwner |= field is { Owned: null, IsCounter: false } && symbol.Root.Role == InputRole.This;
-            Replace(path, symbol, old, value, field);
+            Escapes.EscapeInto(path, symbol, value);
         }
+
         if (field.Kind == FieldKind.Computed && state.CopiesBehind([value]).Count == 0)
-            OpaqueCalls.Invalidate(path, symbol, path.DoubtHere($"the setter of {field.Words} is not followed"), _ =>
+            SideEffects.ForgetFields(state, symbol, path.DoubtHere($"the setter of {field.Words} is not followed"), _ =>
                 true
             );
         state.Set(symbol, field, value);
-        Borrows.Moved(path, old);
-        Borrows.Moved(path, value);
+        if (isChange)
+            RaiseStore(path, new(symbol, field, old, value));
     }
 
-    /// <summary>Notes that a value takes the place of another in a field or collection. Either may be null.</summary>
-    public static void Replace(PathRun path, Symbol holder, Value? old, Value? value, Field? field = null)
+    public static void RaiseStore(PathRun path, Store store)
     {
-        var (state, isOwned) = (path.State, field?.Owned is not null);
-        if (
-            value is not null
-            && (
-                state[holder].Escape
-                ?? holder.Doubt
-                ?? (state[holder].Obligation is { Layout.IsWrapper: true } ? state[holder].Doubt : null)
-            )
-                is { } doubt
-        )
-            Escapes.Escape(path, [value], doubt);
-        if (state.Copies.IsEmpty)
-            return;
-        if (
-            value is not null
-            && !isOwned
-            && holder is { OwnerField.Owned: null, Root.Type: { } owner }
-            && owner.Has(TypeTraits.Owner)
-            && (state[holder].Items is null || holder.Parent!.Role != InputRole.This)
-        )
-            path.Abandon(
-                state.CopiesIn(value).Where(copy => !state[copy].Obligation!.IsBorrow),
-                path.DoubtHere("an owned field may lead to the same object")
-            );
-        NoteKeeper(state, holder, field?.Member is null ? holder.DeclaredField : field, old, value);
-        foreach (var copy in old is null ? [] : state.CopiesIn(old))
-            state.Update(copy, obligation =>
-                isOwned
-                || holder.OwnerField?.Owned is not null
-                || (obligation.IsContent && obligation.RemovedAt is null && holder.Source != SymbolSource.Created)
-                    ? obligation with
-                    {
-                        RemovedAt = path.Site,
-                    }
-                    : obligation
-            );
-        foreach (
-            var copy in value is null || holder is { Source: SymbolSource.Created, Type: null }
-                ? []
-                : state.CopiesIn(value)
-        )
-            state.Update(copy, obligation =>
-                obligation.With(CopyFlags.Stored) with
-                {
-                    LastEvent = Ledger.SiteFor(path, obligation),
-                }
-            );
+        foreach (var check in path.State.Copies.IsEmpty ? [] : path.Checks)
+            check.OnStore(path, store);
     }
-
-    /// <summary>Remembers the field that holds a copy without owning it, and the sizes that outlive the call.</summary>
-    private static void NoteKeeper(State state, Symbol holder, Field? field, Value? old, Value? value)
-    {
-        var isLocal = holder.Source == SymbolSource.Created;
-        foreach (var copy in old is null || field is null ? [] : state.CopiesIn(old))
-            state.Update(copy, obligation =>
-                obligation.StoredIn == field ? obligation with { StoredIn = null } : obligation
-            );
-        if (
-            value is null
-            || (
-                isLocal
-                && (
-                    field is null
-                    || holder.Type?.Has(TypeTraits.ValueEquality) == true && !holder.Type.Has(TypeTraits.Disposable)
-                )
-            )
-        )
-            return;
-        foreach (var copy in field?.Owned is null ? state.CopiesIn(value) : [])
-        {
-            if (!isLocal)
-                state.Flag(copy, CopyFlags.InExistingObject);
-            if (field is not null && holder.OwnerField?.Owned is null)
-                state.Update(copy, obligation =>
-                    obligation.StoredIn is { } earlier && IsLikelierOwner(earlier, field)
-                        ? obligation
-                        : obligation with
-                        {
-                            StoredIn = field,
-                        }
-                );
-        }
-        foreach (var size in field?.IsCounter == true ? [] : state.Reach([value], entersOwner: false))
-        {
-            if (
-                size is { Source: SymbolSource.Size, Copy: { } copy }
-                && !value.Terms.Any(term => term.Symbol == size && term.Factor < 0)
-                && state[copy].Obligation is { IsContent: false }
-            )
-                state.Flag(copy, CopyFlags.SizeStored);
-        }
-    }
-
-    /// <summary>A buffer is often stored beside a view of it. The field with the buffer is the one that can release it.</summary>
-    private static bool IsLikelierOwner(Field earlier, Field later) =>
-        (earlier.Type?.Has(TypeTraits.View), later.Type?.Has(TypeTraits.View)) switch
-        {
-            (false, true) => true,
-            (true, false) => false,
-            _ => earlier.IsInDisposable,
-        };
 
     public static Value Clone(PathRun path, Value value, bool isWith)
     {

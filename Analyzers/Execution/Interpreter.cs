@@ -41,7 +41,7 @@ internal static class Interpreter
                 Enumerators.Close(path, path.Argument(0));
                 break;
             case OpCode.Await:
-                Exceptions.Await(path, path.Argument(0));
+                Tasks.Await(path, path.Argument(0));
                 break;
             case OpCode.Throw:
                 Exceptions.Throw(path, path.Argument(0));
@@ -76,7 +76,7 @@ internal static class Interpreter
             OpCode.Const => Value.Of(instruction.Get<double>()),
             OpCode.Move => Acquiring.Name(path, first, instruction.Data as string),
             OpCode.Input => Fields.Input(state, instruction.Data as InputRole? ?? InputRole.Plain, instruction),
-            OpCode.IsLazy => Value.Of(state[first].Behavior is Iterator or CopySource { Layout.IsLazy: true }),
+            OpCode.IsLazy => Value.Of(state[first].IsLazy),
             OpCode.IsExplicit => Value.Of(state[first].Behavior is Thrown { IsExplicit: true }),
             OpCode.DefaultResult => Fields.Default(state, path.SourceFrame.Instruction.Type),
             OpCode.DefaultItem => Fields.Default(state, (first as Symbol)?.Type?.Element),
@@ -108,11 +108,11 @@ internal static class Interpreter
             OpCode.Enumerate => Enumerators.Start(path, first),
             OpCode.Catch => Exceptions.Catch(state),
             OpCode.Acquire => Acquiring.Acquire(path, instruction.Get<Acquisition>()),
-            OpCode.Measure => Amounts.Measure(path, first, instruction.Get<Portion>()),
+            OpCode.Measure => Sizes.Measure(path, first, instruction.Get<Portion>()),
             OpCode.Share => Fields.Share(path, first),
             OpCode.Lend => Borrows.Lend(path, first),
             OpCode.CopyPayload => Borrows.CopyPayload(path, first, second),
-            OpCode.Recount => Amounts.Recount(path, first, second),
+            OpCode.Recount => Sizes.Recount(path, first, second),
             _ => throw new InvalidOperationException($"{instruction.Op} has no result"),
         };
     }
@@ -138,16 +138,16 @@ internal static class Interpreter
                 Ledger.Account(path, first, instruction.Get<Accounting>());
                 break;
             case OpCode.Change:
-                Resizing.Change(path, first);
+                Sizes.Change(path, first);
                 break;
             case OpCode.Refuse:
-                Ledger.Refuse(path.State, first);
+                Ledger.Refuse(path, first);
                 break;
             case OpCode.Use:
                 Ledger.Use(path, first, instruction.Get<UseKind>());
                 break;
             case OpCode.Suspend:
-                Boundaries.Suspend(path);
+                Tasks.Suspend(path);
                 break;
             case OpCode.Abandon:
                 Escapes.Escape(path, path.Arguments(), path.DoubtHere(instruction.Get<string>()));
@@ -156,7 +156,7 @@ internal static class Interpreter
                 path.Doubt(instruction.Get<string>());
                 break;
             case OpCode.Check:
-                Boundaries.Check(path, instruction.Get<Boundary>(), path.Arguments());
+                Lifetimes.Exit(path, instruction.Get<Boundary>(), path.Arguments());
                 break;
             case OpCode.Leave:
                 path.Note(TrailStep.Leave, path.Site);

@@ -15,7 +15,7 @@ internal sealed class JoinTable(Explorer explorer)
     {
         var print = Lifetimes.Collect(path);
         print.Complete();
-        explorer.Seen.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
+        path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
         if (_nodes.TryGetValue(print.Whole, out var known))
         {
             path.MergeInto(known);
@@ -40,7 +40,7 @@ internal sealed class JoinTable(Explorer explorer)
         if (!staysApart)
         {
             path.IsExact = group.IsOutdated = false;
-            explorer.Seen.WasWidened = true;
+            path.Effort.Take(Shortcuts.Widened);
             Widening.Forget(path.State, print.Details.Where(detail => group.Shared.BinarySearch(detail.Hash) < 0));
             if (group.General is var (waiting, node) && waiting.Node == node && !waiting.IsOver)
                 waiting.MergeInto(path.Node);

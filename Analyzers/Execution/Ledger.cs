@@ -3,311 +3,169 @@ using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 
-/// <summary>Applies reports, releases and transfers, and notices those that happen twice or in the wrong order.</summary>
+/// <summary>Finds the bytes that a report, release or transfer is about, raises the event, and notes the progress.</summary>
 internal static class Ledger
 {
     public static void Account(PathRun path, Value value, Accounting how)
     {
-        var (state, op) = (path.State, path.Instruction.Op);
-        if (how.Form == ArgumentForm.Number)
+        if (AmountIn(path.State, value, how) is { } amount)
         {
-            Amounts.Account(path, value, how);
-            return;
+            foreach (var check in path.Checks)
+                check.OnCount(path, amount, how);
         }
 
-        if (
-            state[value] is { Obligation: null, Items: { } numbers }
-            && how.Type?.Element?.Has(TypeTraits.Scalar) == true
-            && state.CopiesIn(value).Count == 0
-        )
-            Amounts.Account(path, numbers.Aggregate(Value.Zero, (sum, number) => sum.Plus(number)), how);
-        foreach (
-            var symbol in how.IsDisposal || value is Symbol { Role: InputRole.This }
-                ? [.. new[] { state.Unwrap(value) }.OfType<Symbol>()]
-                : state.Contents(value)
-        )
-        {
-            if (state[symbol].Behavior is Iterator or CopySource { Layout.IsLazy: true } && op != OpCode.Dispose)
-                Escapes.Escape(path, [symbol], path.DoubtHere("a lazy sequence is passed inside another value"));
-            if (
-                op == OpCode.Release
-                && state.ObligationOf(symbol.Copy) is null
-                && (symbol == value || symbol.Source == SymbolSource.Copy)
-                && state.CopiesIn(symbol).Count == 0
-            )
-                ForeignValues.Release(path, symbol, how);
-            if (state.ObligationOf(symbol.Copy) is { IsBorrow: true })
-            {
-                // Whoever takes a borrow as a copy has to count it.
-                state.Flag(symbol.Copy!, CopyFlags.Exempt);
-            }
-            else if (symbol.Copy is null)
-            {
-                if (
-                    symbol == state.Unwrap(value)
-                    || symbol.Type?.Has(TypeTraits.HoldsCopies) != false && symbol.Doubt is not null
-                )
-                    Escapes.AccountForOther(path, symbol, symbol.Type ?? how.Type);
-            }
-            else if (
-                (symbol.CarriesBytes() || symbol == value)
-                && state.ObligationOf(symbol.Copy) is { } copy
-                && !state.Facts.Is(symbol, Constants.Null)
-            )
-            {
-                Account(path, symbol, copy, how);
-            }
-        }
+        if (how.Form == ArgumentForm.Number)
+            return;
+
+        // Disposing a collection does nothing to its elements.
+        List<Symbol> objects =
+            how.IsDisposal || value is Symbol { Role: InputRole.This }
+                ? [.. new[] { path.State.Unwrap(value) }.OfType<Symbol>()]
+                : path.State.Contents(value);
+        foreach (var symbol in objects)
+            AccountFor(path, symbol, value, how);
     }
 
-    public static void Report(PathRun path, Symbol part, Portion portion)
+    public static void Report(PathRun path, Symbol part, Portion portion, bool isNumber)
     {
-        var state = path.State;
-        var copy = state[part.Copy!].Obligation!;
-        if (copy.Origin.Source.Portion != Portion.None)
-            portion &= copy.Origin.Source.Portion;
-        if (path.Instruction.Op == OpCode.Report)
-            Traces.Report(path, part.Copy!);
-        if (Repeated(state, part, Balance.Reported(portion)) is not Progress.None and var twice)
-            Fail(path, ViolationKind.ReportedTwice, part, (Portion)twice);
-        Mark(path, part, Balance.Reported(portion));
+        portion &= path.State.ObligationAround(part).Reportable;
+        foreach (var check in path.Checks)
+            check.OnReport(path, part, portion, isNumber);
+        Note(path, part, Balance.Reported(portion));
     }
 
     public static void Subtract(PathRun path, Symbol part, Portion portion)
     {
-        var state = path.State;
-        var copy = state[part.Copy!].Obligation!;
-        Traces.Release(path, copy);
-        if (
-            Repeated(state, part, Balance.Subtracted(portion)) != Progress.None
-            || (copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease)
-        )
-            Fail(path, ViolationKind.ReleasedTwice, part);
-        else if (((Done(state, part) | state.Whole(part)) & Balance.Reported(portion)) != Balance.Reported(portion))
-            Fail(path, ViolationKind.ReleasedUnreported, part);
-        Mark(path, part, Balance.Subtracted(portion));
+        foreach (var check in path.Checks)
+            check.OnSubtract(path, part, portion);
+        Note(path, part, Balance.Subtracted(portion));
     }
 
-    /// <summary>After a refused report, a copy may be dropped or released.</summary>
-    public static void Refuse(State state, Value value)
+    public static void Refuse(PathRun path, Value value)
     {
-        foreach (var copy in state.CopiesBehind([value]))
-            state.Update(copy, obligation =>
-                obligation with
-                {
-                    Flags = (obligation.Flags | CopyFlags.Refused) & ~CopyFlags.Stored,
-                }
-            );
+        foreach (var copy in path.State.CopiesBehind([value]))
+        {
+            foreach (var check in path.Checks)
+                check.OnRefuse(path, copy);
+        }
     }
 
     public static void Use(PathRun path, Value value, UseKind kind)
     {
         var state = path.State;
-        if (kind != UseKind.Scalar && state.Unwrap(value) is Symbol used)
+        var used = value is Symbol { Copy: { } copy } part && ShowsBytesOfCopy(state, part, kind) ? copy : value;
+        IReadOnlyList<Symbol> copies =
+            kind == UseKind.Whole ? state.CopiesIn(used)
+            : state.Unwrap(used) is Symbol one && state.ObligationOf(one) is not null ? [one]
+            : [];
+        foreach (var check in path.Checks)
+            check.OnUse(path, value, kind, copies);
+    }
+
+    /// <summary>Whether a part is a view of its copy, or the buffer that the copy's disposal releases.</summary>
+    private static bool ShowsBytesOfCopy(State state, Symbol part, UseKind kind)
+    {
+        var isBufferOfCopy = part.Has(TypeTraits.ByteBuffer) && part.Parent == part.Copy;
+        var isDisposable = state[part.Copy!].Obligation?.Layout.Disposal == Disposal.Releases;
+        return part.Has(TypeTraits.View) || (kind == UseKind.Whole && isBufferOfCopy && isDisposable);
+    }
+
+    /// <summary>The argument if it is a number, and the sum if it is a list of numbers.</summary>
+    private static Value? AmountIn(State state, Value value, Accounting how)
+    {
+        if (how.Form == ArgumentForm.Number)
+            return value;
+
+        var mayBeNumbers = how.Type?.Element?.Has(TypeTraits.Scalar) == true && state.CopiesIn(value).Count == 0;
+        return mayBeNumbers && state[value] is { Obligation: null, Items: { } numbers }
+            ? numbers.Aggregate(Value.Zero, (sum, number) => sum.Plus(number))
+            : null;
+    }
+
+    /// <summary>Handles one of the objects in an argument.</summary>
+    private static void AccountFor(PathRun path, Symbol symbol, Value argument, Accounting how)
+    {
+        var (state, op) = (path.State, path.Instruction.Op);
+        if (state[symbol].IsLazy && op != OpCode.Dispose)
+            Escapes.Escape(path, [symbol], path.DoubtHere("a lazy sequence is passed inside another value"));
+
+        var isUnchecked = state.ObligationOf(symbol.Copy) is null && state.CopiesIn(symbol).Count == 0;
+        if (op == OpCode.Release && isUnchecked && (symbol == argument || symbol.Source == SymbolSource.Copy))
         {
-            ForeignValues.Use(path, used);
-            foreach (var lender in kind == UseKind.Whole || used.IsLent ? Borrows.LendersIn(state, used) : [])
-            {
-                if (Borrows.IsReleased(state, lender))
-                    Fail(path, ViolationKind.UsedAfterRelease, lender);
-            }
+            foreach (var check in path.Checks)
+                check.OnReleaseForeign(path, symbol, how);
         }
-        if (
-            value is Symbol { Copy: { } viewed, Type: { } type }
-            && (
-                type.Has(TypeTraits.View)
-                || (
-                    type.Element?.Range.Max == byte.MaxValue
-                    && state[viewed].Obligation?.Layout.Disposal == Disposal.Releases
-                    && ((Symbol)value).Parent == viewed
-                    && kind == UseKind.Whole
-                )
-            )
-        )
-            value = viewed;
-        foreach (
-            var copy in kind == UseKind.Whole ? state.CopiesIn(value)
-            : state.Unwrap(value) is Symbol one && state.ObligationOf(one) is not null ? [one]
-            : []
-        )
+
+        if (state.ObligationOf(symbol.Copy) is { IsBorrow: true })
         {
-            if (
-                (state[copy].Progress & Progress.Released) != 0
-                && state[copy].Obligation is { IsContent: true, RemovedAt: null }
-                && copy.Parent?.Role != InputRole.This
-                && state[copy].Obligation!.Origin.Source.Layout is ListLayout
-            )
-                path.Abandon([copy], path.DoubtHere("it is read after its release, perhaps only for its key"));
-            else if ((state[copy].Progress & Progress.Released) != 0)
-                Fail(path, ViolationKind.UsedAfterRelease, copy);
-            if (
-                state.Frame.Stack.LastOrDefault(frame =>
-                    frame.HasSuspended && frame.Depth > state[copy].Obligation!.Origin.Depth
-                ) is
-                { } started
-            )
-                BackgroundUses.Start(
-                    state,
-                    copy,
-                    started.Caller!.Stack.First(frame => frame.Instruction.Site is not null).Instruction.Site!
-                );
-            if (
-                state[copy].Obligation!.Origin.Source
-                is { Kind: AcquisitionKind.Parameter }
-                    or { Kind: AcquisitionKind.Field, Portion: Portion.None, Layout: CopyLayout }
-            )
-                state.Flag(copy, CopyFlags.Used);
-            if (kind != UseKind.Scalar && state[copy].Obligation!.Has(CopyFlags.Refused))
-                state.Update(copy, obligation => obligation with { Flags = obligation.Flags & ~CopyFlags.Refused });
+            // Whoever takes a borrow as a copy has to count it.
+            state.Flag(symbol.Copy!, CopyFlags.Exempt);
+        }
+        else if (symbol.Copy is null)
+        {
+            var mayBeLostCopy = symbol.Doubt is not null && symbol.MayHave(TypeTraits.HoldsCopies);
+            if (symbol == state.Unwrap(argument) || mayBeLostCopy)
+                UnknownValues.Account(path, symbol, symbol.Type ?? how.Type);
+        }
+        else if (!isUnchecked && (symbol.CarriesBytes() || symbol == argument) && !state.IsNull(symbol))
+        {
+            Apply(path, symbol, how);
         }
     }
 
-    /// <summary>Where to show an event. What a private method does with its caller's copy is shown at the call.</summary>
-    public static Site SiteFor(PathRun path, Obligation copy, Site? innermost = null)
+    private static void Apply(PathRun path, Symbol part, Accounting how)
     {
-        var site = innermost ?? path.Site;
-        for (var frame = path.State.Frame; !copy.IsContent && frame.Depth > copy.Origin.Depth; frame = frame.Caller!)
-        {
-            if (
-                frame.Function.Kind == FunctionKind.Member
-                && frame.Caller!.Stack.FirstOrDefault(caller => caller.Function.Kind != FunctionKind.Synthetic)
-                    is { } caller
-            )
-                site = caller.Instruction.Site!;
-        }
-
-        return site;
-    }
-
-    private static void Account(PathRun path, Symbol part, Obligation copy, Accounting how)
-    {
-        var state = path.State;
-        var isReleased = (state[part].Progress & Progress.Released) != 0;
-        var isWhole = part.Source == SymbolSource.Copy;
+        var disposal = path.State[part].Obligation?.Layout.Disposal;
         switch (path.Instruction.Op)
         {
             case OpCode.Report:
-                if (isReleased && state.Unreported(part.Copy!) != Portion.None)
-                    Fail(path, ViolationKind.UsedAfterRelease, part);
-                Report(path, part, how.Portion);
-                // A member of the same class counts the copy in the way that the class does.
-                if (isWhole && !copy.Layout.NeedsRelease && Traces.Current(path)?.Holder.Role == InputRole.This)
-                    state.Flag(part, Acquiring.FlagsOfReported(path, copy.Layout));
+                Report(path, part, how.Portion, isNumber: false);
                 break;
             case OpCode.Transfer:
-                if (isReleased && how.Form == ArgumentForm.Result)
-                    path.Record(path.Violation(ViolationKind.ReleasedTwice, copy, copy.LastEvent!));
-                else if (isReleased)
-                    Fail(path, ViolationKind.UsedAfterRelease, part);
-                else if (copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease && how.Portion == Portion.None)
-                    Fail(path, ViolationKind.ReleasedTwice, part);
-                if (
-                    how.Form == ArgumentForm.Result
-                    && copy.LastEvent is { } last
-                    && copy.Origin.Source.Portion != Portion.None
-                    && Repeated(state, part, Balance.Reported(how.Portion & copy.Origin.Source.Portion))
-                        is not 0
-                            and var twice
-                )
-                    path.Record(
-                        path.Violation(
-                            ViolationKind.ReportedTwice,
-                            copy,
-                            path.Trail is { Step: TrailStep.Leave } exit && exit.Site.Position > last.Position
-                                ? exit.Site
-                                : last
-                        ) with
-                        {
-                            Portion = (Portion)twice,
-                        }
-                    );
-                else
-                    Report(path, part, how.Portion);
-                Mark(path, part, Balance.Reported(how.Portion) | (isWhole ? Progress.None : Progress.Released));
-                state.Update(part, obligation =>
-                    how.MayLeaveOpen
-                        ? obligation with
-                        {
-                            KeptPortion = how.Portion,
-                        }
-                        : obligation.With(CopyFlags.Transferred)
-                );
+                Transfer(path, part, how);
                 break;
-            case OpCode.Dispose when isWhole && copy.Layout.Disposal == Disposal.Completes:
-                Mark(path, part, Progress.Reported | Progress.Released);
+            case OpCode.Dispose when disposal == Disposal.Completes:
+                Note(path, part, Progress.Reported | Progress.Released);
                 break;
-            case OpCode.Dispose when isWhole && copy.Layout.Disposal == Disposal.Releases:
+            case OpCode.Dispose when disposal == Disposal.Releases:
             case OpCode.Release:
-                if (isReleased || (isWhole && copy.Has(CopyFlags.Transferred)))
-                    Fail(path, ViolationKind.ReleasedTwice, part);
-                else if (
-                    how.Form == ArgumentForm.Argument
-                    && isWhole
-                    && !copy.Has(CopyFlags.Refused)
-                    && ((state.Partly(part) | state.Whole(part)) & Progress.Reported) == 0
-                )
-                    Fail(path, ViolationKind.ReleasedUnreported, part);
-                if (!isReleased)
-                    path.Seen.Releases.Add((SiteFor(path, copy), path.Node));
-                BackgroundUses.CheckRelease(path, part);
-                Traces.Release(path, copy);
-                Mark(path, part, Progress.Released);
+                Release(path, part, how);
                 break;
         }
     }
 
-    /// <summary>What has happened to some bytes of a part, also through the objects around it.</summary>
-    private static Progress Done(State state, Symbol part)
+    private static void Release(PathRun path, Symbol part, Accounting how)
     {
-        var done = state.Partly(part);
-        for (var outer = part; outer.Source != SymbolSource.Copy; )
-            done |= state[outer = outer.Parent!].Progress;
-        return done;
+        if (!path.State.IsReleased(part))
+            path.Copies.FirstReleases.Add((path.SiteFor(path.State.ObligationAround(part)), path.Node));
+        foreach (var check in path.Checks)
+            check.OnRelease(path, part, how);
+        Note(path, part, Progress.Released);
     }
 
-    private static Progress Repeated(State state, Symbol part, Progress progress) =>
-        Done(state, part) & progress & ~state.Needless(part);
+    private static void Transfer(PathRun path, Symbol part, Accounting how)
+    {
+        foreach (var check in path.Checks)
+            check.OnTransfer(path, part, how);
 
-    private static void Mark(PathRun path, Symbol part, Progress progress)
+        // An entry has no flags of its own, so its transfer counts as its release.
+        Note(path, part, Balance.Reported(how.Portion) | (part == part.Copy ? Progress.None : Progress.Released));
+        path.State.Update(part, copy =>
+            how.MayLeaveOpen ? copy with { KeptPortion = how.Portion } : copy.With(CopyFlags.Transferred)
+        );
+    }
+
+    private static void Note(PathRun path, Symbol part, Progress progress)
     {
         var state = path.State;
+        var source = state.ObligationAround(part).Origin.Source;
         state.Heap[part] = state[part] with { Progress = state[part].Progress | progress };
-        state.Update(part.Copy!, copy =>
-            copy with
-            {
-                LastEvent = SiteFor(path, copy, ResultSite(path)),
-                Flags = copy.Flags & ~CopyFlags.Stored,
-            }
-        );
-        path.Seen.Settle(state[part.Copy!].Obligation!.Origin.Source, progress);
+        state.Update(part.Copy!, copy => copy.Without(CopyFlags.Stored) with { LastEvent = path.EventSite(copy) });
+        path.Copies.Settle(source, progress);
         foreach (var frame in state.Frame.Stack)
         {
             if (frame.Instruction.Region.Finally is { } block)
-                path.Seen.Cleanups.Add((state[part.Copy!].Obligation!.Origin.Source, block));
+                path.Copies.Cleanups.Add((source, block));
         }
-    }
-
-    private static Site? ResultSite(PathRun path) =>
-        path.State.Frame.Stack.All(frame => frame.Function.Kind == FunctionKind.Synthetic)
-        && path.Trail is { Step: TrailStep.Leave } exit
-            ? exit.Site
-            : null;
-
-    private static void Fail(PathRun path, ViolationKind kind, Symbol part, Portion portion = Portion.All)
-    {
-        var copy = path.State[part.Copy!].Obligation!;
-        if (path.State.Needless(part.Copy!) != Progress.All)
-            path.Record(
-                path.Violation(kind, copy, SiteFor(path, copy, ResultSite(path))) with
-                {
-                    Portion = portion,
-                    IsSelfContained =
-                        kind is ViolationKind.ReleasedTwice
-                        || (
-                            kind is ViolationKind.UsedAfterRelease
-                            && copy is { IsContent: true, Origin.Source.Layout: CopyLayout }
-                        ),
-                }
-            );
     }
 }

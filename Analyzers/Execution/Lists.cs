@@ -113,7 +113,8 @@ internal static class Lists
                 .With(Field.Count, Length(path, list))
                 .With(HeapObject.Target, state[list][HeapObject.Target])
                 .With(s_someItem, isBorrow ? value : null);
-            Borrows.Moved(path, value);
+            if (isBorrow)
+                Fields.RaiseStore(path, new(list, null, null, value));
             state.HasChangedOwner |= list.OwnerField is not null;
             return;
         }
@@ -300,7 +301,7 @@ internal static class Lists
             return at;
         }
 
-        path.Seen.HasIndexAboveBound |= index.IsConstant;
+        path.Effort.Take(index.IsConstant ? Shortcuts.CutAtIndex : Shortcuts.None);
         path.Cut();
         return null;
     }
@@ -315,7 +316,8 @@ internal static class Lists
             && state.IsOpen(copy)
         )
             path.Abandon([copy], path.DoubtHere("its entries are changed"));
-        Fields.Replace(path, list, removed, added);
+        if (added is not null)
+            Escapes.EscapeInto(path, list, added);
         state.HasChangedOwner |= list.OwnerField is { Owned: null };
         var length = items.IsEmpty
             ? Value.Zero
@@ -324,7 +326,6 @@ internal static class Lists
             state.Heap[list] = state[list].With(Field.Count, length) with { Items = items };
         else
             state.Heap[list] = state[list] with { Items = items };
-        Borrows.Moved(path, removed);
-        Borrows.Moved(path, added);
+        Fields.RaiseStore(path, new(list, null, removed, added));
     }
 }

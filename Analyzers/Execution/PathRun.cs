@@ -37,7 +37,16 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     /// <summary>It must be compared with other paths before it continues.</summary>
     public bool IsAtJoin { get; set; }
 
-    public Observations Seen => Explorer.Seen;
+    public Check[] Checks => Explorer.Checks;
+
+    public CopyLog Copies => Explorer.Result.Copies;
+
+    public Coverage Coverage => Explorer.Result.Coverage;
+
+    public Effort Effort => Explorer.Result.Effort;
+
+    /// <summary>The <c>return</c> or other jump that the path has just taken, if any.</summary>
+    public Site? LastJump => Trail is { Step: TrailStep.Leave } jump ? jump.Site : null;
 
     public PathFacts Facts => State.Facts;
 
@@ -77,7 +86,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     public void NoteResult(bool result) => Note(result ? TrailStep.ReturnedTrue : TrailStep.ReturnedFalse, Site);
 
     public Doubt? LoanOf(Symbol copy) =>
-        State[copy].Obligation is { } obligation && Seen.Loans.TryGetValue(obligation.Origin.Source, out var loan)
+        State[copy].Obligation is { } obligation && Copies.Loans.TryGetValue(obligation.Origin.Source, out var loan)
             ? loan
             : null;
 
@@ -88,7 +97,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     {
         if (IsOver)
             return;
-        Seen.Steps += (Facts.All.Count + State.Heap.Count) / 8;
+        Effort.Steps += (Facts.All.Count + State.Heap.Count) / 8;
         (Node.Doubt, Node.Assumption, HasForked) = (doubt, assumption, true);
         Node.IsLoopTest =
             State.Frame.Function.Kind == FunctionKind.Synthetic
@@ -145,7 +154,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     public void End()
     {
         Node.IsEnd |= !IsOver;
-        Seen.HasEnded |= !IsOver;
+        Coverage.HasEnded |= !IsOver;
         IsOver = true;
     }
 
@@ -155,30 +164,18 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     /// <summary>Drops a path that has left the bounds of the analysis.</summary>
     public void Cut()
     {
-        Seen.WasCut = true;
+        Effort.Take(Shortcuts.Cut);
         Node.IsEnd |= !IsOver;
         IsOver = true;
     }
 
     public Violation Violation(ViolationKind kind, Obligation copy, Site site) => new(kind, copy, site, Node, Trail);
 
-    public void Record(Violation violation)
+    public void Record(Violation? violation)
     {
-        // Without a trace, only what has its own release is still owed.
-        var isExcused =
-            State.Totals.HasFlag(TotalFlags.SwitchedOff)
-            && (
-                violation.Kind
-                    is ViolationKind.Unreported
-                        or ViolationKind.ReleasedUnreported
-                        or ViolationKind.BorrowKept
-                || (
-                    violation.Kind is ViolationKind.NotDisposed or ViolationKind.Exposed
-                    && violation.Portion != Portion.None
-                )
-            );
-        if (!IsOver && !isExcused)
-            Seen.Violations.Add(violation);
+        var isExcused = State.Totals.HasFlag(TotalFlags.SwitchedOff) && violation is { NeedsTrace: true };
+        if (violation is not null && !IsOver && !isExcused)
+            Explorer.Result.Violations.Add(violation);
     }
 
     /// <summary>Gives up on copies. They become undecided.</summary>
@@ -187,7 +184,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         foreach (var copy in copies)
         {
             if (State.ObligationOf(copy) is { } obligation && !IsOver && State.Needless(copy) != Progress.All)
-                Seen.Abandoned.Add((obligation.Origin, doubt.Site is null ? doubt with { Site = Site } : doubt));
+                Copies.Abandoned.Add((obligation.Origin, doubt.Site is null ? doubt with { Site = Site } : doubt));
             State.Flag(
                 copy,
                 State.ObligationOf(copy) is null ? CopyFlags.Exempt : CopyFlags.Exempt | CopyFlags.Abandoned

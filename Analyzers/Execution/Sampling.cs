@@ -71,7 +71,7 @@ internal static class Sampling
     {
         if (path.Facts.RangeOf(length) is { IsPoint: true, Min: >= 0 and <= MaxLength } exact)
             return (int)exact.Min;
-        path.Seen.WasSampled = true;
+        path.Effort.Take(Shortcuts.Sampled);
         path.Facts.Assume(length, Interval.AtLeast(0));
         for (var count = 0; count < Bound; count++)
         {

@@ -32,7 +32,7 @@ internal sealed class Slice(ExecutionOptions options)
             return null;
         }
 
-        path.Seen.WasCoarse = true;
+        path.Effort.Take(Shortcuts.Sliced);
         var doubt = path.DoubtHere(Widening.Reason);
         if (changesFirst && arguments is [Symbol list, ..])
         {

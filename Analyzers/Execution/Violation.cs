@@ -25,6 +25,15 @@ internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site,
 
     /// <summary>The second event has not happened yet. The owner still holds the copy, and will repeat the first one.</summary>
     public bool StaysInOwner { get; init; }
+
+    /// <summary>It is a fault only if there is a trace to report to. What has its own release is owed in any case.</summary>
+    public bool NeedsTrace =>
+        Kind switch
+        {
+            ViolationKind.Unreported or ViolationKind.ReleasedUnreported or ViolationKind.BorrowKept => true,
+            ViolationKind.NotDisposed or ViolationKind.Exposed => Portion != Portion.None,
+            _ => false,
+        };
 }
 
 internal enum ViolationKind

@@ -17,6 +17,8 @@ internal abstract class Callee(string name, CalleeKind kind)
 
     public Interval ResultRange { get; init; } = Interval.All;
 
+    public bool IsLibrary => Kind == CalleeKind.Library;
+
     public virtual Function? Body => null;
 
     public bool Has(CalleeTraits traits) => (Traits & traits) != 0;

@@ -76,4 +76,7 @@ internal enum TypeTraits
 
     /// <summary>It has a byte count, or a report accepts it.</summary>
     Reportable = 2097152,
+
+    /// <summary>An array, span or other collection of bytes.</summary>
+    ByteBuffer = 4194304,
 }

@@ -100,6 +100,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 .SelfAndBases()
                 .Any(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")).Any()),
             TypeTraits.Reportable => context.Contracts.IsReportable(Symbol),
+            TypeTraits.ByteBuffer => TypeShapes.ElementOf(Symbol)?.SpecialType == SpecialType.System_Byte,
             TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
             _ => context.Fields.OwnedBy(Symbol).Count > 0,
         };

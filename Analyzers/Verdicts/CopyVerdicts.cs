@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Checks;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -5,20 +6,20 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>Reduces the violations on all paths to the most useful verdicts for each copy. One cause gives one verdict.</summary>
-internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
+internal sealed class CopyVerdicts(Run run, bool allExceptions)
 {
-    private readonly ILookup<Site, CopyEnd> _ends = seen.Ends.ToLookup(end => end.Copy.Origin.Site);
+    private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
     private Certainty? _certainty;
 
     public List<Verdict> Decide()
     {
-        var verdicts = seen
-            .Violations.GroupBy(violation => violation.Copy.Origin.Site)
+        var verdicts = run
+            .Exploration.Violations.GroupBy(violation => violation.Copy.Origin.Site)
             .SelectMany(copy => Decide(copy.ToLookup(violation => violation.Kind)))
             .ToList();
 
         // The size of one copy, reported in place of another's, is one mistake.
-        var mistaken = verdicts.FindAll(verdict => verdict is { Reason: Amounts.OtherCopy, Doubt: null });
+        var mistaken = verdicts.FindAll(verdict => verdict is { Reason: Amount.OtherCopy, Doubt: null });
         verdicts.RemoveAll(verdict =>
             verdict.Kind == FindingKind.ReportedTwice && mistaken.Exists(other => verdict.Site.Contains(other.Site))
         );
@@ -113,7 +114,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
             return null;
         var isEverReported = HasProgress(any, Progress.Reported);
         var estimated = losses.Where(loss =>
-            loss.Copy.WrongAmount is { } amount && !(isEverReported && amount.Reason == Amounts.OtherCopy)
+            loss.Copy.WrongAmount is { } amount && !(isEverReported && amount.Reason == Amount.OtherCopy)
         );
         var verdict = Best(
             Judge(
@@ -137,12 +138,12 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
         loss.Exception is not { IsExplicit: false } thrown
         || loss.Copy.Origin.Source.Layout is not ListLayout { IsLazy: false }
             && thrown.Finallies.Any(block =>
-                seen.Cleanups.Contains((loss.Copy.Origin.Source, block))
+                run.Copies.Cleanups.Contains((loss.Copy.Origin.Source, block))
                 || (_ends.Count == 1 && loss.Copy.Origin.Source.Layout is CopyLayout && Accounts(block))
             );
 
     private bool Accounts(Site block) =>
-        seen.Coverage.Keys.Any(function =>
+        run.Coverage.Entered.Keys.Any(function =>
             function.Code.Any(instruction => instruction.Op == OpCode.Report && instruction.Region.Finally == block)
         );
 
@@ -224,7 +225,7 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
         [
             .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
         ];
-        return seen.Abandoned.Find(lost =>
+        return run.Copies.Abandoned.Find(lost =>
             lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason
         ).Doubt
             ?? (
@@ -247,22 +248,22 @@ internal sealed class CopyVerdicts(Observations seen, bool allExceptions)
         {
             Example = example,
             Reason = example.Reason,
-            Variable = seen.NameOf(origin),
+            Variable = run.Copies.NameOf(origin),
             KeptOn =
                 violations.Exists(violation => violation.Copy.IsKeptWithoutOwner) ? KeptOn.FaultyPath
-                : seen.KeptPaths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
+                : run.Checks.KeptCopies.Paths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
                 : KeptOn.NoPath,
         };
         HashSet<PathNode> acquisitions =
             example.Kind == ViolationKind.NotDisposed
                 ? []
-                : [.. seen.Acquisitions.Where(made => made.Source == origin.Source).Select(made => made.Node)];
-        _certainty ??= new(seen.Start);
+                : [.. run.Copies.Acquisitions.Where(made => made.Source == origin.Source).Select(made => made.Node)];
+        _certainty ??= new(run.Exploration.Start);
 
         // Two releases with no fork between them are wrong however the code is reached.
         if (
             example is { Kind: ViolationKind.ReleasedTwice, IsSelfContained: true }
-            && seen.Releases.GroupBy(release => release.Call)
+            && run.Copies.FirstReleases.GroupBy(release => release.Call)
                 .Any(call => call.All(release => violations.Exists(second => second.Node == release.Node)))
             && origin.Source.Layout is CopyLayout
         )

@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Checks that the disposal of a type meets the obligations of its owned fields.</summary>
-internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type, MemberChecks members)
+internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol type, MemberChecks members)
 {
     /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
     public List<IMethodSymbol> Methods =>
@@ -56,7 +56,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
                 Check(field) is { } verdict
                 && !(
                     isInherited
-                    && new OwnerCheck(context, type.BaseType!.OriginalDefinition, members).Check(field) is not null
+                    && new OwnerDisposal(context, type.BaseType!.OriginalDefinition, members).Check(field) is not null
                 )
             )
                 yield return verdict;
@@ -98,7 +98,10 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
         if (annotated.Concat(Disposals).Any(method => context.Callees.Lower(method) is null))
             return null;
         var source = field.Owned!;
-        if (Disposals.Count + annotated.Count == 0 && members.All.Any(check => check.Seen.Emptied.Contains(source)))
+        if (
+            Disposals.Count + annotated.Count == 0
+            && members.All.Any(check => check.Seen.Runs.SelectMany(run => run.Checks.Owners.Emptied).Contains(source))
+        )
             return null;
         var duty =
             source.Portion == Portion.None ? "released"
@@ -123,11 +126,11 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
             nowhere = undecided;
         else if (
             members.All.FirstOrDefault(check =>
-                check.Seen.Releases.Count > 0 && check.Seen.Loans.ContainsKey(source)
+                check.Seen.Runs[0].Copies.FirstReleases.Count > 0 && check.Seen.Runs[0].Copies.Loans.ContainsKey(source)
             ) is
             { } lender
         )
-            nowhere = Verdict.Undecided(nowhere.Origin, lender.Seen.Loans[source], source.Site);
+            nowhere = Verdict.Undecided(nowhere.Origin, lender.Seen.Runs[0].Copies.Loans[source], source.Site);
         var failures = Disposals
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()
@@ -165,7 +168,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
         foreach (var flag in DisposalFlags.Of(type, context))
             code.Store(self, context.Fields.Of(flag), code.Const(0));
         End(code, self, methods, [field]);
-        var (verdicts, seen) = Outcome.Of(
+        var seen = Refinement.Explore(
             code.Build(),
             EntryBuilder.SiteOf(methods[0]),
             members.OptionsFor(type) with
@@ -174,12 +177,15 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
             }
         );
         if (
-            seen.Skipped.Any(callee =>
-                callee is MethodCallee { Method: { IsAbstract: true } method }
-                && Methods.Exists(own => SymbolFacts.Same(own, method))
-            )
+            seen
+                .Runs.SelectMany(run => run.Coverage.Skipped)
+                .Any(callee =>
+                    callee is MethodCallee { Method: { IsAbstract: true } method }
+                    && Methods.Exists(own => SymbolFacts.Same(own, method))
+                )
         )
             return null;
+        var verdicts = seen.Verdicts;
         var verdict = verdicts.Find(found => found.Example?.Kind == ViolationKind.NotDisposed)
             ?? verdicts.Find(found =>
                 found.Kind == FindingKind.Undecided && (found.Origin is null || found.Origin.Source == field.Owned)
@@ -187,9 +193,7 @@ internal sealed class OwnerCheck(LoweringContext context, INamedTypeSymbol type,
         var shown = methods
             .Concat(
                 Methods.Where(method =>
-                    method.IsOverride
-                    && context.Callees.Lower(method) is { } lowered
-                    && seen.Coverage.ContainsKey(lowered.Body)
+                    method.IsOverride && context.Callees.Lower(method) is { } lowered && seen.HasEntered(lowered.Body)
                 )
             )
             .FirstOrDefault(method => SymbolFacts.Same(method.ContainingType, type));

@@ -1,0 +1,146 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>A borrow is not kept (MT1007). It keeps <see cref="Obligation.Kept"/> of the lender.</summary>
+internal sealed class BorrowCheck : Check
+{
+    private const string Held = "held across an await or yield";
+
+    /// <summary>Code that reports a number from a borrow counts the borrowed bytes itself.</summary>
+    public override void OnCount(PathRun path, Value amount, Accounting how)
+    {
+        var state = path.State;
+        var lenders = amount
+            .Terms.Where(term => path.Instruction.Op == OpCode.Release == term.Factor < 0)
+            .SelectMany(term => term.Symbol.Inputs)
+            .SelectMany(number => number.Holders)
+            .Where(part => part.IsLent || state[part].Obligation is { IsBorrow: true });
+        foreach (var part in lenders)
+        {
+            state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
+            foreach (
+                var copy in state.Copies.Where(copy =>
+                    state[copy].Obligation!.IsPayload && state.Unreported(copy) != Portion.None
+                )
+            )
+                state.Flag(copy, CopyFlags.Exempt);
+        }
+    }
+
+    public override void OnStore(PathRun path, Store store)
+    {
+        foreach (var moved in (Value?[])[store.Old, store.New])
+        {
+            foreach (var lender in moved is null ? [] : Borrows.LendersIn(path.State, moved))
+                Locate(path, lender);
+        }
+    }
+
+    public override void OnSuspend(PathRun path, Value held) => Hold(path, held);
+
+    public override void OnExit(PathRun path, Boundary boundary, Value[] values)
+    {
+        if (boundary == Boundary.Awaited)
+            Array.ForEach(values, value => Hold(path, value));
+        else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned)
+            Return(path, values[0], mayLend: boundary != Boundary.Exposed);
+    }
+
+    public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
+    {
+        var state = path.State;
+        if (state.ObligationOf(copy) is not { Kept: { } kept } lender || exception is { IsExplicit: false })
+            return;
+
+        var isUncounted = !lender.Has(CopyFlags.BorrowsCounted) && (lender.IsBorrow || state.HasReleasedLender(copy));
+        var isSubtractedPayload =
+            lender.IsPayload && kept.Reason != Held && state[copy].Progress.HasFlag(Progress.Counted);
+        if (
+            (isUncounted && lender.KeptPortion is null or Portion.None)
+            || (isSubtractedPayload && lender.KeptPortion is null)
+        )
+            Fail(path, copy, kept);
+    }
+
+    /// <summary>Notes whether an object that outlives the call holds a borrow from the lender now.</summary>
+    private static void Locate(PathRun path, Symbol lender)
+    {
+        var state = path.State;
+        var (holder, field) = OuterPlaceOf(state, lender);
+        var hasUnknownLifetime =
+            holder is { Root.Role: InputRole.Result or InputRole.Captured } or { Root.Source: SymbolSource.Computed };
+        if (hasUnknownLifetime && holder!.OwnerField is null)
+        {
+            path.Abandon([lender], path.DoubtHere("it is not known how long the object that holds its bytes lives"));
+            return;
+        }
+
+        var place = field is null ? "a collection that outlives the call" : field.Words;
+        state.Update(lender, copy =>
+            copy with
+            {
+                Kept = holder is null ? null : copy.Kept ?? new(path.Site, "stored in " + place),
+            }
+        );
+    }
+
+    /// <summary>The method waits while it holds the value.</summary>
+    private static void Hold(PathRun path, Value value)
+    {
+        foreach (var lender in Borrows.LendersIn(path.State, value))
+        {
+            var kept = new Doubt(path.Site, Held);
+            if (path.State[lender].Obligation!.IsBorrow)
+                Fail(path, lender, kept);
+            else if (path.State[lender].Obligation!.IsPayload)
+                path.State.Update(lender, obligation => obligation with { Kept = obligation.Kept ?? kept });
+        }
+    }
+
+    /// <summary>A borrow may be returned only while its lender is counted.</summary>
+    private static void Return(PathRun path, Value result, bool mayLend)
+    {
+        var site = path.LastJump ?? path.Site;
+        foreach (var lender in Borrows.LendersIn(path.State, result))
+        {
+            if (path.State.HasReleasedLender(lender))
+                Fail(path, lender, new(site, "returned"));
+            else if (!mayLend && path.State[lender].Obligation!.IsBorrow)
+                Fail(path, lender, new(site, "returned from a member without [LendsMemory]"));
+        }
+    }
+
+    /// <summary>An object from outside the call that holds a borrow, and the field that leads to it.</summary>
+    private static (Symbol? Holder, Field? Field) OuterPlaceOf(State state, Symbol lender)
+    {
+        foreach (var pair in state.Heap.Where(pair => pair.Key is { Source: not SymbolSource.Created, Copy: null }))
+        {
+            foreach (var (field, _) in pair.Value.Fields.Where(entry => Holds(entry.Value)))
+                return (pair.Key, field.Member is null ? pair.Key.DeclaredField : field);
+            if (pair.Value.Items?.Any(Holds) == true)
+                return (pair.Key, pair.Key.DeclaredField);
+        }
+        return default;
+
+        // Another outer object is looked at by itself.
+        bool Holds(Value value) =>
+            value is Symbol { Source: SymbolSource.Created } or Symbol { Copy: not null }
+            && Borrows.LendersIn(state, value).Contains(lender);
+    }
+
+    private static void Fail(PathRun path, Symbol lender, Doubt kept)
+    {
+        var obligation = path.State[lender].Obligation!;
+        kept = obligation.Kept ?? kept;
+        path.Record(
+            path.Violation(ViolationKind.BorrowKept, obligation, kept.Site!) with
+            {
+                Reason = "it is " + kept.Reason,
+            }
+        );
+        path.State.Flag(lender, obligation.IsBorrow ? CopyFlags.Exempt : CopyFlags.BorrowsCounted);
+    }
+}

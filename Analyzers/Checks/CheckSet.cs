@@ -1,0 +1,33 @@
+using MemTrace.Analyzers.Execution;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>The checks of one exploration. A new family of rules is a new <see cref="Check"/> in this list.</summary>
+internal sealed class CheckSet
+{
+    public KeptCopyCheck KeptCopies { get; } = new();
+
+    public AmountCheck Amounts { get; } = new();
+
+    public TraceCheck Traces { get; } = new();
+
+    public OwnerCheck Owners { get; } = new();
+
+    public ContractCheck Contracts { get; } = new();
+
+    /// <summary>The checks that only observe come first, because the others may exempt a copy.</summary>
+    public Check[] InOrder() =>
+        [
+            KeptCopies,
+            new ForeignValueCheck(),
+            new BorrowCheck(),
+            new ResizeCheck(),
+            new ReleaseCheck(),
+            new ReportCheck(),
+            new BackgroundUseCheck(),
+            Traces,
+            Amounts,
+            Owners,
+            Contracts,
+        ];
+}

@@ -1,0 +1,231 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>
+/// An owned field holds a copy with its obligations until the disposal meets them (MT1004, MT2003, MT3004). It keeps
+/// <see cref="Obligation.RemovedAt"/> and <see cref="Obligation.StoredIn"/>, which say where a lost copy went.
+/// </summary>
+internal sealed class OwnerCheck : Check
+{
+    /// <summary>The owned fields whose content had all its obligations met on some path.</summary>
+    public HashSet<Acquisition> Emptied { get; } = [];
+
+    /// <summary>A history has put a copy into an owned field.</summary>
+    public bool HasFilledOwner { get; private set; }
+
+    public override void OnStore(PathRun path, Store store)
+    {
+        var state = path.State;
+        if (store.New is not null && MayBeOwnedThroughOtherField(state, store))
+        {
+            path.Abandon(
+                state.CopiesIn(store.New).Where(copy => !state[copy].Obligation!.IsBorrow),
+                path.DoubtHere("an owned field may lead to the same object")
+            );
+        }
+
+        foreach (var copy in store.Old is null ? [] : state.CopiesIn(store.Old))
+            state.Update(copy, obligation => Removed(obligation, store, path.Site));
+
+        // Cells and pairs only carry values.
+        if (store.New is null || store.Holder is { Source: SymbolSource.Created, Type: null })
+            return;
+
+        foreach (var copy in state.CopiesIn(store.New))
+            state.Update(copy, obligation => Stored(obligation, store) with { LastEvent = path.SiteFor(obligation) });
+    }
+
+    /// <summary>A use shows that a field was not empty, and that a parameter was accepted.</summary>
+    public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
+    {
+        foreach (var copy in copies)
+        {
+            if (
+                path.State[copy].Obligation
+                is { Origin.Source.Kind: AcquisitionKind.Parameter }
+                    or { IsSingleContent: true, Origin.Source.Portion: Portion.None }
+            )
+                path.State.Flag(copy, CopyFlags.Used);
+        }
+    }
+
+    public override void OnExit(PathRun path, Boundary boundary, Value[] values)
+    {
+        switch (boundary)
+        {
+            case Boundary.Kept:
+                Value[] owners = [.. values, path.State.Statics];
+                Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
+                Array.ForEach(owners, owner => CheckKept(path, owner));
+                break;
+            case Boundary.Discarded:
+                Discard(path.State, (Symbol)values[0]);
+                break;
+            case Boundary.Constructed or Boundary.Idle:
+                Rest(path, values[0], isAfterCall: boundary == Boundary.Idle);
+                break;
+            case Boundary.Disposed:
+                CheckDisposed(path, values[0]);
+                break;
+        }
+    }
+
+    public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
+    {
+        if (path.State.ObligationOf(copy) is { IsContent: true } content && IsMet(path.State, copy, content))
+            Emptied.Add(content.Origin.Source);
+    }
+
+    /// <summary>Such as the last node of a list whose first node is owned.</summary>
+    private static bool MayBeOwnedThroughOtherField(State state, Store store)
+    {
+        var holder = store.Holder;
+        var isBehindPlainField =
+            store.Field?.Owned is null && holder is { OwnerField.Owned: null } && holder.Root.Has(TypeTraits.Owner);
+        var isOwnCollection = state[holder].Items is not null && holder.Parent?.Role == InputRole.This;
+        return isBehindPlainField && !isOwnCollection;
+    }
+
+    private static Obligation Removed(Obligation copy, Store store, Site site)
+    {
+        var leavesOwner = store.Field?.Owned is not null || store.Holder.OwnerField?.Owned is not null;
+        var leavesOtherObject =
+            copy is { IsContent: true, RemovedAt: null } && store.Holder.Source != SymbolSource.Created;
+        return copy with
+        {
+            RemovedAt = leavesOwner || leavesOtherObject ? site : copy.RemovedAt,
+            StoredIn = copy.StoredIn == store.DeclaredField ? null : copy.StoredIn,
+        };
+    }
+
+    private static Obligation Stored(Obligation copy, Store store)
+    {
+        var (holder, field) = (store.Holder, store.DeclaredField);
+        copy = copy.With(CopyFlags.Stored);
+        if (store.IsInTemporary || field?.Owned is not null)
+            return copy;
+
+        copy = holder.Source == SymbolSource.Created ? copy : copy.With(CopyFlags.InExistingObject);
+        var isKeeper = field is not null && holder.OwnerField?.Owned is null && !IsLikelierOwner(copy.StoredIn, field);
+        return isKeeper ? copy with { StoredIn = field } : copy;
+    }
+
+    /// <summary>A buffer is often stored beside a view of it. The field with the buffer is the one that can release it.</summary>
+    private static bool IsLikelierOwner(Field? earlier, Field later) =>
+        (earlier?.Type?.Has(TypeTraits.View), later.Type?.Has(TypeTraits.View)) switch
+        {
+            (false, true) => true,
+            (true, false) => false,
+            _ => earlier?.IsInDisposable == true,
+        };
+
+    /// <summary>Nobody can dispose an object whose constructor throws, so the copies that it acquired are lost.</summary>
+    private static void Discard(State state, Symbol owner)
+    {
+        foreach (var (field, copy) in state.OwnedCopies(owner))
+        {
+            if (state[copy].Obligation!.Origin.Source.Kind == AcquisitionKind.Call)
+                state.Set(owner, field, Value.Null);
+        }
+    }
+
+    /// <summary>Between two calls of a history, the copies in the owner become the content of their fields.</summary>
+    private void Rest(PathRun path, Value owner, bool isAfterCall)
+    {
+        var state = path.State;
+        var owned = state.OwnedCopies(owner);
+        HasFilledOwner |= owned.Count > 0;
+        if (isAfterCall && owned.Count == 0 && state.CopiesBehind([owner]).Count == 0)
+            path.Doubt("the owner may not be meant for use after this call");
+
+        state.HasChangedOwner = false;
+        foreach (var (field, copy) in owned)
+        {
+            state.Update(copy, obligation =>
+                obligation.Without(CopyFlags.Used | CopyFlags.Stored) with
+                {
+                    Origin = new(field.Owned!, field.Owned!.Site, 0),
+                    RemovedAt = null,
+                    KeptPortion = null,
+                    LaterUse = null,
+                }
+            );
+        }
+    }
+
+    private static void CheckDisposed(PathRun path, Value content)
+    {
+        var state = path.State;
+        foreach (var copy in state.CopiesIn(content))
+        {
+            if (state[copy].Obligation!.Has(CopyFlags.Stored))
+                path.Abandon([copy], path.DoubtHere("the disposal stores it elsewhere"));
+            state.Update(copy, obligation => obligation with { KeptPortion = null });
+            if (state.IsOpen(copy))
+                ContractCheck.Fail(path, copy, ViolationKind.NotDisposed);
+        }
+    }
+
+    /// <summary>An owner will report and release what it holds. That must not have happened already.</summary>
+    private static void CheckKept(PathRun path, Value owner)
+    {
+        var state = path.State;
+        var earlierFields = new Dictionary<Symbol, Portion>();
+        foreach (var (field, copy) in state.OwnedCopies(owner))
+        {
+            var obligation = state[copy].Obligation!;
+            var isHeldTwice = earlierFields.TryGetValue(copy, out var reportedByOtherField);
+            earlierFields[copy] = field.Owned!.Portion;
+            var reported =
+                ((Portion)state.Partly(copy) | reportedByOtherField) & field.Owned.Portion & obligation.Reportable;
+
+            // A task that is returned and kept may be completed for the caller only later.
+            var isPendingResult = copy.Field == Field.Result && obligation.Has(CopyFlags.Transferred);
+            var isRepeated = reported != Portion.None || IsReleasedElsewhere(state, copy, isHeldTwice);
+            if (!isRepeated || isPendingResult || obligation.LastEvent is not { } site)
+                continue;
+
+            var (kind, verb) =
+                reported != Portion.None
+                    ? (ViolationKind.ReportedTwice, "reports")
+                    : (ViolationKind.ReleasedTwice, "releases");
+            var stays = !obligation.Has(CopyFlags.Stored);
+            var isInTwoSlots = isHeldTwice && field.Owned.Layout is ListLayout { Element.MayBeNull: true };
+            var wasInOwner = obligation.IsContent || obligation.RemovedAt is not null;
+            path.Record(
+                path.Violation(kind, obligation, site) with
+                {
+                    Portion = reported == Portion.None ? Portion.All : reported,
+                    Reason = stays ? $"it stays in its owner, which {verb} it again" : null,
+                    StaysInOwner = stays,
+
+                    // A flag or an index that this call has set may tell the owner to skip the copy.
+                    NeedsHistory = state.HasChangedOwner && (stays || wasInOwner || isInTwoSlots),
+                }
+            );
+        }
+    }
+
+    private static bool IsReleasedElsewhere(State state, Symbol copy, bool isHeldTwice)
+    {
+        var obligation = state[copy].Obligation!;
+        var asObject = isHeldTwice || obligation.Has(CopyFlags.Transferred) || state.IsReleased(copy);
+        var asNumber = state.OwesNumber(obligation) && state[copy].Progress.HasFlag(Progress.Subtracted);
+        return (asObject && obligation.Layout.NeedsRelease) || asNumber;
+    }
+
+    /// <summary>Whether this call did what the copy needs, even if a field still holds it.</summary>
+    private static bool IsMet(State state, Symbol copy, Obligation obligation)
+    {
+        if (obligation.KeptPortion is null)
+            return !state.IsOpen(copy);
+
+        var done = state.Whole(copy);
+        var isComplete = done.HasFlag(Progress.Reported) && (!obligation.NeedsRelease || done != Progress.Reported);
+        var hasMoved = obligation.RemovedAt is not null || obligation.Has(CopyFlags.Transferred);
+        return hasMoved || (isComplete && obligation.LastEvent is not null);
+    }
+}

@@ -1,0 +1,109 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>A copy is released exactly once, after its report and after its last use (MT2001 to MT2005).</summary>
+internal sealed class ReleaseCheck : Check
+{
+    public override void OnRelease(PathRun path, Symbol part, Accounting how)
+    {
+        var state = path.State;
+        var whole = state[part].Obligation;
+
+        // A disposal is a normal way to drop a copy. Only a call that gets the copy as an argument subtracts it in any case.
+        var mustBeReported = how.Form == ArgumentForm.Argument && whole?.Has(CopyFlags.Refused) == false;
+        if (state.IsReleased(part) || whole?.Has(CopyFlags.Transferred) == true)
+            ReleasedTwice(path, part);
+        else if (mustBeReported && ((state.Partly(part) | state.Whole(part)) & Progress.Reported) == 0)
+            path.Record(path.ViolationAtEvent(ViolationKind.ReleasedUnreported, part));
+    }
+
+    public override void OnSubtract(PathRun path, Symbol part, Portion portion)
+    {
+        var (state, copy) = (path.State, path.State.ObligationAround(part));
+        if (state.Repeated(part, Balance.Subtracted(portion)) != Progress.None || IsReleasedByNewOwner(copy))
+            ReleasedTwice(path, part);
+        else if (!(state.Done(part) | state.Whole(part)).HasFlag(Balance.Reported(portion)))
+            path.Record(path.ViolationAtEvent(ViolationKind.ReleasedUnreported, part));
+    }
+
+    public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber)
+    {
+        if (!isNumber && path.State.IsReleased(part) && path.State.Unreported(part.Copy!) != Portion.None)
+            UsedAfterRelease(path, part);
+    }
+
+    public override void OnTransfer(PathRun path, Symbol part, Accounting how)
+    {
+        var (copy, isReleased) = (path.State.ObligationAround(part), path.State.IsReleased(part));
+        if (isReleased && how.Form == ArgumentForm.Result)
+            path.Record(path.Violation(ViolationKind.ReleasedTwice, copy, copy.LastEvent!));
+        else if (isReleased)
+            UsedAfterRelease(path, part);
+        else if (IsReleasedByNewOwner(copy) && how.Portion == Portion.None)
+            ReleasedTwice(path, part);
+    }
+
+    public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
+    {
+        var state = path.State;
+        if (state.Unwrap(value) is Symbol used && (kind == UseKind.Whole || (kind == UseKind.Object && used.IsLent)))
+        {
+            foreach (var lender in Borrows.LendersIn(state, used).Where(state.HasReleasedLender))
+                UsedAfterRelease(path, lender);
+        }
+
+        foreach (var copy in copies.Where(state.IsReleased))
+        {
+            var isElement = copy.Parent?.Role != InputRole.This;
+            if (
+                isElement
+                && state[copy].Obligation is { IsContent: true, RemovedAt: null, Origin.Source.Layout: ListLayout }
+            )
+                path.Abandon([copy], path.DoubtHere("it is read after its release, perhaps only for its key"));
+            else
+                UsedAfterRelease(path, copy);
+        }
+    }
+
+    public override void OnLoss(PathRun path, Symbol copy, CopyEnd end, Thrown? exception)
+    {
+        var (state, obligation) = (path.State, end.Copy);
+        var isReleased = (end.Progress & Progress.Released) != 0;
+
+        // A copy that was never reported has one fault, which is that.
+        var isInTrace =
+            state.Unreported(copy) == Portion.None || ((end.Progress & Progress.Reported) != 0 && !isReleased);
+        if (!isInTrace || !state.AwaitsRelease(copy))
+            return;
+
+        path.Record(
+            path.Violation(ViolationKind.Unreleased, obligation, obligation.LossSite) with
+            {
+                Exception = exception,
+                Reason =
+                    isReleased && obligation.Has(CopyFlags.NeedsNumber)
+                        ? "its bytes were reported as a number, and must be released as a number"
+                        : null,
+                IsSelfContained = obligation.IsSingleContent && obligation.Has(CopyFlags.Used),
+            }
+        );
+    }
+
+    private static bool IsReleasedByNewOwner(Obligation copy) =>
+        copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease;
+
+    private static void ReleasedTwice(PathRun path, Symbol part)
+    {
+        if (path.ViolationAtEvent(ViolationKind.ReleasedTwice, part) is { } repeat)
+            path.Record(repeat with { IsSelfContained = true });
+    }
+
+    private static void UsedAfterRelease(PathRun path, Symbol part)
+    {
+        if (path.ViolationAtEvent(ViolationKind.UsedAfterRelease, part) is { } use)
+            path.Record(use with { IsSelfContained = use.Copy.IsSingleContent });
+    }
+}

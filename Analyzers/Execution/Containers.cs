@@ -1,0 +1,50 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Recognizes the calls that do more than borrow: operations on containers of copies that have no model.</summary>
+internal static class Containers
+{
+    /// <summary>Whether the call may put a copy into a container, or take one out.</summary>
+    public static bool MayMoveCopies(State state, UnknownCall call)
+    {
+        var (callee, receiver) = (call.Callee, call.Receiver);
+        var isLibraryWithCopies = callee.IsLibrary && call.Copies.Count > 0;
+        if (isLibraryWithCopies && receiver is not null && state[receiver].Escape is not null)
+            return true;
+        if (callee.Has(CalleeTraits.Pure | CalleeTraits.Annotated))
+            return false;
+
+        return (receiver is not null && IsContainer(state, receiver, callee))
+            || (isLibraryWithCopies && call.Arguments.Any(argument => MayBeMoved(state, argument, call)));
+    }
+
+    /// <summary>Whether the receiver holds copies, or is meant to.</summary>
+    private static bool IsContainer(State state, Symbol receiver, Callee callee)
+    {
+        if (receiver.Copy is not null)
+            return state[receiver].Obligation is { IsContent: true, Layout.IsWrapper: true };
+
+        var isCollection = state[receiver].Items is not null && state.Unwrap(receiver) == receiver;
+        var isOwned = receiver.OwnerField?.Owned is not null;
+        return isCollection && (isOwned || (callee.IsLibrary && state.CopiesBehind([receiver]).Count > 0));
+    }
+
+    private static bool MayBeMoved(State state, Value argument, UnknownCall call)
+    {
+        // Bytes are passed to be read or written.
+        if (argument.Has(TypeTraits.ByteBuffer))
+            return false;
+
+        var mayBeStored =
+            call.Callee.Has(CalleeTraits.Stores)
+            && argument != call.Receiver
+            && state.CopiesBehind([argument], entersOwner: false).Count > 0;
+
+        // The helpers that never throw include those that copy, clear and sort collections.
+        var mayBeRearranged =
+            call.Callee.Has(CalleeTraits.NeverThrows) && state[argument] is { IsList: true, Obligation: null };
+        return mayBeStored || mayBeRearranged;
+    }
+}

@@ -1,0 +1,25 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>The code that an exploration has run, and the code that it has only seen.</summary>
+internal sealed class Coverage
+{
+    /// <summary>For each function that was entered, the instructions that ran.</summary>
+    public Dictionary<Function, bool[]> Entered { get; } = [];
+
+    /// <summary>Code that went to unknown callers, or that was called and not followed.</summary>
+    public HashSet<Callee> Skipped { get; } = [];
+
+    /// <summary>The code of the delegates that were created.</summary>
+    public HashSet<Callee> Closures { get; } = [];
+
+    /// <summary>Some path has reached its end. None does in an endless loop.</summary>
+    public bool HasEnded { get; set; }
+
+    public bool ReleasesArguments { get; set; }
+
+    public bool PassesToDelegate { get; set; }
+
+    public bool TouchesOwnedFields { get; set; }
+}

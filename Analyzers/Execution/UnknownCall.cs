@@ -1,0 +1,115 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>A call whose body is not run. It borrows the copies that it gets, and may change the other objects.</summary>
+internal sealed class UnknownCall
+{
+    private UnknownCall(PathRun path, Callee callee, Value[] arguments, Symbol? receiver)
+    {
+        (Callee, Arguments, Receiver, ResultType) = (callee, arguments, receiver, path.Instruction.Type);
+        Doubt = path.DoubtHere(
+            $"it is passed to {callee.Words}, {(callee.IsLibrary ? "which has no model" : "whose code is not followed")}"
+        );
+    }
+
+    public Callee Callee { get; }
+
+    public Value[] Arguments { get; }
+
+    public Symbol? Receiver { get; }
+
+    public IrType? ResultType { get; }
+
+    /// <summary>The reason to give if a copy is lost from sight in this call.</summary>
+    public Doubt Doubt { get; }
+
+    /// <summary>The copies that the call can reach. None if its attributes say what it does with them.</summary>
+    public List<Symbol> Copies { get; private set; } = [];
+
+    /// <summary>The sizes of copies that the call gets.</summary>
+    public List<Symbol> Sizes { get; private set; } = [];
+
+    public static void Run(PathRun path, Callee callee, Value[] arguments)
+    {
+        var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
+        var call = new UnknownCall(path, callee, arguments, receiver);
+        path.Advance(callee.Property is { } property ? call.Read(path, property) : call.Invoke(path));
+    }
+
+    private Value Read(PathRun path, Field property)
+    {
+        // Such as the keys of a dictionary: another way to the same elements.
+        var givesElements = Callee.IsLibrary && property.Type?.Element?.Has(TypeTraits.Scalar) == false;
+        if (givesElements && Receiver is not null && path.State[Receiver] is { Items: not null, Obligation: null })
+            Escapes.Escape(path, [Receiver], path.DoubtHere($"{Callee.Words} has no model"));
+        return Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
+    }
+
+    private Value Invoke(PathRun path)
+    {
+        var doubt = Lend(path);
+        foreach (var check in path.Checks)
+            check.OnCall(path, this);
+        if (Callee.Has(CalleeTraits.Waits))
+            Wait(path);
+
+        // The call that has released its receiver is a release, and those never throw.
+        if (Receiver is null || !path.State.IsReleased(Receiver))
+            Exceptions.MayThrow(path, Callee);
+        foreach (var check in path.Checks)
+            check.OnCallReturn(path, this);
+
+        var result = CallResults.Of(path, this, doubt);
+        SideEffects.Apply(path, this);
+        if (Callee.Has(CalleeTraits.Wraps) && Receiver is not null)
+            Borrows.Wrap(path.State, Receiver, Arguments);
+        return result;
+    }
+
+    /// <summary>Gives the arguments to the callee. Returns why its result may depend on copies in a way that is not known.</summary>
+    private Doubt? Lend(PathRun path)
+    {
+        var state = path.State;
+        var hasCallback = Escapes.EscapeBehaviors(path, Arguments, Doubt);
+        Copies = Callee.Has(CalleeTraits.Annotated) ? [] : state.CopiesBehind(Arguments, entersOwner: false);
+        var hasEscaped = hasCallback || Containers.MayMoveCopies(state, this);
+
+        // An unknown object may hold a copy that was lent earlier, and give it to the callback.
+        if (hasCallback && Callee.IsLibrary && Arguments[0] is Symbol { Doubt: not null })
+            path.Abandon(state.Copies.Where(copy => path.LoanOf(copy) is not null), Doubt);
+        if (Callee.Has(CalleeTraits.CallsBack) && Receiver?.Role == InputRole.This)
+            path.Doubt($"{Callee.Words} may call an override");
+
+        var wrapper = Arguments
+            .Select(argument => state[argument])
+            .FirstOrDefault(content => content is { Obligation.Layout.IsWrapper: true, Doubt: not null });
+        if (hasEscaped)
+            Escapes.Escape(path, Arguments.Where(argument => argument is not Symbol { Role: InputRole.This }), Doubt);
+        foreach (var copy in CanKeepReference(state) ? Copies : [])
+            path.Copies.Loans[state[copy].Obligation!.Origin.Source] = Doubt;
+        if (Copies.Count > 0)
+            Sizes = state.Reach(Arguments, entersOwner: false).FindAll(symbol => symbol.IsSizeOfCopy);
+
+        var mayComputeAmount = Sizes.Count > 0 && ResultType?.Has(TypeTraits.Boolean) != true;
+        return hasEscaped || mayComputeAmount ? Doubt : wrapper?.Doubt;
+    }
+
+    /// <summary>The simple helpers of the .NET libraries have no state. They can pass a reference on only through their results.</summary>
+    private bool CanKeepReference(State state)
+    {
+        var isSimpleHelper = Callee.IsLibrary && Callee.Has(CalleeTraits.NeverThrows);
+        var returnsObject = ResultType?.Has(TypeTraits.Scalar) == false || Callee.Has(CalleeTraits.Constructor);
+        return !isSimpleHelper || returnsObject || Arguments.Any(argument => state[argument].IsReferenceCell);
+    }
+
+    private void Wait(PathRun path)
+    {
+        foreach (var check in path.Checks)
+            check.OnWait(path);
+        SideEffects.Interleave(path);
+        if (Receiver?.OwnerField is not null)
+            path.AssumeOwnerState(PathRun.IdleWorker);
+    }
+}

@@ -1,0 +1,83 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Verdicts;
+
+/// <summary>Finds what an exploration has not checked, so that it gets a verdict too.</summary>
+internal static class Gaps
+{
+    public const string OutOfBudget = "the member has too many paths";
+
+    /// <summary>The copies that were lost from sight.</summary>
+    public static IEnumerable<Verdict> AbandonedCopies(Run run, Site member) =>
+        run
+            .Copies.Abandoned.GroupBy(lost => lost.Origin?.Site, (_, same) => same.First())
+            .Select(lost =>
+                Verdict.Undecided(lost.Origin, lost.Doubt, member) with
+                {
+                    Variable = run.Copies.NameOf(lost.Origin),
+                }
+            );
+
+    /// <summary>The verdict for code that no path has run. Null if there is none that matters.</summary>
+    public static Verdict? UnexploredCode(Run run, Site member) =>
+        run.Effort.RanOutOfBudget ? Verdict.Undecided(null, new(member, OutOfBudget), member)
+        : Unreached(run) is { } site
+            ? Verdict.Undecided(
+                null,
+                new(site, "no path within two elements and two iterations reaches this code"),
+                member
+            )
+        : null;
+
+    /// <summary>The verdict for a copy that is held in an endless loop. Null if there is none.</summary>
+    public static Verdict? EndlessLife(Run run, Site member)
+    {
+        var held = run
+            .Copies.Acquisitions.Select(made => made.Source)
+            .FirstOrDefault(source =>
+                source is { Kind: not AcquisitionKind.Field, Loan: not Loan.Borrow }
+                && !run.Copies.Settled.ContainsKey(source)
+            );
+        return held is null || run.Coverage.HasEnded
+            ? null
+            : Verdict.Undecided(new(held, held.Site, 0), new(held.Site, "no path reaches the end of its life"), member);
+    }
+
+    /// <summary>Code that matters and that a bound may have kept every path out of.</summary>
+    public static Site? Unreached(Run run)
+    {
+        var written = run.Coverage.Entered.Where(entered => entered.Key.Kind != FunctionKind.Synthetic).ToList();
+        foreach (var (function, covered) in written.Select(entered => (entered.Key, entered.Value)))
+        {
+            // A finally block is lowered once for each way out, so one site may have several instructions.
+            var unreached = Enumerable
+                .Range(0, covered.Length)
+                .Where(position =>
+                    MustBeReached(function.Code[position].Op, function, isMember: function == written[0].Key, run)
+                )
+                .GroupBy(position => function.Code[position].Site)
+                .FirstOrDefault(site => !site.Any(position => covered[position]));
+            if (unreached is not null)
+                return unreached.Key;
+        }
+
+        return null;
+    }
+
+    private static bool MustBeReached(OpCode op, Function function, bool isMember, Run run)
+    {
+        var wasCut = run.Effort.Took(Shortcuts.Cut);
+        var wasCutWithCopies = wasCut && run.Copies.Acquisitions.Count > 0;
+        return op switch
+        {
+            // The arguments may keep a callee from acquiring. Nothing but a bound keeps the member itself from it.
+            OpCode.Acquire => wasCut || isMember,
+            OpCode.Report or OpCode.Release or OpCode.Transfer => wasCutWithCopies,
+            OpCode.Return when function.IsIterator => false,
+            OpCode.Return or OpCode.Leave => wasCutWithCopies && !run.Effort.Took(Shortcuts.Shortened),
+            _ => false,
+        };
+    }
+}
