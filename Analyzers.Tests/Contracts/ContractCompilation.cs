@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Xunit;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Driver;
 
 namespace MemTrace.Analyzers.Tests.Contracts;
 
@@ -45,6 +46,10 @@ internal static class ContractCompilation
     }
 
     /// <summary>The only member of that name in the type, or the type's constructor for <c>.ctor</c>.</summary>
+    /// <summary>Whether the analysis checks a method, because the gate or the inference has found it.</summary>
+    public static bool IsChecked(this Compilation compilation, string method, params string[] annotationLines) =>
+        new ProjectAnalysis(compilation, compilation.Contracts(annotationLines)).Context(TestContext.Current.CancellationToken).Inferred.Members.Any(member => member.Name == method);
+
     public static ISymbol Member(this Compilation compilation, string type, string member) =>
         compilation.Type(type).GetMembers().Single(symbol => (symbol.Name == member || symbol.Name.EndsWith("." + member, StringComparison.Ordinal)) && !symbol.IsImplicitlyDeclared);
 

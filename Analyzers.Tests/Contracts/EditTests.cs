@@ -37,15 +37,15 @@ public sealed class EditTests
     [Fact]
     public void EditedHelper_AffectsOtherPartsOfItsType() =>
         AssertEditMatters(
-            unchanged: "namespace A.B; partial class C { object M() => Get(); }",
-            before: "namespace A { namespace B { partial class C { object Get() => Pool.Peek(); } } }",
-            after: "namespace A { namespace B { partial class C { object Get() => Pool.Rent(); } } }"
+            unchanged: "namespace A.B; partial class C { object M() => Get; }",
+            before: "namespace A { namespace B { partial class C { object Get => Pool.Peek(); } } }",
+            after: "namespace A { namespace B { partial class C { object Get => Pool.Rent(); } } }"
         );
 
     [Fact]
     public void NewBaseClass_AffectsOtherFiles() =>
         AssertEditMatters(
-            unchanged: "class C { object M() => Get(); object Get() => new Big(); }",
+            unchanged: "class C { object M() => Get; object Get => new Big(); }",
             before: "class Big;",
             after: "class Big : Page;"
         );
@@ -61,7 +61,7 @@ public sealed class EditTests
     [Fact]
     public void NewNumericAlias_AffectsOtherFiles() =>
         AssertEditMatters(
-            unchanged: "class C { void M(int size) => Forward((Size)size); void Forward(Size size) => Pool.Count((long)size); }",
+            unchanged: "class C { void M(Size size) => Pool.Count((long)size); }",
             before: "enum Size { }",
             after: "global using Size = long;"
         );

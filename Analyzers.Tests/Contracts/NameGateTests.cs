@@ -78,13 +78,13 @@ public sealed class NameGateTests
     [InlineData("class C { public void M(Copy c) => Pass(c); private void Pass(Copy c) => new Trace().Report(c); }")]
     [InlineData("class C { public void M(Copy c) => Pass(c.Bytes); private void Pass(long n) => new Trace().Add(n); }")]
     [InlineData("class C { public void M(Trace t, Copy c) => t.Add(Size(c)); private static long Size(Copy c) => c.Bytes; }")]
-    public void Body_CallingAPrivateMemberThatMatters_MayMatter(string source) => Assert.True(MayMatter(source));
+    public void Body_CallingAPrivateMemberThatMatters_IsChecked(string source) => Assert.True(ContractCompilation.Create(Vocabulary, source).IsChecked("M"));
 
     [Fact]
     public void PrivateMember_OfAnotherFileOfThePartialType_MayMatter()
     {
-        Assert.True(MayMatter("partial class C { int M() => Get().Count; }", other: "partial class C { private Copy Get() => new Cache().Take(); }"));
-        Assert.False(MayMatter("class D { int Get() => 1; int M() => Get(); }", other: "partial class C { private Copy Get() => new Cache().Take(); }"));
+        Assert.True(MayMatter("partial class C { int M() => Get.Count; }", other: "partial class C { private Copy Get => new Cache().Take(); }"));
+        Assert.False(MayMatter("class D { int Get => 1; int M() => Get; }", other: "partial class C { private Copy Get => new Cache().Take(); }"));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class NameGateTests
     public void Work_EachFileIsReadOnceAndOnceMoreForEachHelper()
     {
         var files = Enumerable.Range(0, 50).Select(index => $"class F{index} {{ void A(List<int> l) => l.Add(1); int B() => A1(); int A1() => 0; }}");
-        var compilation = ContractCompilation.Create([Vocabulary, "class C { Cache c = new(); int M() => Get().Count; Copy Get() => Deep(); Copy Deep() => c.Take(); }", .. files]);
+        var compilation = ContractCompilation.Create([Vocabulary, "class C { Cache c = new(); int M() => Get.Count; Copy Get => Deep; Copy Deep => c.Take(); }", .. files]);
         var contracts = compilation.Contracts();
         foreach (var tree in compilation.SyntaxTrees)
         {
@@ -164,19 +164,19 @@ public sealed class NameGateTests
                 contracts.MayMatter(member);
         }
 
-        // 52 files once; that of the helpers again for `Deep`, for `Get`, and for `M`, which is private too.
-        Assert.Equal(52 + 3, contracts.GateFilesRead);
+        // 52 files once; that of the helpers again for `Deep` and for `Get`.
+        Assert.Equal(52 + 2, contracts.GateFilesRead);
     }
 
     [Fact]
     public void Threads_AllGetTheSameAnswer()
     {
-        var compilation = ContractCompilation.Create(Vocabulary, "class C { Cache c = new(); int M() => Get().Count; Copy Get() => c.Take(); int N() => 0; }");
+        var compilation = ContractCompilation.Create(Vocabulary, "class C { Cache c = new(); int M() => Get.Count; Copy Get => c.Take(); int N() => 0; }");
         var contracts = compilation.Contracts();
         var answers = new (bool, bool, bool)[64];
         Parallel.For(0, answers.Length, index => answers[index] = (
             contracts.MayMatter(compilation.Body("M")), contracts.MayMatter(compilation.Body("N")), contracts.For(compilation.Member("Cache", "Take")).Tracks is not null));
         Assert.All(answers, answer => Assert.Equal((true, false, true), answer));
-        Assert.Equal(2 + 2, contracts.GateFilesRead);
+        Assert.Equal(2 + 1, contracts.GateFilesRead);
     }
 }

@@ -66,7 +66,7 @@ public class ExplorerTests
     [InlineData(true, 1)]
     public void A_call_throws_only_if_exceptions_are_expected(bool allExceptions, int losses)
     {
-        _code.Emit(OpCode.Call, [], new OpaqueCallee("Send", CalleeKind.Public));
+        _code.Emit(OpCode.Call, [], new OpaqueCallee("Send", CalleeKind.External));
         _code.Report(_copy);
         Assert.Equal(losses, _code.Explore(new() { AllExceptions = allExceptions }).Violations.Count);
     }

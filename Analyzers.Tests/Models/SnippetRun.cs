@@ -90,8 +90,6 @@ internal sealed record SnippetRun(int Length, int? Real, Exploration Seen)
             () => code.Do(OpCode.Return, [result]),
             written: Comparison
         );
-        return code.Explore(
-            new() { StatesPerJoin = int.MaxValue, AffectsCaller = callee => callee.Kind == CalleeKind.Private }
-        );
+        return code.Explore(new() { StatesPerJoin = int.MaxValue });
     }
 }

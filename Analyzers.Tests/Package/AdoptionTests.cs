@@ -52,13 +52,13 @@ public sealed class AdoptionTests(Consumers consumers)
             using System.Collections.Generic;
             #endif
 
-            public sealed class Outbox
+            public abstract class Outbox : System.IDisposable
             {
                 {{If(Owns + "\n    ")}}public readonly Queue<byte[]> Pending = new();
 
-                public void Send({{If(Owns + " ")}}byte[] body) => ArrayPool<byte>.Shared.Return(body);
+                public virtual void Send({{If(Owns + " ")}}byte[] body) => ArrayPool<byte>.Shared.Return(body);
 
-                public void SendNext() => Send(Pending.Dequeue());
+                public abstract void Dispose();
             }
             """;
 

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;
@@ -38,6 +39,6 @@ public sealed class CancellationTests
     {
         var (compilation, tree) = TestCompilation.Create(Source);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
-        Assert.ThrowsAny<OperationCanceledException>(() => FlowAnalysis.Analyze(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), contracts, FlowOptions.Default, new CancellationToken(canceled: true)));
+        Assert.ThrowsAny<OperationCanceledException>(() => new ProjectAnalysis(compilation, contracts).Check(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), FlowOptions.Default, new CancellationToken(canceled: true)));
     }
 }

@@ -82,18 +82,39 @@ public sealed class FixAllTests
     }
 
     [Fact]
-    public async Task FindingThatAFixReveals_IsFixedOnlyInASelectedFile()
+    public async Task ChainOfMembersThatReturnACopy_IsAnnotatedInOneRun()
     {
-        const string Unselected = "public class D(C c) { public Batch Third() => c.Second(); }";
         FixWorkspace workspace = await FixWorkspace.CreateAsync([
             "public class C(Cache cache) { public Batch First() => cache.Take(); public Batch Second() => First(); }",
-            Unselected,
+            "public class D(C c) { public Batch Third() => Fetch(); internal Batch Fetch() => c.Second(); }",
         ]);
 
         await workspace.FormatAsync("MT3001");
 
         Assert.Equal(
             "public class C(Cache cache) { [TracksMemory] public Batch First() => cache.Take(); [TracksMemory] public Batch Second() => First(); }",
+            await workspace.TextAsync()
+        );
+        Assert.Equal(
+            "public class D(C c) { [TracksMemory] public Batch Third() => Fetch(); internal Batch Fetch() => c.Second(); }",
+            await workspace.TextAsync(1)
+        );
+        Assert.Empty(await workspace.FindingsAsync());
+    }
+
+    [Fact]
+    public async Task FindingThatAFixReveals_IsFixedOnlyInASelectedFile()
+    {
+        const string Unselected = "public class D(C c) { public Batch Third() => c.Second(); }";
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            "public class C(Cache cache) { public Batch First() => cache.Take(); public virtual Batch Second() => First(); }",
+            Unselected,
+        ]);
+
+        await workspace.FormatAsync("MT3001");
+
+        Assert.Equal(
+            "public class C(Cache cache) { [TracksMemory] public Batch First() => cache.Take(); [TracksMemory] public virtual Batch Second() => First(); }",
             await workspace.TextAsync()
         );
         Assert.Equal(Unselected, await workspace.TextAsync(1));
@@ -176,7 +197,7 @@ public sealed class FixAllTests
             public class Mailbox
             {
                 private readonly Channel<Lease> _queue = Channel.CreateBounded<Lease>(1);
-                public bool Post(Lease lease) => _queue.Writer.TryWrite(lease);
+                public virtual bool Post(Lease lease) => _queue.Writer.TryWrite(lease);
             }
             public class C(Cache cache, Mailbox mailbox) { public bool Run() => mailbox.Post(cache.RentReported()); }
             """,

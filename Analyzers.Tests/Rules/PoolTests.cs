@@ -78,15 +78,15 @@ public sealed class PoolTests
             {
                 public byte[]? Body;
 
-                public void Run()
+                public void Run(C other)
                 {
                     var body = {|#0:pool.Rent(1)|};
                     Body = body;
                     var head = {|#1:pool.Rent(1)|};
-                    Send(head);
+                    other.Send(head);
                 }
 
-                public void Send(byte[] data) => pool.Return(data);
+                public virtual void Send(byte[] data) => pool.Return(data);
             }
             """,
             [

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Analyzers.Threading;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;

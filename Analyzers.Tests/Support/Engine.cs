@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
@@ -18,13 +19,9 @@ internal static class Engine
         Assert.DoesNotContain(model.GetDiagnostics(null, token), problem =>
             problem.Severity == DiagnosticSeverity.Error
         );
-        var findings = FlowAnalysis
-            .Analyze(
-                FileGroup.Of(model, token),
-                MemoryContracts.TryCreate(compilation, [], token)!,
-                options ?? FlowOptions.Default,
-                token
-            )
+        var project = new ProjectAnalysis(compilation, MemoryContracts.TryCreate(compilation, [], token)!);
+        var findings = GroupFindings
+            .Of(project.Check(FileGroup.Of(model, token), options ?? FlowOptions.Default, token))
             .Findings;
         Assert.DoesNotContain(findings, finding => finding.Reason.Contains(Failures.Prefix, StringComparison.Ordinal));
         return findings;

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Lowering;
 using Microsoft.CodeAnalysis;
 
@@ -10,7 +11,7 @@ internal static class TestLowering
     {
         var token = TestContext.Current.CancellationToken;
         var contracts = MemoryContracts.TryCreate(compilation, [], token)!;
-        return new(compilation, contracts, new(contracts), token);
+        return new ProjectAnalysis(compilation, contracts).Context(token);
     }
 
     /// <summary>Lowers a method of the class <c>Subject</c>.</summary>

@@ -45,7 +45,7 @@ internal sealed class BorrowCheck : Check
     {
         if (boundary == Boundary.Awaited)
             Array.ForEach(values, value => Hold(path, value));
-        else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned)
+        else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
             Return(path, values[0], mayLend: boundary != Boundary.Exposed);
     }
 
@@ -82,10 +82,13 @@ internal sealed class BorrowCheck : Check
         state.Update(lender, copy =>
             copy with
             {
-                Kept = holder is null ? null : copy.Kept ?? new(path.Site, "stored in " + place),
+                Kept = holder is null ? null : copy.Kept ?? KeptHere(path, copy, "stored in " + place),
             }
         );
     }
+
+    private static Doubt KeptHere(PathRun path, Obligation lender, string how) =>
+        path.InCallee(lender) is { } inner ? new(path.SiteFor(lender), how) { InCallee = inner } : new(path.Site, how);
 
     /// <summary>The method waits while it holds the value.</summary>
     private static void Hold(PathRun path, Value value)
@@ -139,6 +142,7 @@ internal sealed class BorrowCheck : Check
             path.Violation(ViolationKind.BorrowKept, obligation, kept.Site!) with
             {
                 Reason = "it is " + kept.Reason,
+                InCallee = kept.InCallee,
             }
         );
         path.State.Flag(lender, obligation.IsBorrow ? CopyFlags.Exempt : CopyFlags.BorrowsCounted);

@@ -10,11 +10,8 @@ internal sealed class ContractCheck : Check
     /// <summary>The parameters without an attribute that are reported, and where.</summary>
     public Dictionary<Site, Site> ReportedParameters { get; } = [];
 
-    /// <summary>The copies that private code returns with open obligations.</summary>
-    public HashSet<Origin> Returned { get; } = [];
-
-    /// <summary>A copy or its size is left to the callers.</summary>
-    public bool LeavesCopies { get; private set; }
+    /// <summary>What the paths leave to the callers. One that returns null adds nothing.</summary>
+    public HashSet<Yield> Yields { get; } = [];
 
     public override void OnReportParameter(PathRun path, Site parameter, IrType? type)
     {
@@ -27,16 +24,29 @@ internal sealed class ContractCheck : Check
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
+        NoteYield(path, boundary, values);
         switch (boundary)
         {
             case Boundary.Exposed or Boundary.Lent:
                 Expose(path, values[0]);
                 break;
             case Boundary.Returned:
-                Return(path.State, values);
+                OpenCopiesBehind(path.State, values).ForEach(copy => path.State.Flag(copy, CopyFlags.Exempt));
+                break;
+            case Boundary.ReturnedByDelegate:
+                Owners.Transfer(path.State, values[0]);
+                foreach (var copy in OpenCopiesBehind(path.State, values))
+                    path.Abandon(
+                        [copy],
+                        new(
+                            path.State[copy].Obligation!.Origin.Site,
+                            "it is returned by a delegate whose callers are not known"
+                        )
+                    );
                 break;
             case Boundary.Visible:
-                LeaveVisible(path.State, values);
+                path.State.CopiesBehind([.. values, path.State.Statics])
+                    .ForEach(copy => path.State.Flag(copy, CopyFlags.Visible));
                 break;
             case Boundary.Declined:
                 Decline(path, values[0]);
@@ -58,6 +68,13 @@ internal sealed class ContractCheck : Check
             state.Flag(copy, CopyFlags.Exempt);
     }
 
+    /// <summary>A copy that goes to a delegate may be dealt with by the caller's code.</summary>
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        if (path.Instruction.Op == OpCode.Invoke && call.Copies.Count > 0)
+            Yields.Add(Yield.Mixed);
+    }
+
     /// <summary>Records a violation that ends the checks of a copy.</summary>
     public static void Fail(PathRun path, Symbol copy, ViolationKind kind)
     {
@@ -70,16 +87,71 @@ internal sealed class ContractCheck : Check
         path.State.Flag(copy, CopyFlags.Exempt);
     }
 
+    private void NoteYield(PathRun path, Boundary boundary, Value[] values)
+    {
+        var state = path.State;
+        if (boundary is not (Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible) || path.IsOver)
+            return;
+
+        var outer = boundary == Boundary.Visible ? [.. values, state.Statics] : values;
+        var left = state
+            .CopiesBehind(outer, entersOwner: boundary == Boundary.Visible)
+            .FindAll(copy => IsOfInterestToCaller(state, copy, boundary));
+        var mayRunLater =
+            boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].Behavior is not null);
+        if (left.Count == 0 && !mayRunLater)
+        {
+            if (
+                boundary != Boundary.Visible
+                && values[0] is Symbol result
+                && !state.IsNull(result)
+                && !result.Has(TypeTraits.Scalar)
+            )
+                Yields.Add(Yield.Nothing);
+            return;
+        }
+
+        var isOwner =
+            values is [var owner]
+            && owner.Has(TypeTraits.Disposable)
+            && left.TrueForAll(state.CarriedBy(owner).Contains);
+        var isOneCopy = boundary != Boundary.Visible && (isOwner || (left is [var only] && only == values[0]));
+        Yields.Add(
+            isOneCopy && left.Exists(state.IsOpen)
+                ? new Yield.Copy(left.Aggregate(Portion.None, (all, copy) => all | state.Unreported(copy)), isOwner)
+                : Yield.Mixed
+        );
+    }
+
+    /// <summary>A caller in sight may also use a borrow or a size of a copy that is done with.</summary>
+    private static bool IsOfInterestToCaller(State state, Symbol copy, Boundary boundary) =>
+        state.IsOpen(copy)
+        || (
+            boundary is Boundary.Returned or Boundary.Visible
+            && state[copy].Obligation is { KeptPortion: null, IsContent: false }
+        );
+
     private static void Expose(PathRun path, Value result)
     {
         var state = path.State;
         Escapes.EscapeBehaviors(path, [result], new(path.Trail?.Site, Escapes.RunsLater));
+
+        // Returning an owner transfers it, and needs no attribute.
+        Owners.Transfer(state, result);
         foreach (var copy in state.CopiesIn(result))
         {
+            var obligation = state[copy].Obligation!;
+
             // A field of a ref argument is like any other field, and not a result.
-            var isInCallersObject =
-                result is Symbol { Source: SymbolSource.Input } && state[copy].Obligation!.StoredIn is not null;
-            if (state.IsOpen(copy) && !state.OwesOnlyNumber(copy) && !isInCallersObject)
+            var isInCallersObject = result is Symbol { Source: SymbolSource.Input } && obligation.StoredIn is not null;
+
+            // A buffer that stays in a field is only lent. The field lacks an attribute, and the member does not.
+            var isLent =
+                obligation.Has(CopyFlags.InExistingObject)
+                && (obligation.Origin.Source.Portion == Portion.None || result.Has(TypeTraits.View));
+            if (isInCallersObject || (isLent && obligation.StoredIn is not null))
+                continue;
+            if (state.IsOpen(copy) && !state.OwesOnlyNumber(copy))
                 Fail(path, copy, ViolationKind.Exposed);
         }
     }
@@ -94,25 +166,6 @@ internal sealed class ContractCheck : Check
         }
     }
 
-    private void Return(State state, Value[] values)
-    {
-        var returned = state.CopiesBehind(values, entersOwner: false);
-        LeavesCopies |=
-            returned.Exists(copy => state[copy].Obligation!.KeptPortion is null || state.IsOpen(copy))
-            || state.Reach(values).Exists(symbol => state[symbol].Behavior is not null);
-        foreach (var copy in returned.Where(state.IsOpen))
-        {
-            Returned.Add(state[copy].Obligation!.Origin);
-            state.Flag(copy, CopyFlags.Exempt);
-        }
-    }
-
-    private void LeaveVisible(State state, Value[] values)
-    {
-        foreach (var copy in state.CopiesBehind([.. values, state.Statics]))
-        {
-            LeavesCopies |= state[copy].Obligation is { IsContent: false, KeptPortion: null } || state.IsOpen(copy);
-            state.Flag(copy, CopyFlags.Visible);
-        }
-    }
+    private static List<Symbol> OpenCopiesBehind(State state, Value[] values) =>
+        state.CopiesBehind(values, entersOwner: false).FindAll(state.IsOpen);
 }

@@ -25,7 +25,7 @@ internal sealed class ForeignValueCheck : Check
             Fail(path, ViolationKind.ReleasedTwice, value, how.Argument);
         else
             path.Copies.FirstReleases.Add((path.Site, path.Node));
-        path.Coverage.ReleasesArguments |= value.IsArgument;
+
         state.Heap[value] = state[value] with { Progress = Progress.Released };
     }
 
@@ -79,7 +79,10 @@ internal sealed class ForeignValueCheck : Check
     private static void Fail(PathRun path, ViolationKind kind, Symbol value, Site? written)
     {
         var layout = new CopyLayout(value.Type!, NeedsRelease: true, Disposal.None, IsWrapper: false);
-        var source = new Acquisition(AcquisitionKind.Call, written ?? path.Site, "", Portion.None, layout);
+        var source = new Acquisition(AcquisitionKind.Call, written ?? path.Site, "", Portion.None, layout)
+        {
+            IsForeign = true,
+        };
         var copy = KnownCopy(path.State, value) ?? new(new(source, source.Site, path.State.Frame.Depth), layout);
         path.Record(path.Violation(kind, copy, path.SiteFor(copy)) with { IsSelfContained = true });
     }

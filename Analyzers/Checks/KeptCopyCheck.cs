@@ -17,7 +17,13 @@ internal sealed class KeptCopyCheck : Check
 
     public override void OnCall(PathRun path, UnknownCall call)
     {
-        for (var i = 0; i < call.Arguments.Length && call.Callee.Kind == CalleeKind.Public; i++)
+        for (
+            var i = 0;
+            i < call.Arguments.Length
+                && call.Callee.Kind is CalleeKind.Source or CalleeKind.External
+                && !call.OnlyBorrows;
+            i++
+        )
         {
             if (path.State.ObligationOf(call.Arguments[i] as Symbol) is { } passed)
                 Passes.Add((passed.Origin.Source, call.Callee, i));
@@ -29,7 +35,7 @@ internal sealed class KeptCopyCheck : Check
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
-        if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned)
+        if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
             Flag(path.State, values);
     }
 

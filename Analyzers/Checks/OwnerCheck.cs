@@ -21,20 +21,25 @@ internal sealed class OwnerCheck : Check
         var state = path.State;
         if (store.New is not null && MayBeOwnedThroughOtherField(state, store))
         {
+            var owned = state.OwnedCopies(store.Holder.Root).Select(held => held.Copy);
             path.Abandon(
-                state.CopiesIn(store.New).Where(copy => !state[copy].Obligation!.IsBorrow),
+                state.CopiesIn(store.New).Except(owned).Where(copy => !state[copy].Obligation!.IsBorrow),
                 path.DoubtHere("an owned field may lead to the same object")
             );
         }
 
-        foreach (var copy in store.Old is null ? [] : state.CopiesIn(store.Old))
-            state.Update(copy, obligation => Removed(obligation, store, path.Site));
+        var isPlainNewObject = store.Holder.Source == SymbolSource.Created && !store.Holder.Has(TypeTraits.Disposable);
+        if (store.New is not null && store.DeclaredField?.Owned is null && !isPlainNewObject)
+            LeaveNewOwners(path, store.New, store);
+
+        foreach (var copy in store.Old is null ? [] : state.CopiesIn(store.Old).Union(state.CarriedBy(store.Old)))
+            state.Update(copy, obligation => Removed(obligation, store, path));
 
         // Cells and pairs only carry values.
         if (store.New is null || store.Holder is { Source: SymbolSource.Created, Type: null })
             return;
 
-        foreach (var copy in state.CopiesIn(store.New))
+        foreach (var copy in state.CopiesIn(store.New).Union(state.CarriedBy(store.New)))
             state.Update(copy, obligation => Stored(obligation, store) with { LastEvent = path.SiteFor(obligation) });
     }
 
@@ -56,10 +61,10 @@ internal sealed class OwnerCheck : Check
     {
         switch (boundary)
         {
-            case Boundary.Kept:
+            case Boundary.Kept or Boundary.KeptOrEmptied or Boundary.KeptOrEnded:
                 Value[] owners = [.. values, path.State.Statics];
                 Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
-                Array.ForEach(owners, owner => CheckKept(path, owner));
+                Array.ForEach(owners, owner => CheckKept(path, owner, boundary));
                 break;
             case Boundary.Discarded:
                 Discard(path.State, (Symbol)values[0]);
@@ -77,6 +82,29 @@ internal sealed class OwnerCheck : Check
     {
         if (path.State.ObligationOf(copy) is { IsContent: true } content && IsMet(path.State, copy, content))
             Emptied.Add(content.Origin.Source);
+        if (path.State[copy].OwnerDoubt is { } doubt && path.State.IsOpen(copy))
+            path.Abandon([copy], doubt);
+    }
+
+    /// <summary>A new owner goes into an existing or disposable object, by a field that is not owned.</summary>
+    private static void LeaveNewOwners(PathRun path, Value value, Store store)
+    {
+        var state = path.State;
+        var isForCaller =
+            store.DeclaredField is null
+            && store.Field is null
+            && store.Holder.Root is { IsArgument: true, Role: not InputRole.This };
+        if (isForCaller || store.DeclaredField?.Custody == Custody.Released)
+        {
+            Owners.Transfer(state, value);
+        }
+        else if (store.DeclaredField?.Custody != Custody.Lost)
+        {
+            var doubt = path.DoubtHere(
+                $"its owner is stored in {store.DeclaredField?.Words ?? "an object"}, where other code may take it"
+            );
+            Owners.MayHaveLeft(state, value, doubt);
+        }
     }
 
     /// <summary>Such as the last node of a list whose first node is owned.</summary>
@@ -89,14 +117,16 @@ internal sealed class OwnerCheck : Check
         return isBehindPlainField && !isOwnCollection;
     }
 
-    private static Obligation Removed(Obligation copy, Store store, Site site)
+    private static Obligation Removed(Obligation copy, Store store, PathRun path)
     {
         var leavesOwner = store.Field?.Owned is not null || store.Holder.OwnerField?.Owned is not null;
-        var leavesOtherObject =
-            copy is { IsContent: true, RemovedAt: null } && store.Holder.Source != SymbolSource.Created;
+
+        // In a history, the path has created the owner's collections too.
+        var existedBefore = store.Holder.Source != SymbolSource.Created || path.Explorer.Options.IsHistory;
+        var leavesOtherObject = copy is { IsContent: true, RemovedAt: null } && existedBefore;
         return copy with
         {
-            RemovedAt = leavesOwner || leavesOtherObject ? site : copy.RemovedAt,
+            RemovedAt = leavesOwner || leavesOtherObject ? path.Site : copy.RemovedAt,
             StoredIn = copy.StoredIn == store.DeclaredField ? null : copy.StoredIn,
         };
     }
@@ -136,7 +166,14 @@ internal sealed class OwnerCheck : Check
     private void Rest(PathRun path, Value owner, bool isAfterCall)
     {
         var state = path.State;
+        Lifetimes.JudgeUnreachable(path, state.Copies);
         var owned = state.OwnedCopies(owner);
+        owned.AddRange(
+            from entry in state[owner].Fields
+            where entry.Field.Owned is not null
+            from copy in state.CarriedBy(entry.Value)
+            select (entry.Field, copy)
+        );
         HasFilledOwner |= owned.Count > 0;
         if (isAfterCall && owned.Count == 0 && state.CopiesBehind([owner]).Count == 0)
             path.Doubt("the owner may not be meant for use after this call");
@@ -144,6 +181,7 @@ internal sealed class OwnerCheck : Check
         state.HasChangedOwner = false;
         foreach (var (field, copy) in owned)
         {
+            path.Copies.Finished.Add(state[copy].Obligation!.Origin.Source);
             state.Update(copy, obligation =>
                 obligation.Without(CopyFlags.Used | CopyFlags.Stored) with
                 {
@@ -159,7 +197,7 @@ internal sealed class OwnerCheck : Check
     private static void CheckDisposed(PathRun path, Value content)
     {
         var state = path.State;
-        foreach (var copy in state.CopiesIn(content))
+        foreach (var copy in state.CopiesIn(content).Union(state.CarriedBy(content)))
         {
             if (state[copy].Obligation!.Has(CopyFlags.Stored))
                 path.Abandon([copy], path.DoubtHere("the disposal stores it elsewhere"));
@@ -170,7 +208,7 @@ internal sealed class OwnerCheck : Check
     }
 
     /// <summary>An owner will report and release what it holds. That must not have happened already.</summary>
-    private static void CheckKept(PathRun path, Value owner)
+    private static void CheckKept(PathRun path, Value owner, Boundary boundary)
     {
         var state = path.State;
         var earlierFields = new Dictionary<Symbol, Portion>();
@@ -193,8 +231,21 @@ internal sealed class OwnerCheck : Check
                     ? (ViolationKind.ReportedTwice, "reports")
                     : (ViolationKind.ReleasedTwice, "releases");
             var stays = !obligation.Has(CopyFlags.Stored);
+            var mayBeLastCall =
+                state.IsDisposed
+                || boundary == Boundary.KeptOrEnded
+                || (boundary == Boundary.KeptOrEmptied && obligation.IsSingleContent);
+            if (stays && obligation.IsContent && mayBeLastCall)
+                continue;
+
             var isInTwoSlots = isHeldTwice && field.Owned.Layout is ListLayout { Element.MayBeNull: true };
             var wasInOwner = obligation.IsContent || obligation.RemovedAt is not null;
+
+            // A flag or an index that this call has set may tell the owner to skip the copy.
+            var mayBeSkipped = state.HasChangedOwner && (stays || wasInOwner || isInTwoSlots);
+
+            // A field without an attribute may be a variable that no later call reads before it writes it.
+            var mayBeScratch = field.Owned is { IsInferred: true, Layout: not ListLayout } && !obligation.IsContent;
             path.Record(
                 path.Violation(kind, obligation, site) with
                 {
@@ -202,8 +253,7 @@ internal sealed class OwnerCheck : Check
                     Reason = stays ? $"it stays in its owner, which {verb} it again" : null,
                     StaysInOwner = stays,
 
-                    // A flag or an index that this call has set may tell the owner to skip the copy.
-                    NeedsHistory = state.HasChangedOwner && (stays || wasInOwner || isInTwoSlots),
+                    NeedsHistory = mayBeSkipped || mayBeScratch,
                 }
             );
         }

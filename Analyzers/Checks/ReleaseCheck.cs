@@ -17,7 +17,7 @@ internal sealed class ReleaseCheck : Check
         if (state.IsReleased(part) || whole?.Has(CopyFlags.Transferred) == true)
             ReleasedTwice(path, part);
         else if (mustBeReported && ((state.Partly(part) | state.Whole(part)) & Progress.Reported) == 0)
-            path.Record(path.ViolationAtEvent(ViolationKind.ReleasedUnreported, part));
+            ReleasedUnreported(path, part);
     }
 
     public override void OnSubtract(PathRun path, Symbol part, Portion portion)
@@ -26,7 +26,7 @@ internal sealed class ReleaseCheck : Check
         if (state.Repeated(part, Balance.Subtracted(portion)) != Progress.None || IsReleasedByNewOwner(copy))
             ReleasedTwice(path, part);
         else if (!(state.Done(part) | state.Whole(part)).HasFlag(Balance.Reported(portion)))
-            path.Record(path.ViolationAtEvent(ViolationKind.ReleasedUnreported, part));
+            ReleasedUnreported(path, part);
     }
 
     public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber)
@@ -55,7 +55,7 @@ internal sealed class ReleaseCheck : Check
                 UsedAfterRelease(path, lender);
         }
 
-        foreach (var copy in copies.Where(state.IsReleased))
+        foreach (var copy in copies.Where(copy => state.IsReleased(copy) && !IsOnlyOwner(state[copy].Obligation!)))
         {
             var isElement = copy.Parent?.Role != InputRole.This;
             if (
@@ -92,8 +92,19 @@ internal sealed class ReleaseCheck : Check
         );
     }
 
+    /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
+    private static bool IsOnlyOwner(Obligation copy) =>
+        copy.Layout.Disposal == Disposal.Completes && (copy.IsContent || copy.Origin.Source.IsNewOwner);
+
     private static bool IsReleasedByNewOwner(Obligation copy) =>
         copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease;
+
+    /// <summary>The fields of a copy are reported with that copy, by other code.</summary>
+    private static void ReleasedUnreported(PathRun path, Symbol part)
+    {
+        if (part.Root.Role != InputRole.This || !part.Root.Has(TypeTraits.Reportable))
+            path.Record(path.ViolationAtEvent(ViolationKind.ReleasedUnreported, part));
+    }
 
     private static void ReleasedTwice(PathRun path, Symbol part)
     {

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts.Lookup;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Threading;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Contracts.AnnotationProblemKind;
 

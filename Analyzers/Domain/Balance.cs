@@ -66,7 +66,10 @@ internal static class Balance
         )
             return Progress.None;
         if (state.Facts.Is(symbol, Constants.Null))
-            return symbol.Source == SymbolSource.Copy || state[symbol.Copy!].Obligation?.Layout.IsWrapper == true
+            return
+                symbol.Source == SymbolSource.Copy
+                || symbol.Field?.Owned is not null
+                || state[symbol.Copy!].Obligation?.Layout.IsWrapper == true
                 ? Progress.All
                 : Progress.Counted;
         if (state.Facts.Is(state[symbol][Field.Count], 0))

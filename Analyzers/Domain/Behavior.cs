@@ -23,4 +23,8 @@ internal sealed record CopySource(ListLayout Layout, Origin Origin) : Behavior;
 /// <summary>An exception on its way.</summary>
 /// <param name="IsExplicit">The source throws it. Otherwise it stands for a call that may fail.</param>
 /// <param name="Finallies">The <c>finally</c> blocks that it has run.</param>
-internal sealed record Thrown(bool IsExplicit, ImmutableArray<Site> Finallies) : Behavior;
+internal sealed record Thrown(bool IsExplicit, ImmutableArray<Site> Finallies) : Behavior
+{
+    /// <summary>A call in a <c>finally</c> block throws it.</summary>
+    public bool IsFromCleanup { get; init; }
+}

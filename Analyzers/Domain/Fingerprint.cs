@@ -65,7 +65,7 @@ internal sealed class Fingerprint
 
         if (_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
             Essence++;
-        Essence += 2 * (ulong)_state.Totals;
+        Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)_state.Totals;
         CompleteHeap();
         CompleteFacts();
         Whole = Essence;
@@ -80,7 +80,11 @@ internal sealed class Fingerprint
         {
             if (IsLive(symbol))
                 continue;
-            if (CanName(symbol))
+
+            // The elements that earlier iterations have used would keep the states of a loop apart for ever.
+            var isEarlierElement =
+                symbol.Formula?.Function is "[]" && _state.Frame.Function.Liveness.IsLoopHead(_state.Frame.Position);
+            if (CanName(symbol) && !isEarlierElement)
                 Visit(symbol, 0);
             else
                 _unvisited.Add(symbol);
@@ -298,7 +302,11 @@ internal sealed class Fingerprint
 
     private ulong Status(Symbol symbol, HeapObject content, ulong name)
     {
-        var status = (ulong)content.Progress + (content.Escape is null ? 0u : 32);
+        var status =
+            (ulong)content.Progress
+            + (content.Escape is null ? 0u : 32)
+            + (content.IsTransferred ? 64u : 0)
+            + (content.OwnerDoubt is null ? 0u : 128);
         if (content.Obligation is { } copy)
         {
             if (copy.Has(CopyFlags.Exempt))
@@ -325,8 +333,14 @@ internal sealed class Fingerprint
         {
             null => status,
             Iterator => Mix(status, 1),
-            Thrown thrown => thrown.Finallies.Aggregate(Mix(status, thrown.IsExplicit ? 2u : 3), (hash, site) =>
-                Mix(hash, Id(site))
+            Thrown thrown => thrown.Finallies.Aggregate(
+                Mix(
+                    status,
+                    thrown.IsExplicit ? 2u
+                        : thrown.IsFromCleanup ? 4u
+                        : 3
+                ),
+                (hash, site) => Mix(hash, Id(site))
             ),
             CopySource source => Mix(status, Id(source.Origin) + 3),
             var other => Mix(status, Id(other) + 3),

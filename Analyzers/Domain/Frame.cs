@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Domain;
@@ -18,8 +19,14 @@ internal sealed class Frame(Function function, Frame? caller)
     /// <summary>The enumerator that this frame belongs to, if the function is an iterator.</summary>
     public Symbol? Enumerator { get; set; }
 
+    /// <summary>The instructions that matter in this call. Null if all of them run.</summary>
+    public Slice? Slice { get; set; }
+
     /// <summary>How many of the running functions are followed only for their results.</summary>
     public int OptionalDepth { get; set; }
+
+    /// <summary>It is not a helper of its caller, so its <c>throw</c> statements are not the caller's own.</summary>
+    public bool IsForeign { get; set; }
 
     /// <summary>An async function has awaited something, so its caller may have moved on.</summary>
     public bool HasSuspended { get; set; }
@@ -43,6 +50,8 @@ internal sealed class Frame(Function function, Frame? caller)
         {
             Position = Position,
             Enumerator = Enumerator,
+            Slice = Slice,
+            IsForeign = IsForeign,
             OptionalDepth = OptionalDepth,
             HasSuspended = HasSuspended,
         };

@@ -26,6 +26,12 @@ internal sealed record HeapObject
     /// <summary>Set if code that is not followed can use the object at any time.</summary>
     public Doubt? Escape { get; init; }
 
+    /// <summary>It is a new owner that somebody else has become responsible for.</summary>
+    public bool IsTransferred { get; init; }
+
+    /// <summary>Where this new owner went to code that may keep or empty it.</summary>
+    public Doubt? OwnerDoubt { get; init; }
+
     public Behavior? Behavior { get; init; }
 
     /// <summary>What has happened to the bytes of a copy or entry.</summary>

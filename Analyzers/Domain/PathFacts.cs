@@ -151,7 +151,12 @@ internal sealed class PathFacts(Dictionary<Value, Fact> facts)
     // A function of a library object, such as a string, may also depend on that object's properties.
     private static bool DependsOn(Symbol computed, Symbol other)
     {
-        foreach (var operand in computed.Source == SymbolSource.Computed ? computed.Inputs : [])
+        // Nothing about an index says what the element is.
+        var operands =
+            computed.Source != SymbolSource.Computed ? []
+            : computed.Formula is { Function: "[]", Operands: [Symbol elements, _] } ? elements.Inputs
+            : computed.Inputs;
+        foreach (var operand in operands)
         {
             foreach (var input in other.Inputs)
             {

@@ -28,7 +28,7 @@ internal static class Reachability
                 return;
             foreach (var (field, inner) in state[symbol].Fields)
             {
-                if (field.Owned is null && field != Field.Count)
+                if (!Owns(symbol, field) && field != Field.Count)
                     Visit(inner);
             }
 
@@ -36,6 +36,11 @@ internal static class Reachability
                 Visit(item);
         }
     }
+
+    /// <summary>Whether a field of an object is owned. A new object without a disposal or an attribute only carries its copies.</summary>
+    public static bool Owns(Symbol holder, Field field) =>
+        field.Owned is { } source
+        && !(source.IsInferred && holder.Source == SymbolSource.Created && !holder.Has(TypeTraits.Disposable));
 
     public static List<Symbol> CopiesIn(this State state, Value value) =>
         state.Copies.IsEmpty ? [] : state.Contents(value).FindAll(symbol => state.ObligationOf(symbol) is not null);

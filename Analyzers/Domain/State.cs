@@ -26,6 +26,9 @@ internal sealed class State(Frame frame)
     /// <summary>The path wrote a field of the analyzed object that is not owned, such as a flag.</summary>
     public bool HasChangedOwner { get; set; }
 
+    /// <summary>The path has called the disposal of the analyzed object.</summary>
+    public bool IsDisposed { get; set; }
+
     public TotalFlags Totals { get; set; }
 
     public HeapObject this[Value value]

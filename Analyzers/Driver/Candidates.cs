@@ -1,92 +1,59 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Driver;
 
-/// <summary>Picks the members and types to check by the names in their text. Nothing else is bound.</summary>
+/// <summary>Picks the members and types to check.</summary>
 internal static class Candidates
 {
-    public static IEnumerable<IMethodSymbol> Members(FileGroup.File file, LoweringContext context)
+    /// <summary>The members of a file that mention an annotated name. Nothing is bound to find them.</summary>
+    public static IEnumerable<IMethodSymbol> Seeds(SyntaxTree tree, LoweringContext context)
     {
-        var contracts = context.Contracts;
-        if (!context.MayMatter(file.Root))
-            yield break;
-        if (file.Model.GetDeclaredSymbol(file.Root, context.Cancellation) is IMethodSymbol main)
-            yield return main;
-        foreach (var type in file.Types.Where(context.MayMatter))
-        {
-            var isInitialized = new SyntaxNode?[]
-            {
-                type.ParameterList,
-                type.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax,
-            }.Any(part => part is not null && context.MayMatter(part));
-            foreach (
-                var member in type.Members.Where(member =>
-                    member is not BaseTypeDeclarationSyntax && context.MayMatter(member)
-                )
-            )
-            {
-                isInitialized |=
-                    member is PropertyDeclarationSyntax { Initializer: not null }
-                    || (
-                        member is BaseFieldDeclarationSyntax fields
-                        && fields.Declaration.Variables.Any(variable => variable.Initializer is not null)
-                    );
-                foreach (
-                    var method in MethodsOf(member, context)
-                        .Where(method =>
-                            context.MayAcquire(member)
-                            || contracts.For(method) != MemberContract.None
-                            || (contracts.HasReports && !method.IsPrivateCode())
-                        )
-                )
-                    yield return method;
-            }
+        var (contracts, root) = (context.Contracts, tree.GetRoot(context.Cancellation));
+        if (!contracts.MayMatter(root))
+            return [];
 
-            foreach (
-                var constructor in isInitialized
-                    ? file.Model.GetDeclaredSymbol(type, context.Cancellation)!.Constructors
-                    : []
-            )
-            {
-                if (
-                    !constructor.IsImplicitlyDeclared
-                    || (
-                        constructor.Parameters.IsEmpty
-                        && (constructor.IsStatic || !constructor.ContainingType.IsValueType)
-                    )
-                )
-                    yield return constructor;
-            }
-        }
+        var types = Declarations.TypesIn(root).FindAll(contracts.MayMatter);
+        var members = types
+            .SelectMany(type => type.Members)
+            .Where(member => member is not BaseTypeDeclarationSyntax && contracts.MayMatter(member));
+        return root.ChildNodes()
+            .OfType<GlobalStatementSyntax>()
+            .Take(1)
+            .Concat(members)
+            .Concat(types.Where(type => HeaderOf(type).Any(contracts.MayMatter)))
+            .SelectMany(context.Index.MethodsOf);
     }
 
-    public static IEnumerable<IMethodSymbol> MethodsOf(MemberDeclarationSyntax member, LoweringContext context)
-    {
-        IMethodSymbol?[] methods = context
-            .ModelOf(member.SyntaxTree)
-            .GetDeclaredSymbol(member, context.Cancellation) switch
-        {
-            IPropertySymbol property => [property.GetMethod, property.SetMethod],
-            IEventSymbol @event => [@event.AddMethod, @event.RemoveMethod],
-            var other => [other as IMethodSymbol],
-        };
-        return methods.OfType<IMethodSymbol>();
-    }
+    /// <summary>The members of a group that a copy may reach, in the order of the source.</summary>
+    public static IEnumerable<IMethodSymbol> Members(FileGroup group, LoweringContext context) =>
+        from file in @group.Files
+        from member in context.Inferred.Members
+        let site = EntryBuilder.SiteOf(member)
+        where site.Tree == file.Model.SyntaxTree
+        orderby @group.Files.IndexOf(file), site.Position, member.MethodKind
+        select member;
 
     /// <summary>The types with owned fields. A derived type need not mention what it inherits.</summary>
     public static IEnumerable<INamedTypeSymbol> Owners(FileGroup group, LoweringContext context) =>
+        Types(group, context).Where(type => context.Fields.OwnedBy(type).Count > 0);
+
+    public static IEnumerable<INamedTypeSymbol> Types(FileGroup group, LoweringContext context) =>
         group
             .Files.SelectMany(file =>
-                file.Types.Where(type =>
-                        context.MayAcquire(type) || (type.BaseList is not null && context.Contracts.HasOwningBases)
-                    )
-                    .Select(type => file.Model.GetDeclaredSymbol(type, context.Cancellation))
+                file.Types.Select(type => file.Model.GetDeclaredSymbol(type, context.Cancellation))
             )
             .OfType<INamedTypeSymbol>()
-            .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default)
-            .Where(type => context.Fields.OwnedBy(type).Count > 0);
+            .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+
+    /// <summary>The parts of a type's declaration that belong to its primary constructor.</summary>
+    private static IEnumerable<SyntaxNode> HeaderOf(TypeDeclarationSyntax type) =>
+        new SyntaxNode?[]
+        {
+            type.ParameterList,
+            type.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax,
+        }.OfType<SyntaxNode>();
 }

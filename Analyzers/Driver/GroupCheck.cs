@@ -9,66 +9,79 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Checks the members and owners of a group of files.</summary>
-internal static class GroupCheck
+internal sealed class GroupCheck
 {
-    public static List<(Verdict Verdict, MemberCheck? Check)> Run(
-        FileGroup group,
-        LoweringContext context,
-        MemberChecks members
-    )
-    {
-        foreach (var method in group.Files.SelectMany(file => Candidates.Members(file, context)))
-            members.Check(method);
-        var verdicts = members
-            .Finish()
-            .ConvertAll(found =>
-                (found.Verdict, Type: found.Check.Method.ContainingType, Check: (MemberCheck?)found.Check)
-            );
-        foreach (var type in Candidates.Owners(group, context))
-        {
-            if (
-                Failures.Catch(SourceSite.Of(type)!, () =>
-                    verdicts.AddRange(
-                        new OwnerDisposal(context, type, members)
-                            .Check()
-                            .Select(verdict => (verdict, type, (MemberCheck?)null))
-                    )
-                ) is
-                { } failure
-            )
-                verdicts.Add((failure, type, null));
-        }
+    private readonly MemberChecks _members;
+    private readonly Dictionary<ISymbol, OwnerHistory> _histories = new(SymbolEqualityComparer.Default);
 
-        var histories = new Dictionary<ISymbol, OwnerHistory>(SymbolEqualityComparer.Default);
-        var findings = new List<(Verdict Verdict, MemberCheck? Check)>();
-        foreach (var (verdict, type, check) in verdicts)
+    public GroupCheck(FileGroup group, MemberChecks members)
+    {
+        _members = members;
+        Checks = [.. Candidates.Members(group, Context).SelectMany(members.Of)];
+        var responsibility = new Responsibility(members);
+        foreach (var check in Checks)
+            Collect(check.Method.ContainingType, check, EntryBuilder.SiteOf(check.Method), () =>
+                responsibility.Of(check)
+            );
+        foreach (var type in Candidates.Owners(group, Context))
+            Collect(type, null, SourceSite.Of(type)!, () =>
+                new OwnerDisposal(type, members, Checks)
+                    .Check()
+                    .Select(verdict =>
+                        Responsibility.InOwnCode(verdict, type) ?? verdict with { Site = SourceSite.Of(type)! }
+                    )
+            );
+        foreach (var check in Checks)
         {
+            var verdicts = WrongTraces(check.Outcome)
+                .Concat(NumberReports(check.Outcome))
+                .Concat(StaleFields.Check(check, Context, HistoryOf(check.Method.ContainingType)));
+            Verdicts.AddRange(
+                verdicts
+                    .Select(verdict => Responsibility.InOwnCode(verdict, check.Method))
+                    .OfType<Verdict>()
+                    .Select(verdict => new FoundVerdict(verdict, check))
+            );
+        }
+    }
+
+    public LoweringContext Context => _members.Context;
+
+    public List<MemberCheck> Checks { get; }
+
+    public List<FoundVerdict> Verdicts { get; } = [];
+
+    private void Collect(INamedTypeSymbol type, MemberCheck? check, Site site, Func<IEnumerable<Verdict>> decide)
+    {
+        var verdicts = new List<Verdict>();
+        if (Failures.Catch(site, () => verdicts.AddRange(decide())) is { } failure)
+            verdicts.Add(failure);
+
+        foreach (var verdict in verdicts)
+        {
+            // A history calls members, so it cannot clear a function that runs by itself.
             var settled = verdict;
-            if (verdict.NeedsHistory && context.Fields.OwnedBy(type).Count > 0)
+            if (verdict.NeedsHistory && Context.Fields.OwnedBy(type).Count > 0)
                 Failures.Catch(verdict.Site, () =>
                     settled = HistoryOf(type).Settle(verdict) ?? (check?.Nested is null ? null : verdict)
                 );
             if (settled is not null)
-                findings.Add((ConfirmMissingSubtraction(settled, members), check));
+                Verdicts.Add(new(ConfirmMissingSubtraction(settled), check));
         }
-        foreach (var check in members.All.ToList())
-            findings.AddRange(
-                WrongTraces(check.Seen, members)
-                    .Concat(NumberReports(check.Seen))
-                    .Concat(StaleFields.Check(check, context, HistoryOf(check.Method.ContainingType)))
-                    .Select(verdict => (verdict, (MemberCheck?)check))
-            );
-        return findings;
-
-        OwnerHistory HistoryOf(INamedTypeSymbol type) =>
-            histories.TryGetValue(type, out var known) ? known : histories[type] = new(context, type, members);
     }
+
+    private OwnerHistory HistoryOf(INamedTypeSymbol type) =>
+        _histories.TryGetValue(type, out var known) ? known : _histories[type] = new(Context, type, _members);
+
+    /// <summary>The copies that the members leave in an owned field.</summary>
+    private IEnumerable<Obligation> CopiesKeptBy(Acquisition field) =>
+        Checks.SelectMany(check => check.Outcome.Ends).Select(end => end.Copy).Where(copy => copy.KeptBy == field);
 
     /// <summary>
     /// Disposing a field's copy is enough, unless its size was reported as a number. A missing subtraction is therefore
     /// undecided if no member reports that size and stores the copy in the field.
     /// </summary>
-    private static Verdict ConfirmMissingSubtraction(Verdict verdict, MemberChecks members)
+    private Verdict ConfirmMissingSubtraction(Verdict verdict)
     {
         if (
             verdict
@@ -84,8 +97,7 @@ internal static class GroupCheck
             || !content.Has(CopyFlags.NeedsNumber)
         )
             return verdict;
-        var isCounted = members
-            .CopiesKeptBy(content.Origin.Source)
+        var isCounted = CopiesKeptBy(content.Origin.Source)
             .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber));
         return isCounted
             ? verdict
@@ -96,7 +108,7 @@ internal static class GroupCheck
     }
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
-    private static IEnumerable<Verdict> WrongTraces(Outcome seen, MemberChecks members)
+    private IEnumerable<Verdict> WrongTraces(Outcome seen)
     {
         foreach (
             var (release, trace) in seen
@@ -105,8 +117,7 @@ internal static class GroupCheck
                 .Select(same => same.First())
         )
         {
-            var reports = members
-                .CopiesKeptBy(release.Copy.Origin.Source)
+            var reports = CopiesKeptBy(release.Copy.Origin.Source)
                 .Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
                 .Select(copy => copy.Trace)
                 .ToList();

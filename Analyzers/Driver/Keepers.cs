@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -14,7 +15,7 @@ internal static class Keepers
 {
     /// <summary>The paths on which the copy of a verdict is left in a field that does not own it.</summary>
     public static IEnumerable<Violation> StoredLosses(Verdict verdict, MemberCheck? check) =>
-        (check?.Seen.Violations ?? [])
+        (check?.Outcome.Violations ?? [])
             .Concat(verdict.Example is { } example ? [example] : [])
             .Where(loss =>
                 loss
@@ -43,11 +44,11 @@ internal static class Keepers
         // If a correct path leaves the copy in the same field, the field is not the cause.
         var keeper = StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field => !check.Seen.Ends.Any(end => end.IsClean && end.Copy.StoredIn == field))
+            .FirstOrDefault(field => !check.Outcome.Ends.Any(end => end.IsClean && end.Copy.StoredIn == field))
             ?.Member;
         Failures.Catch(verdict.Site, () =>
             keeper ??= check
-                .Seen.Runs.SelectMany(run => run.Checks.KeptCopies.Passes)
+                .Outcome.Runs.SelectMany(run => run.Checks.KeptCopies.Passes)
                 .Where(pass => pass.Source == verdict.Origin!.Source)
                 .Select(pass => KeepingParameter(pass.Callee, pass.Argument, context))
                 .FirstOrDefault(parameter => parameter is not null)
@@ -67,7 +68,7 @@ internal static class Keepers
     /// <summary>The parameter of the callee, or of an implementation of it in this project, that keeps its argument.</summary>
     private static IParameterSymbol? KeepingParameter(Callee callee, int argument, LoweringContext context) =>
         callee is MethodCallee { Method: var method }
-            ? (callee.Has(CalleeTraits.Virtual) ? Implementations(method, context).Prepend(method) : [method])
+            ? (callee.Has(CalleeTraits.Virtual) ? context.Index.ImplementationsOf(method).Prepend(method) : [method])
                 .Select(target => KeepingParameter(target, argument, context))
                 .FirstOrDefault(parameter => parameter is not null)
             : null;
@@ -80,21 +81,12 @@ internal static class Keepers
 
         // Without source, only the constructor of a disposable type is presumed to keep what it gets.
         var keeps = context.Callees.Lower(method) is { } member
-            ? EffectSummaries.Takes(member.Body, argument)
+            ? (
+                context.Flows.Of(member.Body, new FlowStart.Parameter(argument)).Whole
+                & (Effect.Keeps | Effect.Releases | Effect.Disposes)
+            ) != 0
             : method.MethodKind == MethodKind.Constructor
                 && context.TypeOf(method.ContainingType).Has(TypeTraits.Disposable);
         return keeps ? parameter.OriginalDefinition : null;
-    }
-
-    private static IEnumerable<IMethodSymbol> Implementations(IMethodSymbol method, LoweringContext context)
-    {
-        return context
-            .Compilation.GetSymbolsWithName(method.Name, SymbolFilter.Member, context.Cancellation)
-            .OfType<IMethodSymbol>()
-            .Where(Implements)
-            .OrderBy(other => other.ToDisplayString(), StringComparer.Ordinal);
-
-        bool Implements(ISymbol member) =>
-            BaseMembers.Of(member).Any(above => SymbolFacts.Same(above, method) || Implements(above));
     }
 }

@@ -9,21 +9,12 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Checks that the disposal of a type meets the obligations of its owned fields.</summary>
-internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol type, MemberChecks members)
+internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members, List<MemberCheck> checks)
 {
+    private readonly LoweringContext _context = members.Context;
+
     /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
-    public List<IMethodSymbol> Methods =>
-        field ??= [
-            .. type.SelfAndBases()
-                .Where(part => part.TypeKind != TypeKind.Interface && part.IsInSource())
-                .SelectMany(part => part.GetMembers())
-                .OfType<IMethodSymbol>()
-                .Where(method =>
-                    !method.IsStatic
-                    && method.MethodKind is not (MethodKind.Constructor or MethodKind.Destructor)
-                    && SymbolFacts.Same(method.ImplementationIn(type), method)
-                ),
-        ];
+    public List<IMethodSymbol> Methods => field ??= [.. type.InstanceMethods()];
 
     /// <summary>The outermost synchronous and asynchronous disposal.</summary>
     public List<IMethodSymbol> Disposals =>
@@ -37,12 +28,12 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
 
     public IEnumerable<Verdict> Check()
     {
-        foreach (var symbol in context.Fields.OwnedBy(type))
+        foreach (var symbol in _context.Fields.OwnedBy(type))
         {
             var isInherited = !SymbolFacts.Same(symbol.ContainingType, type);
             if (
-                !symbol.ContainingType.IsInSource()
-                || context.Fields.Of(symbol) is not { Owned: not null } field
+                !_context.Project.HasSource(symbol)
+                || _context.Fields.Of(symbol) is not { Owned: not null } field
                 || (
                     isInherited
                     && !type.GetMembers().Any(member => member.IsOverride || member.Name is "Dispose" or "DisposeAsync")
@@ -50,13 +41,13 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
             )
                 continue;
             // Nothing comes out of a channel's writer. Its reader is responsible.
-            if (symbol.Type.Name == "ChannelWriter" && context.Fields.OwnedBy(type).Count > 1)
+            if (symbol.Type.Name == "ChannelWriter" && _context.Fields.OwnedBy(type).Count > 1)
                 continue;
             if (
                 Check(field) is { } verdict
                 && !(
                     isInherited
-                    && new OwnerDisposal(context, type.BaseType!.OriginalDefinition, members).Check(field) is not null
+                    && new OwnerDisposal(type.BaseType!.OriginalDefinition, members, checks).Check(field) is not null
                 )
             )
                 yield return verdict;
@@ -68,7 +59,7 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
     {
         foreach (var method in methods)
         {
-            var contract = context.Contracts.For(method).ReportsReceiver;
+            var contract = _context.Contracts.For(method).ReportsReceiver;
             code.Try(
                 () =>
                 {
@@ -92,17 +83,24 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
     private Verdict? Check(Field field)
     {
         var annotated = Methods.FindAll(method =>
-            context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }
+            _context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }
             && !method.IsDisposal()
         );
-        if (annotated.Concat(Disposals).Any(method => context.Callees.Lower(method) is null))
+        if (annotated.Concat(Disposals).Any(method => _context.Callees.Lower(method) is null))
             return null;
         var source = field.Owned!;
         if (
             Disposals.Count + annotated.Count == 0
-            && members.All.Any(check => check.Seen.Runs.SelectMany(run => run.Checks.Owners.Emptied).Contains(source))
+            && checks.Any(check => check.Outcome.Runs.SelectMany(run => run.Checks.Owners.Emptied).Contains(source))
         )
             return null;
+        // A type that only carries a copy needs no member for it. An inferred field has one by its definition.
+        if (
+            Disposals.Count + annotated.Count == 0
+            && (source.IsInferred || _context.Inferred.SettledByOthers.Contains((ISymbol)field.Member!))
+        )
+            return null;
+
         var duty =
             source.Portion == Portion.None ? "released"
             : NeedsRelease(source.Layout) ? "reported and released"
@@ -118,19 +116,20 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
                 Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
             };
         else if (
-            members
-                .All.SelectMany(check => check.Verdicts)
+            checks
+                .SelectMany(check => check.Outcome.Verdicts)
                 .FirstOrDefault(verdict => verdict.Kind == FindingKind.Undecided && verdict.Origin?.Source == source) is
             { } undecided
         )
             nowhere = undecided;
         else if (
-            members.All.FirstOrDefault(check =>
-                check.Seen.Runs[0].Copies.FirstReleases.Count > 0 && check.Seen.Runs[0].Copies.Loans.ContainsKey(source)
+            checks.FirstOrDefault(check =>
+                check.Outcome.Runs[0].Copies.FirstReleases.Count > 0
+                && check.Outcome.Runs[0].Copies.Loans.ContainsKey(source)
             ) is
             { } lender
         )
-            nowhere = Verdict.Undecided(nowhere.Origin, lender.Seen.Runs[0].Copies.Loans[source], source.Site);
+            nowhere = Verdict.Undecided(nowhere.Origin, lender.Outcome.Runs[0].Copies.Loans[source], source.Site);
         var failures = Disposals
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()
@@ -140,7 +139,7 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
             return null;
 
         // An annotated member may do everything, or several may share the work.
-        var reporting = annotated.FindAll(method => context.Contracts.For(method).ReportsReceiver is not null);
+        var reporting = annotated.FindAll(method => _context.Contracts.For(method).ReportsReceiver is not null);
         var plans = (Disposals.Count == 0 ? annotated : reporting).ConvertAll<List<IMethodSymbol>>(method => [method]);
         if (reporting.Count > 0)
             plans.Add([.. reporting, .. annotated.Except(reporting).Concat(Disposals).Take(1)]);
@@ -153,6 +152,10 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
             ?? (type.IsAbstract ? null : nowhere);
     }
 
+    private bool IsOwnAbstractMethod(Callee callee) =>
+        callee is MethodCallee { Method: { IsAbstract: true } method }
+        && Methods.Exists(own => SymbolFacts.Same(own, method));
+
     private static bool NeedsRelease(Layout layout) =>
         layout switch
         {
@@ -163,10 +166,10 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
 
     private Verdict? Run(Field field, List<IMethodSymbol> methods, string duty)
     {
-        var code = new EntryBuilder(context) { Site = field.Owned!.Site };
-        var self = code.Owner(type, isNew: false);
-        foreach (var flag in DisposalFlags.Of(type, context))
-            code.Store(self, context.Fields.Of(flag), code.Const(0));
+        var code = new EntryBuilder(_context) { Site = field.Owned!.Site };
+        var self = code.Owner(type, InputRole.This);
+        foreach (var flag in DisposalFlags.Of(type, _context))
+            code.Store(self, _context.Fields.Of(flag), code.Const(0));
         End(code, self, methods, [field]);
         var seen = Refinement.Explore(
             code.Build(),
@@ -174,16 +177,12 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
             members.OptionsFor(type) with
             {
                 AllExceptions = false,
+                Reach = Reach.Unlimited,
             }
         );
-        if (
-            seen
-                .Runs.SelectMany(run => run.Coverage.Skipped)
-                .Any(callee =>
-                    callee is MethodCallee { Method: { IsAbstract: true } method }
-                    && Methods.Exists(own => SymbolFacts.Same(own, method))
-                )
-        )
+
+        // The override in a derived class may do the work.
+        if (type.IsAbstract && seen.Runs.SelectMany(run => run.Coverage.Skipped).Any(IsOwnAbstractMethod))
             return null;
         var verdicts = seen.Verdicts;
         var verdict = verdicts.Find(found => found.Example?.Kind == ViolationKind.NotDisposed)
@@ -193,7 +192,9 @@ internal sealed class OwnerDisposal(LoweringContext context, INamedTypeSymbol ty
         var shown = methods
             .Concat(
                 Methods.Where(method =>
-                    method.IsOverride && context.Callees.Lower(method) is { } lowered && seen.HasEntered(lowered.Body)
+                    method is { IsOverride: true, AssociatedSymbol: null }
+                    && _context.Callees.Lower(method) is { } lowered
+                    && seen.HasEntered(lowered.Body)
                 )
             )
             .FirstOrDefault(method => SymbolFacts.Same(method.ContainingType, type));

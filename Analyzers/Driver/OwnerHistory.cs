@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 
@@ -29,20 +30,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             var related = life.Verdicts.FindAll(verdict => verdict.Origin?.Source.Kind == AcquisitionKind.Field);
             if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
                 return suspect with { Doubt = null };
-            if (
-                life.RanOutOfBudget
-                || (
-                    calls == MaxCalls
-                    && (
-                        related.Count > 0
-                        || life.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
-                        || !life.Runs[0].Checks.Owners.HasFilledOwner
-                        || life.Runs[0].Effort.Took(Shortcuts.CutAtIndex)
-                        || NeverRan(life, suspect.Site)
-                        || type.GetMembers().Any(IsSetFromOutside)
-                    )
-                )
-            )
+            if (life.RanOutOfBudget || (calls == MaxCalls && (related.Count > 0 || !IsConclusive(life, suspect))))
                 return suspect;
         }
 
@@ -69,6 +57,22 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
         return isPossible ? suspect : null;
     }
 
+    /// <summary>Whether lives without the fault show that it cannot happen.</summary>
+    private bool IsConclusive(Outcome lives, Verdict suspect)
+    {
+        var run = lives.Runs[0];
+
+        // Callers that put a copy into a field without an attribute follow it there themselves, except into the disposal.
+        var isLeftToCallers = suspect.Origin!.Source.IsInferred && suspect.Example?.Kind != ViolationKind.NotDisposed;
+        var isComplete =
+            !lives.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
+            && !run.Effort.Took(Shortcuts.CutAtIndex)
+            && !NeverRan(lives, suspect.Site);
+        return (run.Checks.Owners.HasFilledOwner || isLeftToCallers)
+            && isComplete
+            && !type.GetMembers().Any(IsSetFromOutside);
+    }
+
     /// <summary>The outcome of all lives with up to that many calls. Null if there are too many to run.</summary>
     private Outcome? LivesOf(int calls)
     {
@@ -80,7 +84,25 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
     /// <summary>A member that counts, such as <c>AddReference</c>, may need a matching call that a short history lacks.</summary>
     private bool Counts(IMethodSymbol method) =>
         context.Callees.Lower(method) is { } member
-        && EffectSummaries.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
+        && CallTree.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
+
+    /// <summary>Whether a member names a field that can change. Any other member cannot matter to a history.</summary>
+    private bool MayChangeState(IMethodSymbol method)
+    {
+        var callee = context.Callees.Of(method, method);
+        var fields = type.SelfAndBases()
+            .SelectMany(part => part.GetMembers())
+            .OfType<IFieldSymbol>()
+            .Select(field => context.Fields.Of(field));
+        return !SymbolFacts.Same(method.ContainingType, type)
+            || callee.MayUseItsObject
+            || fields.Where(CanChange).Any(callee.MayAccess);
+
+        // The collections are types of the .NET libraries.
+        static bool CanChange(Field field) =>
+            field is { Kind: not FieldKind.ReadOnly } or { Owned: not null }
+            || field.Type?.Has(TypeTraits.Library) == true;
+    }
 
     /// <summary>A longer history may reach code that these did not, such as the growth of a full array.</summary>
     private static bool NeverRan(Outcome seen, Site? site)
@@ -109,11 +131,12 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
 
     private Outcome? Run(int calls)
     {
-        var owner = new OwnerDisposal(context, type, checks);
+        var owner = new OwnerDisposal(type, checks, []);
         var members = owner.Methods.FindAll(method =>
             (method.DeclaredAccessibility >= Accessibility.Internal || !method.ExplicitInterfaceImplementations.IsEmpty)
             && !method.IsImplicitlyDeclared
             && !EntryBuilder.EndsOwner(context, method)
+            && MayChangeState(method)
         );
         if (members.Count > MaxMembers || type.IsPrivateCode())
             return null;
@@ -128,7 +151,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
                 ),
         };
         var fields = context.Fields.OwnedBy(type).ConvertAll(field => context.Fields.Of(field));
-        var self = code.Owner(type, isNew: true);
+        var self = code.Owner(type, InputRole.NewThis);
         CallOneOf(
             type.InstanceConstructors.Where(constructor =>
                 !constructor.IsImplicitlyDeclared || constructor.Parameters.IsEmpty
@@ -160,6 +183,7 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             {
                 AllExceptions = false,
                 IsHistory = true,
+                Reach = Reach.Unlimited,
                 CopiesPerOrigin = MaxCalls,
                 StatesPerJoin = 24,
             }
@@ -173,7 +197,8 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
             {
                 code.If(code.Emit(OpCode.Input, []), () =>
                 {
-                    var skipsOwnedFields = fields.Count > 0 && !fields.Exists(context.Callees.Of(method).MayAccess);
+                    var skipsOwnedFields =
+                        fields.Count > 0 && !fields.Exists(context.Callees.Of(method, method).MayAccess);
                     if (isOptional && skipsOwnedFields && Counts(method))
                         code.Do(OpCode.Doubt, [], "the member may need a matching call");
                     code.Call(method, self);

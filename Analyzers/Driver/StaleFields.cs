@@ -15,7 +15,7 @@ internal static class StaleFields
 {
     public static IEnumerable<Verdict> Check(MemberCheck check, LoweringContext context, OwnerHistory history)
     {
-        var stale = check.Seen.KeptPaths.Where(path => path.IsReleased && IsLeftInField(path.Copy, check.Method));
+        var stale = check.Outcome.KeptPaths.Where(path => path.IsReleased && IsLeftInField(path.Copy, check.Method));
         foreach (
             var copy in stale.Select(path => path.Copy).GroupBy(copy => copy.Origin.Site, (_, same) => same.First())
         )
@@ -25,7 +25,7 @@ internal static class StaleFields
             var stays = $"it stays in {copy.StoredIn.Words}";
             var suspect = new Verdict(FindingKind.UsedAfterRelease, copy.Origin.Site, copy.Origin)
             {
-                Variable = check.Seen.NameOf(copy.Origin),
+                Variable = check.Outcome.NameOf(copy.Origin),
                 Reason = $"{stays}, where a later call reads it",
                 Doubt = new(copy.Origin.Site, $"{stays} after its release, and a later call may read it"),
             };

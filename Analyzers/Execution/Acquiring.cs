@@ -6,6 +6,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Creates copies, with the collections and objects around them.</summary>
 internal static class Acquiring
 {
+    /// <summary>Up to this many steps, an exploration also follows copies that may add nothing to its verdicts.</summary>
+    private const int PatientSteps = 2_000;
+
     public static Value Acquire(PathRun path, Acquisition source)
     {
         var depth = source.Kind == AcquisitionKind.Parameter ? path.State.Frame.Depth + 1 : path.State.Frame.Depth;
@@ -35,18 +38,10 @@ internal static class Acquiring
     public static void MakeRoom(PathRun path, Origin origin, Layout layout)
     {
         var state = path.State;
-        var earlier = state
-            .Copies.Where(copy =>
-                state[copy].Obligation!.Origin is var other
-                && other.Source == origin.Source
-                && (other.Site == origin.Site || state.Frame.Stack.Any(frame => frame.Instruction.Site == other.Site))
-            )
-            .ToList();
+        var earlier = state.Copies.Where(copy => IsSamePlace(state, state[copy].Obligation!.Origin, origin)).ToList();
         if (earlier.Count == 0)
             return;
-        Lifetimes.Collect(path);
-        foreach (var copy in earlier.Where(copy => state[copy].Obligation!.Has(CopyFlags.Unreachable)))
-            Lifetimes.Judge(path, copy, null);
+        Lifetimes.JudgeUnreachable(path, earlier);
         if (
             earlier.Count(state.Copies.Contains)
             >= path.Explorer.Options.CopiesPerOrigin * Math.Max(1, (layout as ObjectLayout)?.Parts.Length ?? 1)
@@ -59,7 +54,10 @@ internal static class Acquiring
         var state = path.State;
         if (!path.Copies.Sources.Contains(origin.Source))
             path.Copies.Sources.Add(origin.Source);
-        if (path.Explorer.Options.Focus is { } focus && focus != origin.Source)
+        if (
+            (path.Explorer.Options.Focus is { } focus && focus != origin.Source)
+            || (layout is CopyLayout && IsUndecidedAlready(path, origin))
+        )
             return new Symbol(SymbolSource.Input, layout.Type)
             {
                 Parent = parent,
@@ -101,6 +99,17 @@ internal static class Acquiring
 
         return symbol;
     }
+
+    /// <summary>A loop that has lost sight of one copy gets the same verdict for the next ones, so they need not be followed.</summary>
+    private static bool IsUndecidedAlready(PathRun path, Origin origin) =>
+        origin.Source.Kind == AcquisitionKind.Call
+        && path.Effort.Steps > PatientSteps
+        && path.Copies.Abandoned.Exists(lost => lost.Origin is { } earlier && IsSamePlace(path.State, earlier, origin));
+
+    /// <summary>A copy that a callee has returned has the call as its site.</summary>
+    private static bool IsSamePlace(State state, Origin earlier, Origin origin) =>
+        earlier.Source == origin.Source
+        && (earlier.Site == origin.Site || state.Frame.Stack.Any(frame => frame.Instruction.Site == earlier.Site));
 
     /// <summary>Remembers the first variable that holds a copy, for messages and code fixes.</summary>
     public static Value Name(PathRun path, Value value, string? name)

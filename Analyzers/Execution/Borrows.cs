@@ -33,7 +33,7 @@ internal static class Borrows
     {
         var state = path.State;
         if (
-            !LendersIn(state, source).Exists(lender => !state[lender].Obligation!.IsPayload)
+            !HasBorrow(state, source)
             || Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
                 is not Symbol { Source: SymbolSource.Copy } copy
         )
@@ -58,6 +58,9 @@ internal static class Borrows
                     .Select(part => part.Copy!)
                     .Distinct(),
             ];
+
+    public static bool HasBorrow(State state, Value value) =>
+        LendersIn(state, value).Exists(lender => !state[lender].Obligation!.IsPayload);
 
     public static bool HasReleasedLender(this State state, Symbol lender) =>
         state[lender] is { Obligation.IsPayload: false } && state.IsReleased(lender);

@@ -78,7 +78,9 @@ internal static class CallResults
         )
             return path.DoubtHere($"{call.Callee.Words} has no model");
 
+        // A buffer is there to be filled or sent. What the path does not know about it decides nothing.
         return inputs
+            .Where(input => call.Callee.Has(CalleeTraits.Stable) || !input.Has(TypeTraits.ByteBuffer))
             .Select(input =>
                 input.Doubt
                 ?? (call.Callee.Has(CalleeTraits.Pure) || HasTrackedElements(input.Type) ? state[input].Doubt : null)
@@ -89,7 +91,7 @@ internal static class CallResults
     private static Doubt? ProgramDoubt(PathRun path, UnknownCall call, List<Symbol> inputs)
     {
         // A more detailed exploration follows a small helper, and must not be contradicted.
-        var couldBeFollowed = call.Callee.Kind == CalleeKind.Private && call.Callee.Has(CalleeTraits.Small);
+        var couldBeFollowed = CallPolicy.MayRunForResult(path, call.Callee);
 
         // A record or struct that is made from a copy may carry it.
         var isRecord =
@@ -97,7 +99,11 @@ internal static class CallResults
             && type.Has(TypeTraits.ValueEquality)
             && !type.Has(TypeTraits.Scalar | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
-            ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
+            ? path.DoubtHere(
+                couldBeFollowed && path.State.Frame.Slice is not null
+                    ? Widening.Reason
+                    : $"the code of {call.Callee.Words} is not followed"
+            )
             : null;
     }
 

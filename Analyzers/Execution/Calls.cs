@@ -1,16 +1,16 @@
 using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 
-/// <summary>Decides which calls are followed, and enters and leaves their bodies.</summary>
+/// <summary>Makes calls, and enters and leaves their bodies.</summary>
 internal static class Calls
 {
     private const int MaxDepth = 8;
     private const int MaxRecursion = 3;
-    private const int MaxOptionalDepth = 2;
 
-    private static readonly Callee s_unknownDelegate = new OpaqueCallee("a delegate", CalleeKind.Public)
+    private static readonly Callee s_unknownDelegate = new OpaqueCallee("a delegate", CalleeKind.External)
     {
         Words = "a delegate",
         Traits = CalleeTraits.Instance,
@@ -42,105 +42,153 @@ internal static class Calls
             )
         )
             Escapes.Escape(path, arguments, path.DoubtHere("it is passed to a delegate whose target is not known"));
-        path.Coverage.PassesToDelegate |= path.State.CopiesBehind(arguments, entersOwner: false).Count > 0;
+
         SideEffects.Interleave(path);
-        UnknownCall.Run(path, s_unknownDelegate, [target, .. arguments]);
+        UnknownCall.Run(path, s_unknownDelegate, [target, .. arguments], onlyBorrows: false);
     }
 
     public static void Call(PathRun path, Callee callee, Value[] arguments)
     {
-        var state = path.State;
-        if (
-            path.Explorer.Options.IsCoarse
-            && callee.Has(CalleeTraits.Collection)
-            && Slice.TrySkip(path, arguments, changesFirst: !callee.Has(CalleeTraits.Pure)) is { } skipped
-        )
+        if (callee.Has(CalleeTraits.Collection) && Slicing.TrySkipModel(path, callee, arguments))
         {
-            path.Advance(skipped);
+            path.Advance();
             return;
         }
 
         var receiver = callee.Has(CalleeTraits.Instance) ? arguments[0] as Symbol : null;
-        var isKnown = receiver is { Source: SymbolSource.Created } or { Role: InputRole.This };
-        if (
-            callee.Has(CalleeTraits.Virtual)
-            && receiver?.Type is { } type
-            && (isKnown || !type.Has(TypeTraits.Abstract))
-        )
-            callee = callee.Resolve(type);
-
-        if (
-            receiver is { Copy: null }
-            && callee.Kind == CalleeKind.Private
-            && state[receiver] is { Items: not null, Behavior: null }
-        )
+        callee = Resolve(callee, receiver);
+        if (receiver is { Copy: null } && callee.Kind == CalleeKind.Helper && path.State[receiver].IsList)
             Escapes.Escape(path, arguments, path.DoubtHere($"'{receiver.Type}' is a collection that has no model"));
-        var isNeeded = IsNeeded(path, callee, receiver, arguments);
-        var isOptional =
-            !isNeeded
-            && (
-                !path.Explorer.Options.IsCoarse
-                || callee.Has(CalleeTraits.Throws | CalleeTraits.Constructor)
-                || state.CopiesBehind(arguments, entersOwner: false).Count > 0
-                || callee is { Kind: CalleeKind.Public }
-                || callee.Property is not null
-            )
-            && callee.Has(CalleeTraits.Small)
-            && state.Frame.OptionalDepth < MaxOptionalDepth
-            && (
-                callee.Kind == CalleeKind.Private
-                || (
-                    receiver is null
-                    && arguments.Any(argument => argument is Symbol { Source: SymbolSource.Created, Type: not null })
-                    && state.CopiesBehind(arguments).Count == 0
-                    && callee.Body?.Code.Any(instruction =>
-                        instruction.Data is Acquisition or Accounting or Callee { Kind: CalleeKind.Private }
-                    ) == false
-                )
-                || (
-                    isKnown
-                    && !callee.Has(CalleeTraits.Virtual)
-                    && (callee.Property is not null || callee.Has(CalleeTraits.Constructor))
-                    && state[receiver!].Unread != Unread.Input
-                )
+
+        var policy = new CallPolicy(path, callee, arguments);
+        foreach (var (owner, contract) in policy.OwnersByContract())
+            Owners.ApplyContract(path, owner, contract, policy.HasCopiesBesides(owner));
+        var treatment = policy.Decide();
+        if (!policy.HasKnownTarget)
+            ForkIntoImplementations(path, callee, arguments);
+        else if (treatment is Treatment.Run or Treatment.RunForResult && TryEnter(path, callee, arguments, treatment))
+            return;
+        Skip(path, callee, arguments, treatment);
+    }
+
+    /// <summary>The declared type of the receiver is the best guess for a virtual call, unless it is abstract.</summary>
+    private static Callee Resolve(Callee callee, Symbol? receiver) =>
+        callee.Has(CalleeTraits.Virtual)
+        && receiver?.Type is { } type
+        && (CallPolicy.HasKnownType(receiver) || !type.Has(TypeTraits.Abstract))
+            ? callee.Resolve(type)
+            : callee;
+
+    /// <summary>Makes a call without its body.</summary>
+    private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment)
+    {
+        if (treatment is Treatment.TooLarge or Treatment.LoseResult)
+            GiveUp(path, callee, arguments, $"{callee.Words} is too large to follow");
+        else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
+            GiveUp(
+                path,
+                callee,
+                arguments,
+                $"the call of {callee.Words} is nested too deeply, or its target is not known"
             );
-        if ((isNeeded || isOptional) && callee.Body is { } body && (isKnown || !callee.Has(CalleeTraits.Virtual)))
+        if (path.Explorer.Options.IsSliced && callee.Kind is CalleeKind.Helper or CalleeKind.Source)
+            path.Effort.Take(Shortcuts.Sliced);
+        path.Coverage.Skipped.Add(callee);
+
+        var call = path.Instruction;
+        UnknownCall.Run(path, callee, arguments, onlyBorrows: treatment is Treatment.Borrow or Treatment.RunForResult);
+        if (treatment == Treatment.Acquire)
+            AcquireResult(path, callee, call);
+    }
+
+    /// <summary>Replaces the result of a call that is finished with the copy that its inferred contract promises.</summary>
+    private static void AcquireResult(PathRun path, Callee callee, Instruction call)
+    {
+        var promise = (Yield.Copy)path.Explorer.Options.YieldOf(callee);
+        if (callee.ResultLayout(call.Type!, promise.Portion) is { } layout)
         {
-            var recursion =
-                body.Kind == FunctionKind.Synthetic ? 0 : state.Frame.Stack.Count(frame => frame.Function == body);
-            if (isNeeded && recursion >= MaxRecursion)
+            var source = new Acquisition(AcquisitionKind.Call, call.Site!, callee.Name, promise.Portion, layout)
+            {
+                IsNewOwner = promise.IsOwner,
+            };
+            path.State.Frame.Registers[call.Result] = Acquiring.Acquire(path, source);
+        }
+    }
+
+    /// <summary>Returns false if the callee has no body, or the stack is too deep for it.</summary>
+    private static bool TryEnter(PathRun path, Callee callee, Value[] arguments, Treatment treatment)
+    {
+        if (callee.Body is not { } body)
+            return false;
+
+        var isOptional = treatment == Treatment.RunForResult;
+        if (body.Kind != FunctionKind.Synthetic)
+        {
+            var running = path.State.Frame.Stack.Where(frame => frame.Function.Kind != FunctionKind.Synthetic).ToList();
+            var recursion = running.Count(frame => frame.Function == body);
+            if (!isOptional && recursion >= MaxRecursion)
             {
                 path.Cut();
-                return;
+                return true;
             }
 
-            if (
-                (isNeeded || recursion == 0)
-                && (
-                    body.Kind == FunctionKind.Synthetic
-                    || state.Frame.Stack.Count(frame => frame.Function.Kind != FunctionKind.Synthetic) < MaxDepth
-                )
-            )
-            {
-                if (receiver is not null)
-                    Fields.Dereference(path, receiver);
-                if (isOptional && callee.Kind == CalleeKind.Private && !EffectSummaries.OnlyAssigns(body))
-                    Exceptions.MayThrow(path, callee);
-                Enter(path, body, arguments, isOptional);
-                return;
-            }
+            if (running.Count >= MaxDepth || (isOptional && recursion > 0))
+                return false;
         }
 
-        if (isNeeded && callee.Kind != CalleeKind.Public)
-            Escapes.Escape(
-                path,
-                arguments,
-                path.DoubtHere($"the call of {callee.Words} is nested too deeply, or its target is not known")
-            );
-        path.Coverage.Skipped.Add(callee);
-        if (path.Explorer.Options.IsCoarse && callee.Kind == CalleeKind.Private && callee.Has(CalleeTraits.Small))
-            path.Effort.Take(Shortcuts.Sliced);
-        UnknownCall.Run(path, callee, arguments);
+        if (callee.Has(CalleeTraits.Instance) && arguments[0] is Symbol receiver)
+        {
+            Fields.Dereference(path, receiver);
+            path.State.IsDisposed |= receiver.Role == InputRole.This && callee.Has(CalleeTraits.Disposal);
+        }
+
+        // The calls in a body that runs only for its result do not throw one by one. A task that fails counts as its call.
+        if (
+            isOptional
+            && callee.Kind == CalleeKind.Helper
+            && (!callee.HasOnlySafeCalls || path.Instruction.Type?.Has(TypeTraits.Task) == true)
+        )
+            Exceptions.MayThrow(path, callee);
+        path.Effort.HasGoneFar |= callee.Kind != CalleeKind.Inline && path.Explorer.Options.Reach == Reach.Far;
+        Enter(path, body, arguments, isOptional, isForeign: callee.Kind == CalleeKind.Source);
+        return true;
+    }
+
+    private static void GiveUp(PathRun path, Callee callee, Value[] arguments, string reason)
+    {
+        var doubt = path.DoubtHere(reason);
+        Escapes.Escape(path, arguments, doubt);
+        if (callee.Has(CalleeTraits.MakesCopies) && path.Explorer.Options.YieldOf(callee) != Yield.Nothing)
+            path.Copies.Abandoned.Add((null, doubt));
+    }
+
+    /// <summary>A virtual call may only borrow. Each implementation in the project that keeps or copies a borrow gets a path.</summary>
+    private static void ForkIntoImplementations(PathRun path, Callee callee, Value[] arguments)
+    {
+        var borrows = Enumerable
+            .Range(0, arguments.Length)
+            .Where(index => Borrows.HasBorrow(path.State, arguments[index]))
+            .ToList();
+        if (
+            borrows.Count == 0
+            || callee.IsLibrary
+            || callee.Has(CalleeTraits.Annotated)
+            || path.Explorer.Options.Flows is not { } flows
+        )
+            return;
+
+        foreach (
+            var target in callee.Implementations.Where(target =>
+                borrows.Exists(index => flows.OfArgument(target, index).Has(Effect.Keeps))
+            )
+        )
+        {
+            path.Fork(other =>
+            {
+                if (!TryEnter(other, target, arguments, Treatment.Run))
+                    other.Drop();
+            });
+        }
     }
 
     public static void Return(PathRun path, Value result)
@@ -215,12 +263,14 @@ internal static class Calls
             && state.CopiesIn(argument).Count > 0;
     }
 
-    private static void Enter(PathRun path, Function body, Value[] arguments, bool isOptional)
+    private static void Enter(PathRun path, Function body, Value[] arguments, bool isOptional, bool isForeign)
     {
         var caller = path.State.Frame;
         var frame = new Frame(body, body.IsIterator ? null : caller.Clone(caller.Caller))
         {
             OptionalDepth = caller.OptionalDepth + (isOptional ? 1 : 0),
+            IsForeign = isForeign,
+            Slice = Slicing.For(path, body, arguments),
         };
         for (var i = 0; i < Math.Min(body.ParameterCount, arguments.Length); i++)
             frame.Registers[i] = arguments[i];
@@ -240,58 +290,5 @@ internal static class Calls
             );
         else
             path.State.Frame = frame;
-    }
-
-    /// <summary>Whether the body may change an obligation.</summary>
-    private static bool IsNeeded(PathRun path, Callee callee, Symbol? receiver, Value[] arguments)
-    {
-        if (callee.Kind is CalleeKind.Inline or CalleeKind.Library || callee.Has(CalleeTraits.Annotated))
-            return callee.Kind == CalleeKind.Inline;
-        var (state, options) = (path.State, path.Explorer.Options);
-        var isOwn = receiver?.Role == InputRole.This;
-        if (callee.Kind == CalleeKind.Public && !callee.Has(CalleeTraits.Constructor))
-            return isOwn
-                && (
-                    options.AffectsCaller(callee)
-                    || state.CopiesBehind(arguments, entersOwner: false).Exists(state.OwesOnlyNumber)
-                );
-        if (
-            (callee.Kind == CalleeKind.Private || isOwn)
-            && (options.AffectsCaller(callee) || (isOwn && callee.Has(CalleeTraits.Constructor)))
-        )
-            return true;
-        if (UsesFieldsOf(state.Statics))
-            return true;
-        for (var i = 0; i < arguments.Length; i++)
-        {
-            if (
-                arguments[i] is Symbol { Role: InputRole.This } owner
-                    ? callee.Kind == CalleeKind.Private && UsesFieldsOf(owner)
-                    : Matters(arguments[i])
-                        && !(
-                            callee.Body is { } body
-                            && !callee.Has(CalleeTraits.Virtual)
-                            && options.Summaries.OnlyUses(body, i)
-                        )
-            )
-            {
-                return true;
-            }
-        }
-
-        return false;
-
-        bool UsesFieldsOf(Symbol owner) =>
-            state[owner].Fields.Any(entry => Matters(entry.Value) && callee.MayAccess(entry.Field));
-
-        bool Matters(Value value) =>
-            !value.IsConstant
-            && state
-                .Reach([value], entersOwner: false)
-                .Exists(symbol =>
-                    state[symbol].Behavior is not null
-                    || symbol.Role == InputRole.Borrowed
-                    || (symbol.LeadsToCopy() && state.ObligationOf(symbol.Copy) is not null)
-                );
     }
 }

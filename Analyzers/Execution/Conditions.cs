@@ -77,6 +77,9 @@ internal static class Conditions
         {
             path.Abandon([one, other], path.DoubtHere("it is compared by value"));
             var made = one.Source == SymbolSource.Created ? one : other;
+            if (state[made].Doubt is { } unknownFields)
+                return path.IsZero(Arithmetic.Compute(path, "==", [one, other], null, new(0, 1), unknownFields));
+
             return state[made]
                 .Fields.All(entry =>
                     path.AreEqual(Fields.Load(path, one, entry.Field), Fields.Load(path, other, entry.Field), depth + 1)

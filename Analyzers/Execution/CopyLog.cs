@@ -26,8 +26,14 @@ internal sealed class CopyLog
     /// <summary>The last call that borrowed a copy from each source. It may have kept a reference.</summary>
     public Dictionary<Acquisition, Doubt> Loans { get; } = [];
 
+    /// <summary>For each of these sources, a symbol that is as old as its first loan. An older value is not that copy.</summary>
+    public Dictionary<Acquisition, Symbol> FirstLoans { get; } = [];
+
     /// <summary>Copies that the analysis lost track of. The origin is null if it may be any copy of the member.</summary>
     public List<(Origin? Origin, Doubt Doubt)> Abandoned { get; } = [];
+
+    /// <summary>The sources of the copies that some path has followed to their end, exempt ones included.</summary>
+    public HashSet<Acquisition> Finished { get; } = [];
 
     public List<CopyEnd> Ends { get; } = [];
 
@@ -36,6 +42,13 @@ internal sealed class CopyLog
         origin is not null && _names.TryGetValue(origin.Site, out var name) ? name : null;
 
     public void Name(Origin origin, string variable) => _names[origin.Site] = NameOf(origin) ?? variable;
+
+    public void Lend(Acquisition source, Doubt call)
+    {
+        Loans[source] = call;
+        if (!FirstLoans.ContainsKey(source))
+            FirstLoans[source] = new(SymbolSource.Input);
+    }
 
     public void Settle(Acquisition source, Progress progress) =>
         Settled[source] = Settled.TryGetValue(source, out var earlier) ? earlier | progress : progress;

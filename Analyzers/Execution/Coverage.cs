@@ -13,13 +13,4 @@ internal sealed class Coverage
 
     /// <summary>The code of the delegates that were created.</summary>
     public HashSet<Callee> Closures { get; } = [];
-
-    /// <summary>Some path has reached its end. None does in an endless loop.</summary>
-    public bool HasEnded { get; set; }
-
-    public bool ReleasesArguments { get; set; }
-
-    public bool PassesToDelegate { get; set; }
-
-    public bool TouchesOwnedFields { get; set; }
 }

@@ -11,6 +11,9 @@ internal sealed class Effort
 
     public bool RanOutOfBudget => Took(Shortcuts.OutOfBudget);
 
+    /// <summary>A callee has run that an exploration with <see cref="Reach.Near"/> may skip.</summary>
+    public bool HasGoneFar { get; set; }
+
     /// <summary>For each comparison of a known number with a literal, that literal, or null once the number has reached it.</summary>
     public Dictionary<Site, double?> Limits { get; } = [];
 
@@ -43,4 +46,7 @@ internal enum Shortcuts
     /// <summary>A path was cut off at a constant index above the elements that are tracked.</summary>
     CutAtIndex = 32,
     OutOfBudget = 64,
+
+    /// <summary>A disposal was presumed to release a field that has no attribute. It may do that only for some objects.</summary>
+    PresumedDisposal = 128,
 }

@@ -32,7 +32,13 @@ internal static class Enumerators
             && path.Instruction.Site is not null
         )
             Exceptions.MayThrow(path, null);
-        if (sequence is Symbol { Doubt: { } doubt } && state[sequence].Items is null && path.Explorer.Options.IsCoarse)
+        if (state.Frame.Slice?.Contains(state.Frame.Position) == false && !Slicing.Matters(state, [sequence]))
+        {
+            path.Effort.Take(Shortcuts.Sliced);
+            return Slicing.Skipped(path);
+        }
+
+        if (sequence is Symbol { Doubt: { } doubt } && state[sequence].Items is null && path.Explorer.Options.IsSliced)
             return Symbol.Unknown(doubt);
         return state.Create(
             HeapObject.Empty with

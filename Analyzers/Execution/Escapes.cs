@@ -60,7 +60,7 @@ internal static class Escapes
                 && !(
                     path.Instruction.Data is Callee callee
                     && (
-                        callee.Kind == CalleeKind.Private
+                        callee.Kind == CalleeKind.Helper
                         || (callee.Has(CalleeTraits.Constructor) && symbol == values[0])
                     )
                 )
@@ -125,14 +125,14 @@ internal static class Escapes
         };
 
     private static bool Does(Function code, params OpCode[] effects) =>
-        EffectSummaries.Contains(
+        CallTree.Contains(
             code,
             instruction =>
                 (effects.Contains(instruction.Op) && !IsLocal(instruction))
-                || instruction.Data is Callee { Kind: CalleeKind.Private } callee
-                    && !callee.Has(CalleeTraits.Small)
+                || instruction.Data is Callee { Kind: CalleeKind.Helper } callee
+                    && !callee.IsSmall
                     && effects.Length > 1,
-            callee => callee.Kind == CalleeKind.Private && callee.Has(CalleeTraits.Small)
+            callee => callee.Kind == CalleeKind.Helper && callee.IsSmall
         );
 
     private static bool IsLocal(Instruction instruction) =>
@@ -140,8 +140,8 @@ internal static class Escapes
 
     private static HashSet<ulong> FieldsUsedBy(Function code) =>
         [
-            .. EffectSummaries
-                .Reachable(code, callee => callee.Has(CalleeTraits.Small))
+            .. CallTree
+                .Reachable(code, callee => callee.IsSmall)
                 .Select(instruction => instruction.Data)
                 .OfType<Field>()
                 .Select(field => field.Id),

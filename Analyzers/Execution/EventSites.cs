@@ -27,12 +27,21 @@ internal static class EventSites
         return path.SiteFor(copy, hasReturned ? path.LastJump : null);
     }
 
+    /// <summary>The current site, if it lies in code that a copy's owner has called and that is not a helper of its own.</summary>
+    public static Site? InCallee(this PathRun path, Obligation copy) =>
+        !copy.IsContent && path.State.Frame.Stack.Any(frame => frame.IsForeign && frame.Depth > copy.Origin.Depth)
+            ? path.Site
+            : null;
+
     /// <summary>A violation by the current event. Null if the copy has turned out to be null.</summary>
     public static Violation? ViolationAtEvent(this PathRun path, ViolationKind kind, Symbol part)
     {
         var copy = path.State.ObligationAround(part);
         return path.State.Needless(part.Copy!) == Progress.All
             ? null
-            : path.Violation(kind, copy, path.EventSite(copy));
+            : path.Violation(kind, copy, path.EventSite(copy)) with
+            {
+                InCallee = path.InCallee(copy),
+            };
     }
 }

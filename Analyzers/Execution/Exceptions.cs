@@ -10,12 +10,12 @@ internal static class Exceptions
     public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
     {
         if (
-            callee?.Has(CalleeTraits.NeverThrows) == true
-            || (path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry)
+            (path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry)
             || !(
                 path.Explorer.Options.AllExceptions
                 || path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
             )
+            || callee?.NeverThrows == true
         )
         {
             return;
@@ -45,7 +45,13 @@ internal static class Exceptions
             )
                 other.Doubt("it is not known whether this call can throw");
             var exception = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
-            other.State.Heap[exception] = new() { Behavior = new Thrown(IsExplicit: false, []) };
+            other.State.Heap[exception] = new()
+            {
+                Behavior = new Thrown(IsExplicit: false, [])
+                {
+                    IsFromCleanup = other.State.Frame.Stack.Any(frame => frame.Instruction.Region.Finally is not null),
+                },
+            };
             other.Note(TrailStep.Exception, other.Site);
             other.IsAtJoin = true;
             Unwind(other, exception);
@@ -124,6 +130,9 @@ internal static class Exceptions
                 return;
             }
 
+            // To its caller, such a member is one more call that may throw.
+            if (frame.IsForeign && state[exception].Behavior is Thrown thrown)
+                state.Heap[exception] = state[exception] with { Behavior = thrown with { IsExplicit = false } };
             Calls.Leave(path, Value.Null);
             if (frame is { Function.IsAsync: true, Enumerator: null })
             {

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
@@ -11,8 +12,11 @@ internal sealed record ExecutionOptions
     /// <summary>The analyzed object starts at its constructor, so nothing about its state is assumed.</summary>
     public bool IsHistory { get; init; }
 
-    /// <summary>Collections and helpers that have nothing to do with copies are not followed. Their results are unknown.</summary>
-    public bool IsCoarse { get; init; }
+    /// <summary>The analyzed member is a disposal, so nothing later can meet the obligations of owned fields.</summary>
+    public bool IsDisposal { get; init; }
+
+    /// <summary>Only the <see cref="Slice"/> of each function runs.</summary>
+    public bool IsSliced { get; init; }
 
     /// <summary>How many states with equal obligations stay apart where paths meet.</summary>
     public int StatesPerJoin { get; init; } = 2;
@@ -23,19 +27,47 @@ internal sealed record ExecutionOptions
     /// <summary>The budget, to which a few steps are added for each instruction that is entered.</summary>
     public int Steps { get; init; } = 30_000;
 
+    /// <summary>Which of the calls that may affect a copy are run.</summary>
+    public Reach Reach { get; init; } = Reach.Far;
+
+    /// <summary>The disposal of a new owner runs. Otherwise it is presumed to meet all obligations of the content.</summary>
+    public bool RunsDisposals { get; init; }
+
+    /// <summary>What the check of a callee has shown about its result.</summary>
+    public Func<Callee, Yield> YieldOf { get; init; } = _ => Yield.Mixed;
+
     /// <summary>The only source of copies to follow. Null for all of them.</summary>
     public Acquisition? Focus { get; init; }
 
     /// <summary>Comparisons with a limit that an earlier exploration never reached. Now a count of two reaches it.</summary>
     public Dictionary<Site, double> Limits { get; init; } = [];
 
-    /// <summary>Whether a callee must be followed even if it gets no copy, for example because it returns one.</summary>
-    public Func<Callee, bool> AffectsCaller { get; init; } = _ => false;
+    /// <summary>Whether a callee may use an owned field of its object, or is a suspect.</summary>
+    public Func<Callee, bool> MayChangeOwner { get; init; } = _ => true;
+
+    /// <summary>Bodies that run at every call, because this exploration is to confirm a fault in them.</summary>
+    public IReadOnlyCollection<Function> Suspects { get; init; } = [];
+
+    /// <summary>Why the entry function may never run. No fault in it is certain then.</summary>
+    public string? Doubt { get; init; }
 
     /// <summary>What the analyzed class does with the byte counts of a type of copy.</summary>
     public Func<IrType, SizeUses> SizeUses { get; init; } = _ => Ir.SizeUses.None;
 
-    public EffectSummaries Summaries { get; init; } = new();
+    /// <summary>The inferred contracts of callees. Without them, every callee that gets a copy is run.</summary>
+    public FlowTable? Flows { get; init; }
 
     public CancellationToken Cancellation { get; init; }
+}
+
+internal enum Reach
+{
+    /// <summary>Only small callees run. One that only works on the content of an existing owner is left to its own check.</summary>
+    Near,
+
+    /// <summary>All callees run that are not too large.</summary>
+    Far,
+
+    /// <summary>All callees run, because no other check could answer for them.</summary>
+    Unlimited,
 }

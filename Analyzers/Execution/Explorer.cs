@@ -7,13 +7,16 @@ namespace MemTrace.Analyzers.Execution;
 internal sealed class Explorer
 {
     private const int StepsPerInstruction = 4;
+    private const int MaxShortLength = 1_000;
 
     private readonly Dictionary<Formula, Symbol> _formulas = [];
-    private readonly Slice _slice;
-    private int _budget;
+    private readonly RemainingWork _work;
+
+    /// <summary>The instructions of all functions that were entered.</summary>
+    private int _length;
 
     private Explorer(ExecutionOptions options, Check[] checks) =>
-        (Options, Checks, _budget, _slice) = (options, checks, options.Steps, new(options));
+        (Options, Checks, _work) = (options, checks, new(options));
 
     public ExecutionOptions Options { get; }
 
@@ -24,6 +27,11 @@ internal sealed class Explorer
     public Fingerprint Fingerprint { get; } = new();
 
     public WorkList Pending { get; } = new();
+
+    /// <summary>A long exploration that goes far gives up early, because one that stays near can take its place.</summary>
+    private int Budget =>
+        (Result.Effort.HasGoneFar && _length > MaxShortLength ? Options.Steps / 3 : Options.Steps)
+        + _length * StepsPerInstruction;
 
     public static Exploration Explore(Function entry, ExecutionOptions options, Check[] checks)
     {
@@ -47,7 +55,7 @@ internal sealed class Explorer
     {
         while (!path.IsOver)
         {
-            if (++path.Effort.Steps > _budget)
+            if (++path.Effort.Steps > Budget)
             {
                 path.Effort.Take(Shortcuts.OutOfBudget);
                 path.End();
@@ -70,17 +78,18 @@ internal sealed class Explorer
             if (!path.Coverage.Entered.TryGetValue(frame.Function, out var covered))
             {
                 path.Coverage.Entered[frame.Function] = covered = new bool[frame.Function.Code.Length];
-                _budget += covered.Length * StepsPerInstruction;
+                _length += covered.Length;
             }
 
             covered[frame.Position] = true;
-            if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && !_slice.HasWorkLeft(path.State))
+            if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && !_work.HasWorkLeft(path.State))
             {
                 path.Effort.Take(Shortcuts.Shortened);
                 Lifetimes.Finish(path, null);
                 return;
             }
-            Interpreter.Step(path);
+            if (!Slicing.TrySkip(path))
+                Interpreter.Step(path);
             var next = path.State.Frame;
             path.IsAtJoin =
                 !path.IsOver

@@ -11,13 +11,15 @@ internal static class Fields
 
     public static Symbol Input(State state, InputRole role, Instruction instruction)
     {
-        var isOwner = role is InputRole.This or InputRole.NewThis;
+        var isOwner = role is InputRole.This or InputRole.NewThis or InputRole.UnfilledThis;
         var input = new Symbol(SymbolSource.Input, instruction.Type)
         {
             Role = isOwner ? InputRole.This : role,
             Site = instruction.Site,
             Range = isOwner ? Interval.NotNull : instruction.Type?.Range ?? Interval.All,
         };
+        if (role == InputRole.UnfilledThis)
+            state.Heap[input] = new() { Unread = Unread.Input };
         return role == InputRole.NewThis ? Reset(state, input) : input;
     }
 
@@ -34,8 +36,6 @@ internal static class Fields
             return Symbol.Unknown(path.DoubtHere($"{field.Words} has no model"), field.Type);
         var state = path.State;
         var content = state[symbol];
-        path.Coverage.TouchesOwnedFields |=
-            field.Owned is not null && (symbol.Role == InputRole.This || symbol == state.Statics);
         if (
             symbol.Role == InputRole.This
             && field.Owned is null
@@ -95,17 +95,9 @@ internal static class Fields
             return;
         }
 
-        // A struct argument whose field is set without a look at it is usually a slot for the result.
-        if (
-            isUnread
-            && old is not null
-            && symbol.Root is { Role: not InputRole.This, Type: { } slot }
-            && !slot.Has(TypeTraits.Nullable)
-        )
-            path.Abandon(
-                state.CopiesIn(old),
-                path.DoubtHere("it is overwritten, and the caller may have left the field empty")
-            );
+        // Another object may be a recycled one, or a slot for a result. Only a look at its field shows that it is full.
+        if (isUnread && old is not null && symbol.Role != InputRole.This && symbol != state.Statics)
+            path.Abandon(state.CopiesIn(old), path.DoubtHere("it is overwritten, and the field may have been empty"));
         if (field.Owned is not null && value is Symbol { Doubt: not null } unknown)
             path.Abandon(
                 state.Copies.Where(copy =>
@@ -136,7 +128,8 @@ internal static class Fields
 
     public static void RaiseStore(PathRun path, Store store)
     {
-        foreach (var check in path.State.Copies.IsEmpty ? [] : path.Checks)
+        // An empty owner matters too, because it may be filled later.
+        foreach (var check in path.State.Copies.IsEmpty && store.New?.Has(TypeTraits.Owner) != true ? [] : path.Checks)
             check.OnStore(path, store);
     }
 
@@ -165,7 +158,7 @@ internal static class Fields
         var doubt = path.DoubtHere("the content of a slice or wrapper is not tracked");
         if (state.CopiesBehind([target]).Count == 0 && target is not Symbol { Root.Role: InputRole.Borrowed })
         {
-            if (target is Symbol { Source: SymbolSource.Created } list)
+            if (target is Symbol { Source: SymbolSource.Created } list && !list.Has(TypeTraits.ByteBuffer))
                 Escapes.Escape(path, [list], doubt);
             return Arithmetic.Compute(path, "slice", path.Arguments(), path.Instruction.Type, Interval.NotNull);
         }

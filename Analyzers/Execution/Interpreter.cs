@@ -112,6 +112,7 @@ internal static class Interpreter
             OpCode.Share => Fields.Share(path, first),
             OpCode.Lend => Borrows.Lend(path, first),
             OpCode.CopyPayload => Borrows.CopyPayload(path, first, second),
+            OpCode.Adopt => Owners.Adopt(path, first, path.Arguments(1)),
             OpCode.Recount => Sizes.Recount(path, first, second),
             _ => throw new InvalidOperationException($"{instruction.Op} has no result"),
         };

@@ -24,6 +24,8 @@ internal static class Ledger
                 : path.State.Contents(value);
         foreach (var symbol in objects)
             AccountFor(path, symbol, value, how);
+        if (!how.IsDisposal)
+            Owners.Transfer(path.State, value);
     }
 
     public static void Report(PathRun path, Symbol part, Portion portion, bool isNumber)
@@ -40,6 +42,9 @@ internal static class Ledger
             check.OnSubtract(path, part, portion);
         Note(path, part, Balance.Subtracted(portion));
     }
+
+    /// <summary>The disposal of an owner meets all obligations of a copy.</summary>
+    public static void Complete(PathRun path, Symbol copy) => Note(path, copy, Progress.Reported | Progress.Released);
 
     public static void Refuse(PathRun path, Value value)
     {
@@ -109,23 +114,28 @@ internal static class Ledger
         }
         else if (!isUnchecked && (symbol.CarriesBytes() || symbol == argument) && !state.IsNull(symbol))
         {
-            Apply(path, symbol, how);
+            Apply(path, symbol, how, isArgument: symbol == state.Unwrap(argument));
         }
     }
 
-    private static void Apply(PathRun path, Symbol part, Accounting how)
+    private static void Apply(PathRun path, Symbol part, Accounting how, bool isArgument)
     {
         var disposal = path.State[part].Obligation?.Layout.Disposal;
+        var isInUnownedField =
+            !isArgument && path.State[part].Obligation?.StoredIn is { IsInDisposable: true, Owned: null };
         switch (path.Instruction.Op)
         {
             case OpCode.Report:
                 Report(path, part, how.Portion, isNumber: false);
                 break;
+            // The new owner will only dispose the object around the copy, and that does not release it.
+            case OpCode.Transfer when how.Portion == Portion.None && isInUnownedField:
+                break;
             case OpCode.Transfer:
                 Transfer(path, part, how);
                 break;
             case OpCode.Dispose when disposal == Disposal.Completes:
-                Note(path, part, Progress.Reported | Progress.Released);
+                Complete(path, part);
                 break;
             case OpCode.Dispose when disposal == Disposal.Releases:
             case OpCode.Release:

@@ -49,7 +49,15 @@ internal static class Lifetimes
     public static void Exit(PathRun path, Boundary boundary, Value[] values)
     {
         ExemptEmptyCopies(path.State);
-        if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible or Boundary.Declined)
+        if (
+            boundary
+            is Boundary.Exposed
+                or Boundary.Lent
+                or Boundary.Returned
+                or Boundary.ReturnedByDelegate
+                or Boundary.Visible
+                or Boundary.Declined
+        )
             Owners.KeepForAll(path.State);
         foreach (var check in path.Checks)
             check.OnExit(path, boundary, values);
@@ -64,15 +72,14 @@ internal static class Lifetimes
             check.OnFinish(path);
         foreach (var copy in path.State.Copies)
             Judge(path, copy, exception);
+        path.Node.IsFailure = exception is not null;
         path.End();
     }
 
     /// <summary>Ends a path that uses a null reference. Only what it has lost already counts.</summary>
     public static void Crash(PathRun path)
     {
-        Collect(path);
-        foreach (var copy in path.State.Copies.Where(copy => path.State[copy].Obligation!.Has(CopyFlags.Unreachable)))
-            Judge(path, copy, null);
+        JudgeUnreachable(path, path.State.Copies);
         path.End();
     }
 
@@ -83,6 +90,7 @@ internal static class Lifetimes
         if (path.IsOver)
             return;
 
+        path.Copies.Finished.Add(state[copy].Obligation!.Origin.Source);
         foreach (var check in path.Checks)
             check.OnEnd(path, copy, exception);
         if (state.ObligationOf(copy) is not { IsBorrow: false } obligation)
@@ -92,6 +100,18 @@ internal static class Lifetimes
         path.Copies.Ends.Add(end);
         foreach (var check in end.IsClean ? [] : path.Checks)
             check.OnLoss(path, copy, end, exception);
+    }
+
+    /// <summary>Ends the lives of those of the copies that nothing leads to any more.</summary>
+    public static void JudgeUnreachable(PathRun path, IEnumerable<Symbol> copies)
+    {
+        Collect(path);
+        foreach (
+            var copy in copies.Where(copy =>
+                path.State.Copies.Contains(copy) && path.State[copy].Obligation!.Has(CopyFlags.Unreachable)
+            )
+        )
+            Judge(path, copy, null);
     }
 
     private static bool IsAbsent(State state, Symbol copy) => copy.Holders.Any(state.IsNull);

@@ -78,7 +78,12 @@ internal static class Lists
             if (content.Doubt is { } doubt)
                 return Symbol.Unknown(doubt, path.Instruction.Type);
             var type = path.Instruction.Type;
-            return content.Unread == Unread.Default
+
+            // Each object would have its own state, so a loop over all of them would never repeat one.
+            var isFarObject =
+                type?.Has(TypeTraits.Scalar) == false
+                && path.Facts.Simplify(index) is { IsConstant: true, Offset: > Sampling.Bound };
+            return content.Unread == Unread.Default || isFarObject
                     ? Symbol.Unknown(path.DoubtHere("the element at this index is not tracked"), type)
                 : path.Facts.Simplify(index) is { IsConstant: true } position
                     ? Fields.Load(path, value, new Field($"[{position.Offset}]", type))

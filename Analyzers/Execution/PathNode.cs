@@ -22,6 +22,9 @@ internal sealed class PathNode
     /// <summary>The path ends here, or is not explored further. Any other node without successors is impossible.</summary>
     public bool IsEnd { get; set; }
 
+    /// <summary>The path ends because an exception leaves the member.</summary>
+    public bool IsFailure { get; set; }
+
     public PathNode LinkTo(PathNode next)
     {
         Next.Add(next);

@@ -66,8 +66,15 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
 
     public Site Site => SourceFrame.Instruction.Site!;
 
-    public Value Argument(int index) =>
-        State.Frame.Registers.TryGetValue(Instruction.Args[index], out var value) ? value : Value.Null;
+    public Value Argument(int index)
+    {
+        var (frame, register) = (State.Frame, Instruction.Args[index]);
+
+        // The value of a skipped instruction is stored, because the other path of a fork must test the same one.
+        return frame.Registers.TryGetValue(register, out var value) ? value
+            : frame.Slice is null ? Value.Null
+            : frame.Registers[register] = Slicing.Skipped(this);
+    }
 
     public Value[] Arguments(int first = 0) =>
         [.. Enumerable.Range(first, Instruction.Args.Length - first).Select(Argument)];
@@ -78,6 +85,13 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         if (result is not null && Instruction.Result >= 0)
             State.Frame.Registers[Instruction.Result] = result;
         State.Frame.Position++;
+    }
+
+    /// <summary>Finishes the current instruction with a jump. The path is compared with others before it goes on.</summary>
+    public void JumpTo(Label target)
+    {
+        State.Frame.Position = target.Position;
+        IsAtJoin = State.Frame.Function.Liveness.IsJoin(target.Position);
     }
 
     public void Note(TrailStep step, Site site) => Trail = new(Trail, step, site);
@@ -154,7 +168,6 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     public void End()
     {
         Node.IsEnd |= !IsOver;
-        Coverage.HasEnded |= !IsOver;
         IsOver = true;
     }
 

@@ -104,7 +104,7 @@ internal static class SideEffects
                     .Where(IsNewObject)
                     .Except(targets),
             ]);
-        if (callee.Kind == CalleeKind.Private)
+        if (callee.Kind == CalleeKind.Helper)
             targets.Add(state.Statics);
         return targets;
 
@@ -115,18 +115,20 @@ internal static class SideEffects
     private static void ChangeAnalyzedObject(PathRun path, UnknownCall call, Symbol target, Doubt doubt)
     {
         var (state, callee) = (path.State, call.Callee);
-        var isOwnCode = callee.Kind == CalleeKind.Private || target == call.Receiver;
-        if (!isOwnCode || (callee.Kind != CalleeKind.Private && callee.Has(CalleeTraits.Virtual)))
+        var isOwnCode = callee.Kind == CalleeKind.Helper || target == call.Receiver;
+        if (!isOwnCode || (callee.Kind != CalleeKind.Helper && callee.Has(CalleeTraits.Virtual)))
             ForgetFields(state, target, doubt, field => field.Type?.Has(TypeTraits.Scalar) == true);
         if (!isOwnCode)
             return;
 
         ForgetFields(state, target, doubt, callee.MayAccess);
-        ForgetContents(state, target, doubt, callee.MayAccess, field => new Symbol(SymbolSource.Input, field.Type)
-        {
-            Parent = target,
-            Field = field,
-        });
+        ForgetContents(
+            state,
+            target,
+            doubt,
+            field => callee.MayAccess(field) && (field.Owned is null || !call.OnlyBorrows),
+            field => new Symbol(SymbolSource.Input, field.Type) { Parent = target, Field = field }
+        );
     }
 
     /// <summary>Changes the variable behind a <c>ref</c> or <c>out</c> argument.</summary>
@@ -138,7 +140,9 @@ internal static class SideEffects
         // A struct is usually passed by reference only to avoid copying it.
         var isOnlyRead =
             callee.Has(CalleeTraits.Annotated)
-            || (callee.Kind == CalleeKind.Public && cell.Type?.Has(TypeTraits.Nullable) == false);
+            || (
+                callee.Kind is CalleeKind.Source or CalleeKind.External && cell.Type?.Has(TypeTraits.Nullable) == false
+            );
         var mayReplaceCopy = held is Symbol { Source: SymbolSource.Copy } && !isOnlyRead;
         if (
             mayReplaceCopy
@@ -160,7 +164,7 @@ internal static class SideEffects
         // As for a result. What a library's Try method gives out is a free input.
         var isComputed = callee.IsLibrary
             ? call.ResultType?.Has(TypeTraits.Boolean) != true
-            : callee.Kind == CalleeKind.Private && callee.Has(CalleeTraits.Small);
+            : CallPolicy.MayRunForResult(path, callee);
         state.Set(
             variable,
             cell,
@@ -177,7 +181,13 @@ internal static class SideEffects
         var state = path.State;
         if (target.Copy is null)
             ForgetFields(state, target, doubt, _ => true);
-        ForgetContents(state, target, doubt, _ => true, _ => null);
+        ForgetContents(
+            state,
+            target,
+            doubt,
+            field => field.Owned is null || !(call.OnlyBorrows || Owners.IsNew(target)),
+            _ => null
+        );
         if (target.Copy is not null)
             return;
 
@@ -190,7 +200,7 @@ internal static class SideEffects
             if (canChange && state.CopiesBehind(items).Count == 0)
                 state.Heap[target] = content.WithoutItems(isForResults ? null : doubt);
         }
-        else if (content.Unread == Unread.Default || target.Has(TypeTraits.Owner))
+        else if (content.Unread == Unread.Default || (target.Has(TypeTraits.Owner) && !call.OnlyBorrows))
         {
             var isConstructed = call.Callee.Has(CalleeTraits.Constructor) && target == call.Receiver;
             state.Heap[target] = content with

@@ -31,11 +31,30 @@ internal sealed class UnknownCall
     /// <summary>The sizes of copies that the call gets.</summary>
     public List<Symbol> Sizes { get; private set; } = [];
 
-    public static void Run(PathRun path, Callee callee, Value[] arguments)
+    /// <summary>Its inferred contract says that it leaves all copies where they are, also those in owned fields.</summary>
+    public bool OnlyBorrows { get; private init; }
+
+    public static void Run(PathRun path, Callee callee, Value[] arguments, bool onlyBorrows)
     {
         var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
-        var call = new UnknownCall(path, callee, arguments, receiver);
-        path.Advance(callee.Property is { } property ? call.Read(path, property) : call.Invoke(path));
+        var call = new UnknownCall(path, callee, arguments, receiver) { OnlyBorrows = onlyBorrows };
+        if (callee.Property is not { } property)
+            path.Advance(call.Invoke(path));
+        else if (callee.Has(CalleeTraits.Setter))
+            call.Write(path, property);
+        else
+            path.Advance(call.Read(path, property));
+    }
+
+    private void Write(PathRun path, Field property)
+    {
+        Fields.Store(
+            path,
+            Arguments is [var target, _] ? target : path.State.Statics,
+            property,
+            Arguments[Arguments.Length - 1]
+        );
+        path.Advance(Value.Null);
     }
 
     private Value Read(PathRun path, Field property)
@@ -61,6 +80,7 @@ internal sealed class UnknownCall
         foreach (var check in path.Checks)
             check.OnCallReturn(path, this);
 
+        Owners.Lend(path, this);
         var result = CallResults.Of(path, this, doubt);
         SideEffects.Apply(path, this);
         if (Callee.Has(CalleeTraits.Wraps) && Receiver is not null)
@@ -82,13 +102,16 @@ internal sealed class UnknownCall
         if (Callee.Has(CalleeTraits.CallsBack) && Receiver?.Role == InputRole.This)
             path.Doubt($"{Callee.Words} may call an override");
 
+        if (Callee.Has(CalleeTraits.Constructor) && Receiver?.Role == InputRole.This)
+            path.Abandon(Copies, path.DoubtHere("another constructor may keep it"));
+
         var wrapper = Arguments
             .Select(argument => state[argument])
             .FirstOrDefault(content => content is { Obligation.Layout.IsWrapper: true, Doubt: not null });
         if (hasEscaped)
             Escapes.Escape(path, Arguments.Where(argument => argument is not Symbol { Role: InputRole.This }), Doubt);
         foreach (var copy in CanKeepReference(state) ? Copies : [])
-            path.Copies.Loans[state[copy].Obligation!.Origin.Source] = Doubt;
+            path.Copies.Lend(state[copy].Obligation!.Origin.Source, Doubt);
         if (Copies.Count > 0)
             Sizes = state.Reach(Arguments, entersOwner: false).FindAll(symbol => symbol.IsSizeOfCopy);
 

@@ -65,7 +65,11 @@ internal static class UnknownValues
 
         // Code that has borrowed the copy can give it back. Two fields of one owner are presumed to differ.
         var isOtherField = value.Parent?.Role == InputRole.This && obligation.IsContent;
-        var mayBeLentCopy = type is not null && loan is not null && value.Id > copy.Id && !isOtherField;
+        var mayBeLentCopy =
+            type is not null
+            && loan is not null
+            && !isOtherField
+            && value.Id > (value.Role == InputRole.Result ? path.Copies.FirstLoans[obligation.Origin.Source] : copy).Id;
         return isUnknown || mayBeLentSize || mayBeLentCopy ? loan ?? doubt : null;
     }
 

@@ -12,8 +12,17 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
 {
     public Loan Loan { get; init; }
 
-    /// <summary>The field has no attribute. It is owned because its class reports or releases its content.</summary>
+    /// <summary>The field has no attribute. It is owned because the project reports or releases its content.</summary>
     public bool IsInferred { get; init; }
+
+    /// <summary>The copy is a new owner. No attribute says so, and returning it needs none.</summary>
+    public bool IsNewOwner { get; init; }
+
+    /// <summary>The field holds an owner, and no copy of its own. Such an object may be disposed twice, and used afterwards.</summary>
+    public bool HoldsOwner { get; init; }
+
+    /// <summary>The value comes from other code. Only its release shows that it is a copy.</summary>
+    public bool IsForeign { get; init; }
 
     public bool Equals(Acquisition? other) => other is not null && Site == other.Site && Name == other.Name;
 

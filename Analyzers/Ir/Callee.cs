@@ -3,6 +3,10 @@ namespace MemTrace.Analyzers.Ir;
 /// <summary>The target of a call. Its body is lowered only if somebody asks for it.</summary>
 internal abstract class Callee(string name, CalleeKind kind)
 {
+    private const int MaxSmallLength = 150;
+
+    private bool? _neverThrows;
+
     public string Name { get; } = name;
 
     /// <summary>The callee in a message.</summary>
@@ -12,16 +16,44 @@ internal abstract class Callee(string name, CalleeKind kind)
 
     public CalleeTraits Traits { get; init; }
 
-    /// <summary>The property to read if the call is a getter that is not followed.</summary>
+    /// <summary>The property to read or write if the call is an accessor that is not followed.</summary>
     public Field? Property { get; init; }
 
     public Interval ResultRange { get; init; } = Interval.All;
 
     public bool IsLibrary => Kind == CalleeKind.Library;
 
+    /// <summary>Its body runs at this call, and no attribute speaks for that body.</summary>
+    public bool IsFollowable =>
+        Kind is CalleeKind.Inline or CalleeKind.Helper or CalleeKind.Source
+        && !Has(CalleeTraits.Annotated | CalleeTraits.Virtual);
+
+    /// <summary>It is short enough to run for its result alone. Asking this lowers it.</summary>
+    public bool IsSmall => !Has(CalleeTraits.Annotated) && Body?.Code.Length <= MaxSmallLength;
+
+    /// <summary>Nothing in its body can throw but a <c>throw</c> statement. Asking this lowers it.</summary>
+    public bool HasOnlySafeCalls => Body is { } body && !CallTree.Contains(body, MayThrowImplicitly, _ => false);
+
+    /// <summary>No call of it throws. That is inferred only for members that deal with copies: others may be placeholders.</summary>
+    public bool NeverThrows =>
+        _neverThrows ??=
+            Has(CalleeTraits.NeverThrows)
+            || (
+                IsFollowable
+                && Has(CalleeTraits.HandlesCopies)
+                && HasOnlySafeCalls
+                && !CallTree.Contains(Body!, instruction => instruction.Op == OpCode.Throw, _ => false)
+            );
+
+    /// <summary>The overrides and implementations in this project that a virtual call may run.</summary>
+    public virtual IReadOnlyList<Callee> Implementations => [];
+
     public virtual Function? Body => null;
 
     public bool Has(CalleeTraits traits) => (Traits & traits) != 0;
+
+    /// <summary>Where the copies would be in a result of this type if the callee had <c>[TracksMemory]</c>.</summary>
+    public virtual Layout? ResultLayout(IrType result, Portion portion) => null;
 
     /// <summary>The override or implementation that runs for an object of this type.</summary>
     public virtual Callee Resolve(IrType receiver) => this;
@@ -30,6 +62,10 @@ internal abstract class Callee(string name, CalleeKind kind)
     public virtual bool MayAccess(Field field) => true;
 
     public override string ToString() => Name;
+
+    private static bool MayThrowImplicitly(Instruction instruction) =>
+        instruction.Op is OpCode.Invoke or OpCode.Await
+        || (instruction.Data is Callee { Kind: not CalleeKind.Inline } callee && !callee.Has(CalleeTraits.NeverThrows));
 }
 
 /// <summary>A model, a lambda, or a function that lowering makes up. It is always followed.</summary>
@@ -47,11 +83,16 @@ internal enum CalleeKind
 {
     Inline,
 
-    /// <summary>It needs no attributes, so its body decides.</summary>
-    Private,
+    /// <summary>
+    /// A member of the caller's own type that other projects cannot call. Its body decides, and is also run for its result.
+    /// </summary>
+    Helper,
 
-    /// <summary>It only borrows what its attributes do not mention.</summary>
-    Public,
+    /// <summary>Any other member that has a body in this project. The body decides what happens to copies.</summary>
+    Source,
+
+    /// <summary>A member of another project, an abstract member or a delegate. It borrows what no attribute mentions.</summary>
+    External,
 
     /// <summary>A member of the .NET libraries that has no model.</summary>
     Library,
@@ -68,9 +109,6 @@ internal enum CalleeTraits
     Instance = 4,
     Constructor = 8,
     Virtual = 16,
-
-    /// <summary>Short enough to follow for its result alone.</summary>
-    Small = 32,
 
     /// <summary>It has attributes, and separate instructions carry their effects.</summary>
     Annotated = 64,
@@ -96,9 +134,21 @@ internal enum CalleeTraits
     /// <summary>A model of a collection or query.</summary>
     Collection = 8192,
 
-    /// <summary>It is small, and its text has a <c>throw</c> or ends the process.</summary>
-    Throws = 16384,
+    /// <summary>It is a <c>Dispose</c> or <c>DisposeAsync</c> method.</summary>
+    Disposal = 32,
+
+    /// <summary>It may leave a new copy to its caller.</summary>
+    MakesCopies = 16384,
 
     /// <summary>A constructor whose object refers to the bytes that it gets.</summary>
     Wraps = 32768,
+
+    /// <summary>It may report or release an argument.</summary>
+    SettlesArguments = 65536,
+
+    /// <summary>It is the setter of <see cref="Callee.Property"/>.</summary>
+    Setter = 131072,
+
+    /// <summary>A copy may reach it other than as a borrowed argument.</summary>
+    HandlesCopies = 262144,
 }

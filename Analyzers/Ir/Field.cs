@@ -23,6 +23,14 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>The compiler's symbol. Null for a field of a model or of the .NET libraries.</summary>
     public object? Member { get; init; }
 
+    /// <summary>It is a part of a tuple, a plain record or a library object. Its value goes wherever the object goes.</summary>
+    public bool IsTransparent => Member is null || IsInPlainRecord;
+
+    public bool IsInPlainRecord { get; init; }
+
+    /// <summary>What becomes of an owner that is stored here, if the field is not <see cref="Owned"/>.</summary>
+    public Custody Custody { get; init; }
+
     public bool IsCounter { get; init; }
 
     /// <summary>Its type has a disposal, so it is likely meant to own what it holds.</summary>
@@ -62,4 +70,16 @@ internal enum FieldKind
 
     /// <summary>The content of a <c>ref</c> or <c>out</c> argument.</summary>
     Reference,
+}
+
+internal enum Custody
+{
+    /// <summary>It is not known. Other code may take the owner out.</summary>
+    Unknown,
+
+    /// <summary>The project releases the content of the field.</summary>
+    Released,
+
+    /// <summary>Nothing releases it, and no other project could.</summary>
+    Lost,
 }

@@ -19,6 +19,8 @@ internal sealed class Function(string name, FunctionKind kind, int parameterCoun
 
     public Liveness Liveness => field ??= new Liveness(Code);
 
+    public Registers Registers => field ??= new Registers(Code);
+
     public override string ToString() => Name;
 }
 

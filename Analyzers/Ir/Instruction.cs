@@ -62,6 +62,9 @@ internal enum InputRole
     /// <summary>The same, before its constructor has run.</summary>
     NewThis,
 
+    /// <summary>The same, at a time when its owned fields need not be full.</summary>
+    UnfilledThis,
+
     /// <summary>A parameter that the member must not report, because it has no attribute.</summary>
     Borrowed,
 
@@ -90,11 +93,14 @@ internal enum UseKind
 /// <summary>How values leave the analyzed member.</summary>
 internal enum Boundary
 {
-    /// <summary>Returned without an attribute by a member that is not private.</summary>
+    /// <summary>Returned without an attribute by a member whose callers may be out of sight.</summary>
     Exposed,
 
-    /// <summary>Returned by private code, whose callers are responsible.</summary>
+    /// <summary>Returned to callers that are all in sight. They are responsible.</summary>
     Returned,
+
+    /// <summary>Returned by a delegate that no path of its member calls.</summary>
+    ReturnedByDelegate,
 
     /// <summary>Returned by a member that has <c>[LendsMemory]</c>.</summary>
     Lent,
@@ -102,7 +108,7 @@ internal enum Boundary
     /// <summary>Passed to a call that is awaited.</summary>
     Awaited,
 
-    /// <summary>Reachable by the callers of private code.</summary>
+    /// <summary>Reachable by callers that are all in sight.</summary>
     Visible,
 
     /// <summary>A <c>When</c> parameter on the path that declines it.</summary>
@@ -110,6 +116,12 @@ internal enum Boundary
 
     /// <summary>An owner whose fields must still have their obligations.</summary>
     Kept,
+
+    /// <summary>The same, but this call may be the last one for a field that holds one copy.</summary>
+    KeptOrEmptied,
+
+    /// <summary>The same, for every field.</summary>
+    KeptOrEnded,
 
     /// <summary>An owner whose constructor throws, so that nobody can dispose it.</summary>
     Discarded,

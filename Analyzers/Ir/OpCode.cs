@@ -127,6 +127,9 @@ internal enum OpCode
     /// <summary>(source, array). Gives a copy if the source is borrowed, else the array. Data: <see cref="Acquisition"/>.</summary>
     CopyPayload,
 
+    /// <summary>(new owner, values). Gives the owner as a copy if it takes over one of the values. Data: <see cref="Acquisition"/>.</summary>
+    Adopt,
+
     /// <summary>(old value, new value) of a counter. Gives the amount that the assignment reports.</summary>
     Recount,
 

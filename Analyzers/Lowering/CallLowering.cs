@@ -69,7 +69,7 @@ internal sealed class CallLowering(BodyBuilder code)
                 && !(
                     method is not null
                     && (
-                        method.IsPrivateCode() && code.Context.Callees.Of(method).Has(CalleeTraits.Small)
+                        IsHelper(method)
                         || LibraryCalls.Find(
                             code,
                             new(method, []) { IsCreation = method.MethodKind == MethodKind.Constructor }
@@ -82,7 +82,7 @@ internal sealed class CallLowering(BodyBuilder code)
                     argument.Value,
                     operand,
                     // Generic code cannot look into its elements.
-                    isWhole: method?.IsPrivateCode() == false
+                    isWhole: method is not null
                         && parameter.OriginalDefinition.Type
                             is not (ITypeParameterSymbol or IArrayTypeSymbol { ElementType: ITypeParameterSymbol })
                 );
@@ -178,10 +178,26 @@ internal sealed class CallLowering(BodyBuilder code)
             && !method.ContainingType.IsSealed
             && call.Instance?.Syntax is not BaseExpressionSyntax;
         var callee = method.IsNested()
-            ? new OpaqueCallee(method.Name, CalleeKind.Public) { Traits = CalleeTraits.Annotated }
-            : (Callee)code.Context.Callees.Of(method, isVirtual, isAnnotated);
+            ? new OpaqueCallee(method.Name, CalleeKind.External) { Traits = CalleeTraits.Annotated }
+            : (Callee)
+                code.Context.Callees.Of(
+                    method,
+                    code.Member.Method,
+                    (isVirtual ? CalleeTraits.Virtual : 0) | (isAnnotated ? CalleeTraits.Annotated : 0)
+                );
+        if (
+            method.MethodKind == MethodKind.Constructor
+            && !call.IsCreation
+            && code.Context.Contracts.For(code.Member.Method).Tracks is not null
+        )
+            code.Do(OpCode.Abandon, call.Operands, "another constructor may keep it");
         if (!call.IsCreation)
-            return code.Emit(OpCode.Call, call.Operands, callee, code.TypeOf(method.ReturnType));
+            return code.Emit(
+                OpCode.Call,
+                call.Operands is [] ? TypeOperands(method) : call.Operands,
+                callee,
+                code.TypeOf(method.ReturnType)
+            );
         var created = code.Emit(OpCode.New, [], type: code.TypeOf(method.ContainingType));
         code.Emit(OpCode.Call, [created, .. call.Operands], callee);
         if (
@@ -212,7 +228,25 @@ internal sealed class CallLowering(BodyBuilder code)
         && contract.Parameters.All(parameter => parameter is { Reports: null, Releases: false })
         && code.Context.Callees.DeclarationOf(call.Method) is not null
         && code.Context.Fields.OwnedBy(call.Method.ContainingType)
-            .Exists(field => code.Context.Callees.Of(call.Method).MayAccess(code.Context.Fields.Of(field)));
+            .Exists(field =>
+                code.Context.Callees.Of(call.Method, call.Method).MayAccess(code.Context.Fields.Of(field))
+            );
+
+    /// <summary>The caller chooses a type parameter. So the result of a library member that gets only types is no constant.</summary>
+    private int[] TypeOperands(IMethodSymbol method) =>
+        [
+            .. method
+                .TypeArguments.OfType<ITypeParameterSymbol>()
+                .Where(_ => method.IsLibrary())
+                .Select(type =>
+                    code.Load(code.Emit(OpCode.Statics, []), new($"<{type.Name}>") { Kind = FieldKind.ReadOnly })
+                ),
+        ];
+
+    /// <summary>What a helper reads is seen when it runs, unless an attribute speaks for its body.</summary>
+    private bool IsHelper(IMethodSymbol method) =>
+        code.Context.Contracts.For(method) == MemberContract.None
+        && code.Context.Callees.Of(method, code.Member.Method).Kind == CalleeKind.Helper;
 
     /// <summary>Also through calls on its task, such as <c>ConfigureAwait</c>.</summary>
     private static bool IsAwaited(IOperation call) =>
@@ -249,7 +283,7 @@ internal sealed class CallLowering(BodyBuilder code)
                 Boundary.Awaited
             );
         var result = 0;
-        if (copyBack.Count > 0 && method.IsPrivateCode())
+        if (copyBack.Count > 0 && (method.IsNested() || code.Context.Project.HasSource(method)))
         {
             code.Scopes.Protect(() => result = Call(call), () => copyBack.ForEach(write => write()));
             return result;

@@ -1,182 +1,89 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Lowering;
 
 /// <summary>Describes methods to execution. A body is bound and lowered once, when it is first needed.</summary>
 internal sealed class CalleeTable(LoweringContext context)
 {
-    private const int SmallLength = 600;
-
-    private readonly Dictionary<(ISymbol, bool, bool), MethodCallee> _callees = [];
+    private readonly Dictionary<(ISymbol, CalleeKind, CalleeTraits), MethodCallee> _callees = [];
     private readonly Dictionary<ISymbol, MemberLowering?> _members = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The files in which a body was bound.</summary>
+    public HashSet<SyntaxTree> Files { get; } = [];
+
     /// <param name="method">The method.</param>
-    /// <param name="isVirtual">The call may run an override.</param>
-    /// <param name="isAnnotated">The caller applies the method's contract.</param>
-    public MethodCallee Of(IMethodSymbol method, bool isVirtual = false, bool isAnnotated = false)
+    /// <param name="caller">The member that has the call.</param>
+    /// <param name="traits">What holds for this call: it is virtual, or the caller applies the method's attributes.</param>
+    public MethodCallee Of(IMethodSymbol method, ISymbol caller, CalleeTraits traits = CalleeTraits.None) =>
+        Of(method, KindOf(method, caller), traits);
+
+    public MethodCallee Of(IMethodSymbol method, CalleeKind kind, CalleeTraits traits)
     {
-        var key = (method.AssociatedSymbol is null ? method.OriginalDefinition : method, isVirtual, isAnnotated);
+        // The type of a property depends on the type arguments.
+        var key = (method.AssociatedSymbol is null ? method.OriginalDefinition : method, kind, traits);
         if (_callees.TryGetValue(key, out var known))
             return known;
-        var kind =
-            method.IsLibrary() ? CalleeKind.Library
-            : method.IsPrivateCode() ? CalleeKind.Private
-            : CalleeKind.Public;
-        var contract = isAnnotated ? context.Contracts.For(method) : MemberContract.None;
-        var isGetter = method.MethodKind == MethodKind.PropertyGet;
-        var isOperator = method.MethodKind is MethodKind.UserDefinedOperator or MethodKind.Conversion;
-        var isPure =
-            method.Parameters.All(parameter => parameter.RefKind is RefKind.None or RefKind.In)
-            && (
-                isGetter
-                || isOperator
-                || (
-                    (kind == CalleeKind.Library || method.IsOverride)
-                    && ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name)
-                )
-            );
-        var neverThrows =
-            (isPure && !method.Name.Contains("Parse"))
-            || (
-                kind == CalleeKind.Library && ModelTable.Shipped.HasTag("safe", method.ContainingType.Name, method.Name)
-            )
-            || (kind == CalleeKind.Library && LibraryCalls.IsGuard(method))
-            || method.AssociatedSymbol is not null
-            || contract.Reports
-            || contract.Releases
-            || (
-                method.MethodKind == MethodKind.Constructor
-                && (
-                    method.IsImplicitlyDeclared
-                    || method.ContainingType.SpecialType == SpecialType.System_Object
-                    || method.ContainingType.Name.EndsWith("Exception", StringComparison.Ordinal)
-                )
-            );
-        var isStable =
-            !method.ReturnsVoid
-            && method.Parameters.All(parameter => parameter.RefKind != RefKind.Ref)
-            && (
-                kind == CalleeKind.Library
-                    ? (method.IsStatic || method.ContainingType.IsReadOnly)
-                        && !method.ReturnType.IsTask()
-                        && !ModelTable.Shipped.HasTag("volatile", method.ContainingType.Name, method.Name)
-                    : method is { IsStatic: true, Parameters.Length: > 0 }
-                        && method.Parameters.All(parameter => context.TypeOf(parameter.Type).Has(TypeTraits.Scalar))
-            );
+
+        var isAnnotated = traits.HasFlag(CalleeTraits.Annotated);
         return _callees[key] = new(method, kind, context)
         {
             Property =
-                isGetter && method.Parameters.IsEmpty && !isAnnotated
-                    ? context.Fields.Of(method.AssociatedSymbol!)
+                method.AssociatedSymbol is IPropertySymbol { IsIndexer: false } property && !isAnnotated
+                    ? context.Fields.Of(property)
                     : null,
             ResultRange =
                 kind == CalleeKind.Library
                     ? ModelTable.Shipped.RangeOf(method.ContainingType.Name, method.Name)
                     : Interval.All,
-            Traits =
-                If(isPure, CalleeTraits.Pure)
-                | If(isPure || isStable, CalleeTraits.Stable)
-                | If(neverThrows, CalleeTraits.NeverThrows)
-                | If(!method.IsStatic, CalleeTraits.Instance)
-                | If(method.MethodKind == MethodKind.Constructor, CalleeTraits.Constructor)
-                | If(
-                    method.MethodKind == MethodKind.Constructor
-                        && !method.IsInSource()
-                        && ModelTable.Shipped.HasTag("wraps", method.ContainingType.Name, "new"),
-                    CalleeTraits.Wraps
-                )
-                | If(isVirtual, CalleeTraits.Virtual)
-                | If(
-                    kind == CalleeKind.Library
-                        && !isPure
-                        && !isAnnotated
-                        && method.OriginalDefinition.Parameters.Any(parameter =>
-                            parameter is { Type: ITypeParameterSymbol, RefKind: not RefKind.Out } or { Name: "state" }
-                            || (
-                                parameter.Type.SpecialType == SpecialType.System_Object
-                                && method.ContainingType.AllInterfaces.Any(face => face.Name == "ICollection")
-                            )
-                        )
-                        && !ModelTable.Shipped.HasTag("borrows", method.ContainingType.Name, method.Name),
-                    CalleeTraits.Stores
-                )
-                | If(
-                    !method.IsInSource()
-                        && method.Parameters.IsEmpty
-                        && (method.IsDisposal() || method.Name == "Close"),
-                    CalleeTraits.CallsBack
-                )
-                | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
-                | If(
-                    kind == CalleeKind.Library
-                        && ModelTable.Shipped.HasTag("unknown", method.ContainingType.Name, method.Name),
-                    CalleeTraits.Unknown
-                )
-                | If(
-                    kind == CalleeKind.Library
-                        && ModelTable.Shipped.HasTag("waits", method.ContainingType.Name, method.Name),
-                    CalleeTraits.Waits
-                )
-                | If(
-                    kind == CalleeKind.Private
-                        && IsSmall(method)
-                        && DeclarationOf(method)!
-                            .DescendantTokens()
-                            .Any(token =>
-                                token.Text.StartsWith("throw", StringComparison.OrdinalIgnoreCase)
-                                || token.Text is "Exit" or "FailFast"
-                            ),
-                    CalleeTraits.Throws
-                )
-                | If(isAnnotated, CalleeTraits.Annotated)
-                | If(!isAnnotated && IsSmall(method), CalleeTraits.Small),
+            Traits = traits | new MethodTraits(method, context, isAnnotated).All(),
         };
-
-        static CalleeTraits If(bool condition, CalleeTraits trait) => condition ? trait : CalleeTraits.None;
     }
 
     /// <summary>The lowered member. Null if it has no body in this compilation, or does not compile.</summary>
     public MemberLowering? Lower(IMethodSymbol method)
     {
-        method = method.OriginalDefinition.PartialImplementationPart ?? method.OriginalDefinition;
-        return _members.TryGetValue(method, out var known)
-            ? known
-            : _members[method] = MemberLowering.TryCreate(context, method);
+        if (_members.TryGetValue(method = method.Definition(), out var known))
+            return known;
+
+        if (DeclarationOf(method) is { } declaration)
+            Files.Add(declaration.SyntaxTree);
+        return _members[method] = MemberLowering.TryCreate(context, method);
     }
 
-    public SyntaxNode? DeclarationOf(IMethodSymbol method) =>
-        !method.IsInSource()
-            ? null
-            : (method.OriginalDefinition.PartialImplementationPart ?? method.OriginalDefinition)
-                .DeclaringSyntaxReferences.Concat(
-                    method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor
-                        ? method.ContainingType.DeclaringSyntaxReferences
-                        : []
-                )
-                .FirstOrDefault(reference => context.Compilation.ContainsSyntaxTree(reference.SyntaxTree))
-                ?.GetSyntax(context.Cancellation);
+    /// <summary>The same, but also null if the member is too large or too deeply nested. Its own check then says so.</summary>
+    public MemberLowering? TryLower(IMethodSymbol method)
+    {
+        try
+        {
+            return Lower(method) is { } member && member.Functions.Last() is not null ? member : null;
+        }
+        catch (Exception limit) when (limit is NotSupportedException or InsufficientExecutionStackException)
+        {
+            return null;
+        }
+    }
 
-    private static bool IsOnlyRead(IParameterSymbol parameter) =>
-        parameter.RefKind is RefKind.None or RefKind.In
-        && (
-            parameter.Type.SpecialType != SpecialType.None && parameter.Type.Name != nameof(Array)
-            || parameter.Type.Name is "IEnumerable"
-            || parameter.Type.Name.Contains("ReadOnly")
-        );
+    public SyntaxNode? DeclarationOf(IMethodSymbol method)
+    {
+        var isConstructor = method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor;
+        return method
+            .Definition()
+            .DeclaringSyntaxReferences.Concat(isConstructor ? method.ContainingType.DeclaringSyntaxReferences : [])
+            .FirstOrDefault(reference => context.Compilation.ContainsSyntaxTree(reference.SyntaxTree))
+            ?.GetSyntax(context.Cancellation);
+    }
 
-    private bool IsSmall(IMethodSymbol method) =>
-        DeclarationOf(method) is { } declaration
-        && (
-            method.MethodKind == MethodKind.Constructor
-                ? method.ContainingType.IsPrivateCode()
-                    || method.ContainingType.DeclaringSyntaxReferences.Sum(part => part.Span.Length) <= SmallLength
-                : declaration.Span.Length <= SmallLength
-        );
+    private CalleeKind KindOf(IMethodSymbol method, ISymbol caller)
+    {
+        var isOwn = SymbolFacts.Same(method.OutermostType(), caller.OutermostType()) && !method.IsVisibleOutside();
+        return method.IsLibrary() ? CalleeKind.Library
+            : !context.Project.HasSource(method) ? CalleeKind.External
+            : method.IsPrivateCode() || (isOwn && !method.IsPolymorphic()) ? CalleeKind.Helper
+            : CalleeKind.Source;
+    }
 }
 
 internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, LoweringContext context)
@@ -188,18 +95,36 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
 
     public override Function? Body => context.Callees.Lower(method)?.Body;
 
+    public override IReadOnlyList<Callee> Implementations =>
+        field ??= [
+            .. context
+                .Index.ImplementationsOf(method)
+                .Select(target => context.Callees.Of(target, CalleeKind.Source, CalleeTraits.None)),
+        ];
+
+    /// <summary>Whether it may use <c>this</c> as a value or dispose it, directly or through other members.</summary>
+    public bool MayUseItsObject =>
+        Has(CalleeTraits.Disposal) || Reaches(Mentions.This) || Reaches(nameof(IDisposable.Dispose));
+
     public override Callee Resolve(IrType receiver)
     {
-        var target = method.ImplementationIn(((SourceType)receiver).Symbol);
+        var type = ((SourceType)receiver).Symbol;
+        var target = method.ImplementationIn(type);
+        var mayBeOverridden = !type.IsSealed && (target.IsVirtual || target.IsOverride);
         return Has(CalleeTraits.Annotated) || target.IsAbstract
             ? this
-            : context.Callees.Of(
-                target,
-                isVirtual: !((SourceType)receiver).Symbol.IsSealed && (target.IsVirtual || target.IsOverride)
-            );
+            : context.Callees.Of(target, target, mayBeOverridden ? CalleeTraits.Virtual : CalleeTraits.None);
     }
 
-    public override bool MayAccess(Field field) =>
-        Declaration is { } declaration
-        && context.NamesAround(method).Reaches(declaration, MemberNames.LastPart(field.Name));
+    public override Layout? ResultLayout(IrType result, Portion portion) =>
+        context.Layouts.OfValue(
+            ((SourceType)result).Symbol.WithNullableAnnotation(method.ReturnNullableAnnotation),
+            portion,
+            isLazy: false
+        );
+
+    public override bool MayAccess(Field field) => Reaches(MemberNames.LastPart(field.Name));
+
+    private bool Reaches(string name) =>
+        Declaration is { } declaration && context.NamesAround(method).Reaches(declaration, name);
 }

@@ -13,6 +13,12 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
     private readonly IMethodSymbol _method = call.Method;
     private int _result;
 
+    /// <summary>The constructor of a disposable type takes a flag, which may be one such as <c>leaveOpen</c>.</summary>
+    private bool MayLeaveOpen =>
+        call.IsCreation
+        && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Disposable)
+        && _method.Parameters.Any(flag => flag.Type.SpecialType == SpecialType.System_Boolean);
+
     public static int Enumerated(FunctionBuilder code, LoweringContext context, int value, ITypeSymbol? type) =>
         type is not null && TypeShapes.IsLazy(type) && !PlainTypes.IsPlain(type)
             ? code.Choose(
@@ -87,6 +93,8 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         _result = onlyShares ? code.Null() : code.Calls.Direct(call, isAnnotated: true);
         if (_method.ReturnType.IsTask() && contract.Tracks is null && !onlyShares)
             _result = AsResult(code.Emit(OpCode.Input, [], type: code.TypeOf(ResultTypes.Of(_method))));
+        if (call.IsCreation && contract.Tracks is null)
+            _result = Adopt(values);
         if (first > 0)
         {
             Account(
@@ -123,6 +131,41 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 type: code.TypeOf(type)
             ),
         };
+    }
+
+    /// <summary>An object whose constructor takes over a copy must itself be released.</summary>
+    private int Adopt(List<int> arguments)
+    {
+        var (type, fields) = (_method.ContainingType, code.Context.Fields.OwnedBy(_method.ContainingType));
+        int[] taken = [.. arguments.Where((_, ordinal) => contract.Parameter(ordinal).Owns is not null)];
+        var keepsCopies = code.Context.Project.HasSource(type)
+            ? fields.Count > 0
+            : code.TypeOf(type)!.Has(TypeTraits.Disposable);
+        var portion = fields.Aggregate(Portion.None, (all, field) =>
+            all | (Portion)code.Context.OwnershipOf(field)!.Value.Portion
+        );
+        if (
+            taken.Length == 0
+            || !keepsCopies
+            || MayLeaveOpen
+            || code.Context.Layouts.OfValue(type, portion, isLazy: false, type) is not { } layout
+        )
+            return _result;
+
+        var source = new Acquisition(
+            AcquisitionKind.Call,
+            code.Site!,
+            MemberWords.Of(_method),
+            portion,
+            layout with
+            {
+                MayBeNull = false,
+            }
+        )
+        {
+            IsNewOwner = true,
+        };
+        return code.Emit(OpCode.Adopt, [_result, .. taken], source);
     }
 
     private int Lend(ITypeSymbol type) =>
@@ -234,10 +277,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                     how with
                     {
                         Portion = (Portion)owns.Portion,
-                        MayLeaveOpen =
-                            call.IsCreation
-                            && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Disposable)
-                            && _method.Parameters.Any(flag => flag.Type.SpecialType == SpecialType.System_Boolean),
+                        MayLeaveOpen = MayLeaveOpen,
                     }
                 )
             );

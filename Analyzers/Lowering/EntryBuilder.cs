@@ -13,10 +13,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     public static Function For(LoweringContext context, IMethodSymbol member, NestedFunction? nested = null)
     {
         var code = new EntryBuilder(context) { Site = nested?.Site ?? SiteOf(member) };
-        var self = code.Owner(
-            member.ContainingType,
-            isNew: nested is null && member.MethodKind == MethodKind.Constructor
-        );
+        var self = code.Owner(member.ContainingType, RoleOfReceiver(member, nested));
         if (member.MethodKind == MethodKind.StaticConstructor && nested is null)
             code.Emit(OpCode.Statics, [], true);
         if (nested is null)
@@ -38,11 +35,29 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                             )
                         ),
                 ],
-                isPrivate: true
+                Boundary.ReturnedByDelegate
             );
         if (!EndsOwner(context, member))
-            code.Do(OpCode.Check, [self], Boundary.Kept);
+            code.Do(OpCode.Check, [self], EndOf(member, context));
         return code.Build();
+    }
+
+    /// <summary>A finalizer runs after the life of its object, and an <c>init</c> accessor before it.</summary>
+    private static InputRole RoleOfReceiver(IMethodSymbol member, NestedFunction? nested) =>
+        member.MethodKind == MethodKind.Constructor && nested is null ? InputRole.NewThis
+        : member.MethodKind == MethodKind.Destructor || member.IsInitOnly ? InputRole.UnfilledThis
+        : InputRole.This;
+
+    /// <summary>In an owner without a disposal, a member such as <c>Stop()</c> may be the last one that is called.</summary>
+    private static Boundary EndOf(IMethodSymbol member, LoweringContext context)
+    {
+        if (member.IsStatic || member.ContainingType.InstanceMethods().Any(other => EndsOwner(context, other)))
+            return Boundary.Kept;
+
+        // A member with arguments more likely deals with one element of a collection than with all of them.
+        return member.Parameters.All(parameter => parameter.Type.IsCancellationToken())
+            ? Boundary.KeptOrEnded
+            : Boundary.KeptOrEmptied;
     }
 
     /// <summary>No code runs before such a lambda, so it captures the arguments of an unknown caller.</summary>
@@ -69,14 +84,14 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         || method.MethodKind == MethodKind.Destructor
         || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true };
 
-    public int Owner(ITypeSymbol type, bool isNew) =>
-        Emit(OpCode.Input, [], isNew ? InputRole.NewThis : InputRole.This, context.TypeOf(type));
+    public int Owner(ITypeSymbol type, InputRole role) => Emit(OpCode.Input, [], role, context.TypeOf(type));
 
     public Function Build() => Build("entry", FunctionKind.Synthetic, Null());
 
     public int Call(IMethodSymbol method, int self)
     {
         Site = SiteOf(method);
+        var isInSight = IsLeftToCallers(method);
 
         // A counter ends with its object.
         if (
@@ -94,7 +109,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                     {
                         Owns = context.Contracts.For(method).Owns is { When: null } owns ? owns : null,
                     },
-                    isTrusted: context.Contracts.For(method) != MemberContract.None || method.IsPrivateCode()
+                    isTrusted: context.Contracts.For(method) != MemberContract.None || isInSight
                 )
                 : self;
         return Call(
@@ -102,14 +117,24 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             new InlineCallee(method.Name, () => context.Callees.Lower(method)!.Body),
             context.Contracts.For(method),
             method.IsStatic ? [] : [receiver],
-            method.IsPrivateCode()
+            isInSight ? Boundary.Returned : Boundary.Exposed
         );
     }
 
-    private int Call(IMethodSymbol method, Callee callee, MemberContract contract, int[] environment, bool isPrivate)
+    /// <summary>Only a member that has something to leave to its callers is worth a search for them.</summary>
+    private bool IsLeftToCallers(IMethodSymbol method) =>
+        method.IsPrivateCode()
+        || (
+            (
+                context.Inferred.Producers.Contains(method.Definition())
+                || context.Inferred.Consumers.Contains(method.Definition())
+            ) && context.Index.AreCallersInSight(method)
+        );
+
+    private int Call(IMethodSymbol method, Callee callee, MemberContract contract, int[] environment, Boundary exit)
     {
-        var site = Site;
-        var isTrusted = isPrivate || contract.ReportsReceiver is not null || contract.Owns is not null;
+        var (site, isInSight) = (Site, exit != Boundary.Exposed);
+        var isTrusted = isInSight || contract.ReportsReceiver is not null || contract.Owns is not null;
         var values = method
             .Parameters.Select(parameter =>
                 method.IsDisposal() && parameter.Type.SpecialType == SpecialType.System_Boolean
@@ -124,7 +149,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                     : values[parameter.Ordinal]
             )
             .ToList();
-        int[] visible = isPrivate
+        int[] visible = isInSight
             ?
             [
                 .. environment,
@@ -153,7 +178,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             },
             exception =>
             {
-                if (isPrivate)
+                if (isInSight)
                     Do(OpCode.Check, visible, Boundary.Visible);
                 if (method.MethodKind == MethodKind.Constructor)
                     Do(OpCode.Check, environment, Boundary.Discarded);
@@ -169,9 +194,9 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 || (
                     parameter.RefKind == RefKind.Ref
                     && (
-                        isPrivate
+                        isInSight
                         || part.Tracks is not null
-                        || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies)
+                        || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies | TypeTraits.View)
                     )
                 )
             )
@@ -189,16 +214,13 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
         if (isResultLast)
             DeliverResult();
-        if (isPrivate)
+        if (isInSight)
             Do(OpCode.Check, visible, Boundary.Visible);
         return result;
 
         void DeliverResult() => Deliver(result, ResultTypes.Of(method), contract.Tracks, BoundaryOf(contract.Lends));
 
-        Boundary BoundaryOf(bool lends) =>
-            isPrivate ? Boundary.Returned
-            : lends ? Boundary.Lent
-            : Boundary.Exposed;
+        Boundary BoundaryOf(bool lends) => lends && !isInSight ? Boundary.Lent : exit;
 
         void When(bool? expected, Action check) =>
             If(

@@ -57,7 +57,9 @@ internal sealed class FieldTable(LoweringContext context)
                 member.IsLibrary() || member.ContainingType.IsTupleType || member.ContainingType.IsAnonymousType
                     ? null
                     : member.OriginalDefinition,
+            IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             Lends = context.Contracts.For(member).Lends,
+            Custody = CustodyOf(member.OriginalDefinition),
             IsCounter = context.Contracts.For(member).Counts,
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
@@ -68,14 +70,32 @@ internal sealed class FieldTable(LoweringContext context)
                         site,
                         name,
                         (Portion)owns.Portion,
-                        context.Layouts.OfField(type, (Portion)owns.Portion, kind == FieldKind.Mutable)
+                        context.Layouts.OfField(
+                            type,
+                            (Portion)owns.Portion,
+                            kind == FieldKind.Mutable,
+                            isInferred: context.Contracts.For(member).Owns is null
+                        )
                     )
                     {
                         IsInferred = context.Contracts.For(member).Owns is null,
+                        HoldsOwner = context.Inferred.ObjectFields.Contains(member.StorageDefinition()),
                     }
                     : null,
         };
     }
+
+    private Custody CustodyOf(ISymbol member) =>
+        context.Inferred.SettledFields.Contains(member) ? Custody.Released
+        : context.Inferred.UnsettledFields.Contains(member)
+        && member is { IsStatic: false, DeclaredAccessibility: Accessibility.Private }
+            ? Custody.Lost
+        : Custody.Unknown;
+
+    private bool IsPlainRecord(INamedTypeSymbol type) =>
+        type.IsRecord
+        && context.Shapes.Of(type).Kind == ShapeKind.Tuple
+        && !context.TypeOf(type).Has(TypeTraits.Disposable);
 
     private FieldKind KindOf(ISymbol member, ITypeSymbol type)
     {

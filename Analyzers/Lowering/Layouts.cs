@@ -8,22 +8,45 @@ namespace MemTrace.Analyzers.Lowering;
 /// <summary>Turns the shape of a type into the layout that execution builds.</summary>
 internal sealed class Layouts(LoweringContext context)
 {
+    /// <summary>The carriers whose layouts are being made. One that holds its own type ends there.</summary>
+    private readonly HashSet<SourceType> _carriers = [];
+
     /// <summary>The layout of a result or parameter. Null if values of the type cannot be copies.</summary>
     public Layout? OfValue(ITypeSymbol type, Portion portion, bool isLazy, ITypeSymbol? copyType = null) =>
         ResultTypes.Awaited(type) is not { } result || PlainTypes.IsScalar(result)
             ? null
             : Of(context.Shapes.OfMarked(type, copyType), type, portion, isLazy);
 
-    public Layout OfField(ITypeSymbol type, Portion portion, bool isMutable) =>
-        Of(context.Shapes.OfOwned(type), type, portion, isLazy: false, isField: true) is var layout
-        && isMutable
-        && layout is CopyLayout
-        && type.IsReferenceType
-            ? layout with
-            {
-                MayBeNull = true,
-            }
-            : layout;
+    public Layout OfField(ITypeSymbol type, Portion portion, bool isMutable, bool isInferred)
+    {
+        var shape = context.Shapes.OfOwned(type);
+        var layout = Of(isInferred ? WithKnownParts(shape) : shape, type, portion, isLazy: false, isField: true);
+        return isMutable && layout is CopyLayout && type.IsReferenceType ? layout with { MayBeNull = true } : layout;
+    }
+
+    /// <summary>An attribute covers all copies that fit into an object. Inference knows which of its fields really get one.</summary>
+    private Shape WithKnownParts(Shape shape) =>
+        shape with
+        {
+            Inner = shape.Inner is null ? null : WithKnownParts(shape.Inner),
+            Parts =
+                shape.Kind == ShapeKind.Holder
+                    ?
+                    [
+                        .. shape.Parts.Where(part =>
+                            MemberOf(shape.Type, part.Name) is { } member
+                            && context.Inferred.HoldingFields.Contains(member.StorageDefinition())
+                        ),
+                    ]
+                    : shape.Parts,
+        };
+
+    private static ISymbol? MemberOf(ITypeSymbol type, string name) =>
+        type.SelfAndBases()
+            .SelectMany(part => part.GetMembers())
+            .FirstOrDefault(member =>
+                member is IFieldSymbol or IPropertySymbol && CapturedParameters.NameOf(member) == name
+            );
 
     private Layout Of(Shape shape, ITypeSymbol declared, Portion portion, bool isLazy, bool isField = false)
     {
@@ -31,7 +54,11 @@ internal sealed class Layouts(LoweringContext context)
         var irType = context.TypeOf(type);
         Layout layout = shape.Kind switch
         {
+            ShapeKind.Copy when IsCarrier(irType) => new ObjectLayout(irType, [.. OwnedParts(type)]),
             ShapeKind.Copy => Copy(shape.Type, irType, portion),
+            ShapeKind.Holder
+                when irType.Has(TypeTraits.Owner) && irType.Has(TypeTraits.Disposable) && portion == Portion.None =>
+                Copy(shape.Type, irType, portion),
             ShapeKind.Task => new ObjectLayout(irType, [(Field.Result, Inner(HeldIn(type)))]),
             ShapeKind.Collection or ShapeKind.Sequence when !TypeShapes.HoldsOne(type) => new ListLayout(
                 irType,
@@ -77,14 +104,33 @@ internal sealed class Layouts(LoweringContext context)
 
         (Field, Layout) Part(string name, Shape part)
         {
-            var member = type.SelfAndBases()
-                .SelectMany(one => one.GetMembers(name))
-                .FirstOrDefault(one => one is IFieldSymbol or IPropertySymbol);
+            var member = MemberOf(type, name);
             return (
                 new(name, context.TypeOf(part.Type)),
                 Of(part, member?.HeldType() ?? part.Type, portion, isLazy: false)
             );
         }
+    }
+
+    /// <summary>An owner that has no disposal and is no copy itself. Those who use it meet the obligations of its fields.</summary>
+    private bool IsCarrier(SourceType type) =>
+        type.Has(TypeTraits.Owner)
+        && !type.Has(TypeTraits.Disposable | TypeTraits.Reportable)
+        && !context.Contracts.HasReleaseHalf(type.Symbol)
+        && !_carriers.Contains(type);
+
+    /// <summary>The owned fields as plain parts, so that their copies go wherever the carrier goes.</summary>
+    private List<(Field, Layout)> OwnedParts(ITypeSymbol carrier)
+    {
+        _carriers.Add(context.TypeOf(carrier));
+        var fields = context.Fields.OwnedBy(carrier).ConvertAll(field => context.Fields.Of(field));
+        _carriers.Remove(context.TypeOf(carrier));
+        return
+        [
+            .. fields
+                .Where(field => field.Owned is not null)
+                .Select(field => (new Field(field.Name, field.Type), field.Owned!.Layout)),
+        ];
     }
 
     private CopyLayout Copy(ITypeSymbol copy, SourceType declared, Portion portion)

@@ -112,7 +112,7 @@ internal static class LibraryCalls
             }
         }
 
-        if (IsGuard(method) && !method.IsPrivateCode())
+        if (IsGuard(method) && code.Context.Callees.Of(method, code.Member.Method) is not { Kind: CalleeKind.Helper })
             code.If(
                 method.ContainingType.GetMembers(nameof(CancellationToken.IsCancellationRequested)) is [var requested]
                 && !method.IsStatic
@@ -132,7 +132,7 @@ internal static class LibraryCalls
                 : method.ContainingType;
         if (method.IsLibrary() && type?.Name is "Debug" or "Trace")
             code.Do(OpCode.Stop, []);
-        var isKnown = type?.Name.EndsWith("Exception", StringComparison.Ordinal) == true;
+        var isKnown = type?.IsException() == true;
         code.Do(
             OpCode.Throw,
             [

@@ -74,6 +74,19 @@ internal sealed class MemberLowering
 
     public Function Body => field ??= new BodyBuilder(this, Method).Lower(Declaration, LowerBody);
 
+    /// <summary>The body and the functions in it.</summary>
+    public IEnumerable<Function> Functions
+    {
+        get
+        {
+            yield return Body;
+
+            // Lowering a function adds the method groups in it to the list.
+            for (var i = 0; i < Nested.Count; i++)
+                yield return Nested[i].Callee.Body!;
+        }
+    }
+
     public static MemberLowering? TryCreate(LoweringContext context, IMethodSymbol method)
     {
         if (method.IsAbstract || method.IsNested() || context.Callees.DeclarationOf(method) is not { } declaration)
@@ -171,7 +184,7 @@ internal sealed class MemberLowering
                 is { } inherited
         )
         {
-            code.Emit(OpCode.Call, [code.This], Context.Callees.Of(inherited));
+            code.Emit(OpCode.Call, [code.This], Context.Callees.Of(inherited, Method));
         }
 
         foreach (

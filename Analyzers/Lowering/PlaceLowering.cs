@@ -130,17 +130,7 @@ internal sealed class PlaceLowering(BodyBuilder code)
                     && (
                         property.IsIndexer
                         || code.Context.Contracts.For(setter) != MemberContract.None
-                        || (
-                            !property.IsAutomatic()
-                            && (
-                                setter.IsPrivateCode()
-                                || instance
-                                    is IInstanceReferenceOperation
-                                    {
-                                        ReferenceKind: InstanceReferenceKind.ContainingTypeInstance
-                                    }
-                            )
-                        )
+                        || (!property.IsAutomatic() && code.Context.Project.HasSource(setter))
                     )
                 )
                     Call(setter, [.. operands, value]);

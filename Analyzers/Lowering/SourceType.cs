@@ -80,7 +80,9 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 && (Symbol.AllInterfaces.Length > 0 || Symbol.BaseType?.SpecialType == SpecialType.None),
             TypeTraits.NullableEnum => Symbol.TypeKind == TypeKind.Enum && Has(TypeTraits.Nullable),
             TypeTraits.Task => Symbol.IsTask(),
-            TypeTraits.Set => Symbol.Name.EndsWith("Set", StringComparison.Ordinal),
+            TypeTraits.Set => Symbol
+                .SelfAndBases()
+                .Any(part => IsSystem(part) && part.Name.EndsWith("Set", StringComparison.Ordinal)),
             TypeTraits.Resizable => !Symbol.GetMembers("Clear").IsEmpty && !Has(TypeTraits.View),
             TypeTraits.LendsItems => context.Contracts.HasLenders
                 && Symbol

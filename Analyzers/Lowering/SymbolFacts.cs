@@ -22,6 +22,23 @@ internal static class SymbolFacts
     public static bool IsTask(this ITypeSymbol? type) =>
         type is not null && !ReferenceEquals(ResultTypes.Awaited(type), type);
 
+    public static bool IsException(this ITypeSymbol type) =>
+        type.SelfAndBases().Any(part => part.Name == nameof(Exception) && IsSystem(part));
+
+    public static bool IsCancellationToken(this ITypeSymbol type) =>
+        type.Name == nameof(CancellationToken) && IsSystem(type);
+
+    /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
+    public static IEnumerable<IMethodSymbol> InstanceMethods(this INamedTypeSymbol type) =>
+        type.SelfAndBases()
+            .Where(part => part.TypeKind != TypeKind.Interface && part.IsInSource())
+            .SelectMany(part => part.GetMembers())
+            .OfType<IMethodSymbol>()
+            .Where(method =>
+                method is { IsStatic: false, MethodKind: not (MethodKind.Constructor or MethodKind.Destructor) }
+            )
+            .Where(method => Same(method.ImplementationIn(type), method));
+
     public static bool IsLibrary(this ISymbol member) =>
         member.ContainingType is { } type && IsSystem(type) && !member.IsInSource();
 
@@ -39,7 +56,37 @@ internal static class SymbolFacts
     public static bool IsNested(this IMethodSymbol method) =>
         method.MethodKind is MethodKind.LocalFunction or MethodKind.AnonymousFunction;
 
-    /// <summary>Whether all callers are in the same type or file, so that the member needs no attributes.</summary>
+    /// <summary>The symbol by which a method is known in tables: its definition, and the part of it that has the body.</summary>
+    public static IMethodSymbol Definition(this IMethodSymbol method) =>
+        (method.ReducedFrom ?? method).OriginalDefinition is var definition
+        && definition.PartialImplementationPart is { } part
+            ? part
+            : definition;
+
+    /// <summary>The same for a field. An automatic property stands for its backing field.</summary>
+    public static ISymbol StorageDefinition(this ISymbol member) =>
+        (
+            member is IFieldSymbol { AssociatedSymbol: IPropertySymbol property } && property.IsAutomatic()
+                ? property
+                : member
+        ).OriginalDefinition;
+
+    public static ISymbol OutermostType(this ISymbol member) =>
+        member.ContainingType?.OutermostType() ?? member.OriginalDefinition;
+
+    /// <summary>Whether other projects can use the member. <c>InternalsVisibleTo</c> does not count.</summary>
+    public static bool IsVisibleOutside(this ISymbol member) =>
+        member.DeclaredAccessibility
+            is Accessibility.Public
+                or Accessibility.Protected
+                or Accessibility.ProtectedOrInternal
+        && member.ContainingType?.IsVisibleOutside() != false;
+
+    /// <summary>Whether the method can be called without its own name: through a base class or an interface.</summary>
+    public static bool IsPolymorphic(this IMethodSymbol method) =>
+        method.IsVirtual || method.IsAbstract || BaseMembers.Of(method.AssociatedSymbol ?? method).Any();
+
+    /// <summary>Whether only the code of one type or file can use the member.</summary>
     public static bool IsPrivateCode(this ISymbol member) =>
         member switch
         {

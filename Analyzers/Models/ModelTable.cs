@@ -97,6 +97,7 @@ internal sealed class ModelTable
                     );
                 break;
             case "pure" or "safe" or "borrows" or "volatile" or "unknown" or "waits" or "copies" or "wraps":
+            case "throws" or "stores" or "closes" or "readonly":
                 _tags.UnionWith(Members(words.Skip(1)).Select(member => $"{words[0]} {member}"));
                 break;
             case "model" when parts.Length == 2 && words.Length > 1:

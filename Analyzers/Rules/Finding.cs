@@ -75,4 +75,7 @@ internal enum PathStepKind
     Exception,
     Report,
     Exit,
+
+    /// <summary>The place in the code of another type at which the fault of a call happens.</summary>
+    Callee,
 }

@@ -30,6 +30,8 @@ internal static class FindingPath
         var steps = Trail.Between(example.Copy.Start, example.Trail);
         foreach (var step in Decisions(steps))
             yield return new(KindOf(step.Step), ((SourceSite)step.Site).Location, PathWords.Decision(step));
+        if (example.InCallee is SourceSite inner)
+            yield return new(PathStepKind.Callee, inner.Location, "the call does that here");
         if (ExitOf(example, start, steps, verdict.Cause) is { } exit)
             yield return exit;
     }

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Threading;
 
 namespace MemTrace.Analyzers.Rules;
 
@@ -22,6 +23,7 @@ internal sealed class SharedAnalysis
     private readonly bool _checksPools;
     private readonly CancellableLazy<ProjectAnnotations> _annotations;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
+    private readonly CancellableLazy<ProjectAnalysis?> _project;
     private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<GroupFindings>> _findings = new();
 
     private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, bool checksPools)
@@ -35,6 +37,8 @@ internal sealed class SharedAnalysis
         });
         _contracts = new CancellableLazy<MemoryContracts?>(cancellationToken =>
             MemoryContracts.TryCreate(compilation, Annotations(cancellationToken), cancellationToken));
+        _project = new CancellableLazy<ProjectAnalysis?>(cancellationToken =>
+            Contracts(cancellationToken) is { } contracts ? new ProjectAnalysis(compilation, contracts, checksPools ? [.. additionalFiles, typeof(PoolAnnotations)] : [.. additionalFiles]) : null);
     }
 
     /// <summary>The analysis of a compilation with these additional files and build properties.</summary>
@@ -73,7 +77,8 @@ internal sealed class SharedAnalysis
     /// <summary>Whichever files of a group are asked for at once, its first one decides who analyses it.</summary>
     private CancellableLazy<GroupFindings> Begin(FileGroup group, FlowOptions options)
     {
-        var findings = new CancellableLazy<GroupFindings>(token => Contracts(token) is { } contracts ? FlowAnalysis.Analyze(group, contracts, options, token) : GroupFindings.None);
+        var findings = new CancellableLazy<GroupFindings>(token =>
+            _project.Get(token) is { } project && !project.IsUnrelated(group, token) ? GroupFindings.Of(project.Check(group, options, token)) : GroupFindings.None);
         foreach (var file in group.Files)
             findings = _findings.GetOrAdd((file.Model.SyntaxTree, options), findings);
         return findings;

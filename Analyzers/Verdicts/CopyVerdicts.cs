@@ -6,15 +6,16 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>Reduces the violations on all paths to the most useful verdicts for each copy. One cause gives one verdict.</summary>
-internal sealed class CopyVerdicts(Run run, bool allExceptions)
+internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
 {
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
-    private Certainty? _certainty;
+    private readonly FaultDoubts _doubts = new(run, options);
 
     public List<Verdict> Decide()
     {
         var verdicts = run
-            .Exploration.Violations.GroupBy(violation => violation.Copy.Origin.Site)
+            .Exploration.Violations.Where(violation => !IsLaterUseOfOwner(violation))
+            .GroupBy(violation => violation.Copy.Origin.Site)
             .SelectMany(copy => Decide(copy.ToLookup(violation => violation.Kind)))
             .ToList();
 
@@ -26,9 +27,19 @@ internal sealed class CopyVerdicts(Run run, bool allExceptions)
         return verdicts;
     }
 
+    private static bool IsLaterUseOfOwner(Violation violation) =>
+        violation
+            is {
+                Kind: ViolationKind.ReleasedTwice or ViolationKind.UsedAfterRelease,
+                Copy.Origin.Source.HoldsOwner: true
+            };
+
     private IEnumerable<Verdict> Decide(ILookup<ViolationKind, Violation> found)
     {
-        List<Violation> unreported = [.. found[ViolationKind.Unreported].Where(loss => allExceptions || Counts(loss))];
+        List<Violation> unreported =
+        [
+            .. found[ViolationKind.Unreported].Where(loss => options.AllExceptions || Counts(loss)),
+        ];
         var report = Best(
             Judge(FindingKind.WrongAmount, found[ViolationKind.WrongAmount]),
             Judge(FindingKind.WrongAmount, found[ViolationKind.Resized]),
@@ -49,7 +60,7 @@ internal sealed class CopyVerdicts(Run run, bool allExceptions)
             report?.Kind == FindingKind.WrongAmount
                 ? null
                 : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported]),
-            allExceptions ? Judge(FindingKind.NotReleasedOnException, unreleased[false]) : null
+            options.AllExceptions ? Judge(FindingKind.NotReleasedOnException, unreleased[false]) : null
         );
         var twice = Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]);
         Verdict?[] verdicts =
@@ -133,14 +144,23 @@ internal sealed class CopyVerdicts(Run run, bool allExceptions)
         return Explain(verdict, Progress.Reported);
     }
 
-    /// <summary>A call that may throw counts only if it runs a <c>finally</c> block that deals with this copy on another path.</summary>
-    private bool Counts(Violation loss) =>
-        loss.Exception is not { IsExplicit: false } thrown
-        || loss.Copy.Origin.Source.Layout is not ListLayout { IsLazy: false }
+    /// <summary>
+    /// A call that may throw counts only if it runs a <c>finally</c> block that deals with this copy on another path. The author of
+    /// such a block expects the protected code to fail, and not the cleanup.
+    /// </summary>
+    private bool Counts(Violation loss)
+    {
+        if (loss.Exception is not { IsExplicit: false } thrown)
+            return true;
+
+        var source = loss.Copy.Origin.Source;
+        var isOnlyCopy = _ends.Count == 1 && source.Layout is CopyLayout;
+        return !thrown.IsFromCleanup
+            && source.Layout is not ListLayout { IsLazy: false }
             && thrown.Finallies.Any(block =>
-                run.Copies.Cleanups.Contains((loss.Copy.Origin.Source, block))
-                || (_ends.Count == 1 && loss.Copy.Origin.Source.Layout is CopyLayout && Accounts(block))
+                run.Copies.Cleanups.Contains((source, block)) || (isOnlyCopy && Accounts(block))
             );
+    }
 
     private bool Accounts(Site block) =>
         run.Coverage.Entered.Keys.Any(function =>
@@ -218,25 +238,6 @@ internal sealed class CopyVerdicts(Run run, bool allExceptions)
         ]);
     }
 
-    /// <summary>A path that skips the work proves little if the paths that do the work are not understood.</summary>
-    private Doubt? DoubtAboutOtherPaths(Origin origin, HashSet<PathNode> acquisitions)
-    {
-        HashSet<PathNode> correct =
-        [
-            .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
-        ];
-        return run.Copies.Abandoned.Find(lost =>
-            lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason
-        ).Doubt
-            ?? (
-                correct.Count == 0
-                    ? null
-                    : _certainty!
-                        .Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason })
-                        ?.Doubt
-            );
-    }
-
     private Verdict JudgeTogether(FindingKind kind, List<Violation> violations)
     {
         var example = violations
@@ -254,55 +255,6 @@ internal sealed class CopyVerdicts(Run run, bool allExceptions)
                 : run.Checks.KeptCopies.Paths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
                 : KeptOn.NoPath,
         };
-        HashSet<PathNode> acquisitions =
-            example.Kind == ViolationKind.NotDisposed
-                ? []
-                : [.. run.Copies.Acquisitions.Where(made => made.Source == origin.Source).Select(made => made.Node)];
-        _certainty ??= new(run.Exploration.Start);
-
-        // Two releases with no fork between them are wrong however the code is reached.
-        if (
-            example is { Kind: ViolationKind.ReleasedTwice, IsSelfContained: true }
-            && run.Copies.FirstReleases.GroupBy(release => release.Call)
-                .Any(call => call.All(release => violations.Exists(second => second.Node == release.Node)))
-            && origin.Source.Layout is CopyLayout
-        )
-        {
-            return verdict;
-        }
-        if (
-            _certainty.Obstacle([.. violations.Select(violation => violation.Node)], acquisitions, node =>
-                node.Doubt is not null
-            ) is
-            { } inexact
-        )
-            return verdict with { Doubt = inexact.Doubt, NeedsHistory = example.Copy.IsContent };
-        if (
-            example
-                is { Kind: ViolationKind.Unreported or ViolationKind.Unreleased or ViolationKind.NotDisposed }
-                    or { Copy: { IsContent: true, Origin.Source.Layout: ListLayout } }
-            && DoubtAboutOtherPaths(origin, acquisitions) is { } elsewhere
-        )
-            return verdict with { Doubt = elsewhere };
-        var unconditional = violations.FindAll(violation => !violation.NeedsHistory);
-        if (
-            unconditional.Count > 0
-            && (
-                !(example.Copy.IsContent || example.Copy.RemovedAt is not null)
-                || example.IsSelfContained
-                || _certainty.Obstacle([.. unconditional.Select(violation => violation.Node)], [], AssumesOtherField)
-                    is null
-            )
-        )
-            return verdict;
-        return verdict with { Doubt = new(example.Site, "it depends on the state of its owner"), NeedsHistory = true };
-
-        bool AssumesOtherField(PathNode node) =>
-            node.Doubt is not null
-            || (
-                node.Assumption is { } field
-                && field.Owned != origin.Source
-                && (field != PathRun.IdleWorker || example.Kind == ViolationKind.NotDisposed)
-            );
+        return _doubts.Weigh(verdict, violations);
     }
 }

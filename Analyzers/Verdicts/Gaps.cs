@@ -31,32 +31,44 @@ internal static class Gaps
             )
         : null;
 
-    /// <summary>The verdict for a copy that is held in an endless loop. Null if there is none.</summary>
-    public static Verdict? EndlessLife(Run run, Site member)
+    /// <summary>The verdict for a copy whose paths are all cut off or endless. Null if there is none.</summary>
+    public static Verdict? EndlessLife(Run run, Site member) =>
+        Unfinished(run) is { } held
+            ? Verdict.Undecided(new(held, held.Site, 0), new(held.Site, "no path reaches the end of its life"), member)
+            : null;
+
+    /// <summary>A source that has made a copy to which nothing has happened on any path.</summary>
+    public static Acquisition? Unfinished(Run run)
     {
-        var held = run
-            .Copies.Acquisitions.Select(made => made.Source)
-            .FirstOrDefault(source =>
-                source is { Kind: not AcquisitionKind.Field, Loan: not Loan.Borrow }
-                && !run.Copies.Settled.ContainsKey(source)
-            );
-        return held is null || run.Coverage.HasEnded
+        HashSet<Acquisition> finished = [.. run.Copies.Settled.Keys, .. run.Copies.Finished];
+        return run.Copies.Abandoned.Count > 0
             ? null
-            : Verdict.Undecided(new(held, held.Site, 0), new(held.Site, "no path reaches the end of its life"), member);
+            : run
+                .Copies.Acquisitions.Select(made => made.Source)
+                .FirstOrDefault(source =>
+                    source is { Kind: not AcquisitionKind.Field, Loan: not Loan.Borrow } && !finished.Contains(source)
+                );
     }
 
     /// <summary>Code that matters and that a bound may have kept every path out of.</summary>
     public static Site? Unreached(Run run)
     {
-        var written = run.Coverage.Entered.Where(entered => entered.Key.Kind != FunctionKind.Synthetic).ToList();
+        var member = run.Coverage.Entered.Keys.FirstOrDefault(function => function.Kind != FunctionKind.Synthetic);
+        return FirstUnreached(run, (instruction, function) =>
+            MustBeReached(instruction.Op, function, function == member, run)
+        );
+    }
+
+    /// <summary>The first matching code in the functions that were entered, and that no path has run.</summary>
+    public static Site? FirstUnreached(Run run, Func<Instruction, Function, bool> matches)
+    {
+        var written = run.Coverage.Entered.Where(entered => entered.Key.Kind != FunctionKind.Synthetic);
         foreach (var (function, covered) in written.Select(entered => (entered.Key, entered.Value)))
         {
             // A finally block is lowered once for each way out, so one site may have several instructions.
             var unreached = Enumerable
                 .Range(0, covered.Length)
-                .Where(position =>
-                    MustBeReached(function.Code[position].Op, function, isMember: function == written[0].Key, run)
-                )
+                .Where(position => matches(function.Code[position], function))
                 .GroupBy(position => function.Code[position].Site)
                 .FirstOrDefault(site => !site.Any(position => covered[position]));
             if (unreached is not null)

@@ -27,7 +27,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
         var doubt = run.Copies.Abandoned.FirstOrDefault().Doubt;
         List<Verdict> verdicts =
         [
-            .. new CopyVerdicts(run, options.AllExceptions).Decide(),
+            .. new CopyVerdicts(run, options).Decide(),
             .. run.Checks.Contracts.ReportedParameters.Select(report => new Verdict(
                 FindingKind.UnmentionedReport,
                 report.Key,
@@ -44,6 +44,8 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
             { } gap
         )
             verdicts.Add(gap);
+        if (options.Doubt is { } reason)
+            verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });
         return new(verdicts, [run]);
     }
 

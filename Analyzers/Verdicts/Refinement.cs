@@ -13,6 +13,7 @@ internal sealed class Refinement
     /// <summary>An exploration this short may be repeated on the chance that it settles something.</summary>
     public const int CheapSteps = 2_000;
 
+    private const int ShortLength = 300;
     private const int WideBound = 6;
     private const int MaxStatesPerJoin = 32;
     private const int MaxSeparateSources = 12;
@@ -27,6 +28,12 @@ internal sealed class Refinement
     {
         (_entry, _member, _options) = (entry, member, options);
         _outcome = Outcome.Of(entry, member, options);
+        if (Effort.HasGoneFar && (Effort.RanOutOfBudget || Gaps.Unfinished(_outcome.Runs[0]) is not null))
+            _outcome = Outcome.Of(
+                entry,
+                member,
+                _options = options with { Reach = Reach.Near, Steps = options.Steps / 2 }
+            );
         _steps = Effort.Steps;
     }
 
@@ -40,15 +47,29 @@ internal sealed class Refinement
         );
 
     public static Outcome Explore(Function entry, Site member, ExecutionOptions options) =>
-        new Refinement(entry, member, options with { IsCoarse = true }).Refine();
+        new Refinement(entry, member, options with { IsSliced = true }).Refine();
 
     private Outcome Refine()
     {
+        if (Effort.Took(Shortcuts.Sliced) && _outcome.Verdicts.Count > 0)
+        {
+            // Exact values can keep a short function from paths that unknown ones have opened, so it gets a budget of its own.
+            var length = _outcome
+                .Runs[0]
+                .Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic)
+                .Sum(function => function.Code.Length);
+            if (length <= ShortLength)
+                _steps = 0;
+            TryWith(_options with { IsSliced = false });
+        }
+
+        var hasLaterUse = _outcome.Verdicts.Exists(verdict =>
+            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease
+        );
+        if (hasLaterUse && Effort.Took(Shortcuts.PresumedDisposal))
+            TryWith(_options with { RunsDisposals = true });
         if (Effort.RanOutOfBudget)
             return _options.Focus is null ? OneSourceAtATime() : _outcome;
-
-        if (Effort.Took(Shortcuts.Sliced) && _outcome.Verdicts.Count > 0)
-            TryWith(_options with { IsCoarse = false });
 
         var hasGrown = true;
         while (hasGrown && MayGainFromMoreStates && _options.StatesPerJoin < MaxStatesPerJoin)
@@ -75,7 +96,7 @@ internal sealed class Refinement
     private Outcome? Again(ExecutionOptions options)
     {
         var left = options.Steps - _steps;
-        if (left < Effort.Steps * 3 / 2)
+        if (_steps > 0 && left < Effort.Steps * 3 / 2)
             return null;
 
         var next = Outcome.Of(_entry, _member, options with { Steps = left });

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -16,7 +17,8 @@ internal static class Explanation
     public static void Write(SemanticModel model, SyntaxNode declaration, TextWriter output)
     {
         var contracts = MemoryContracts.TryCreate(model.Compilation, [], default)!;
-        var context = new LoweringContext(model.Compilation, contracts, new(contracts), default);
+        var project = new ProjectAnalysis(model.Compilation, contracts);
+        var context = project.Context(default);
         var method = (IMethodSymbol)model.GetDeclaredSymbol(declaration)!;
         output.WriteLine($"{method}, {SourceSite.Of(method)}\n");
         if (context.Callees.Lower(method) is { } member)
@@ -28,20 +30,23 @@ internal static class Explanation
                 output.WriteLine(IrText.Of(member.Nested[i].Callee.Body!));
         }
 
-        if (new MemberChecks(context, allExceptions: false).Check(method) is { } check)
+        var group = project.Check(FileGroup.Of(model, default), FlowOptions.Default, default);
+        var outcomes = group
+            .Checks.Where(check => SymbolFacts.Same(check.Method, method))
+            .Select(check => check.Outcome)
+            .ToList();
+        if (outcomes.Count > 0)
         {
-            Section("Paths", check.Seen.Ends.Select(Describe));
-            Section("Violations", check.Seen.Violations.Select(Describe));
-            Section("Verdicts", check.Verdicts.Select(Describe));
+            Section("Paths", outcomes.SelectMany(outcome => outcome.Ends).Select(Describe));
+            Section("Violations", outcomes.SelectMany(outcome => outcome.Violations).Select(Describe));
+            Section("Verdicts", outcomes.SelectMany(outcome => outcome.Verdicts).Select(Describe));
         }
         else
         {
             output.WriteLine("The method has no copies, so it is not explored.\n");
         }
 
-        var findings = FlowAnalysis
-            .Analyze(FileGroup.Of(model, default), contracts, FlowOptions.Default, default)
-            .Findings;
+        var findings = GroupFindings.Of(group).Findings;
         Section(
             "Findings, after callers and owners are checked",
             findings.Where(finding => declaration.Span.Contains(finding.Location.SourceSpan)).Select(Describe)

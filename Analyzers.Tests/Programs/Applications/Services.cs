@@ -335,8 +335,8 @@ namespace Rates_StatsObjectOfWorker_StatsAdded.Faulty
             var quote = quotes.Latest(from + to);
             if (quote is null)
                 return null;
-            _stats.Seen(quote.Bytes); // MT5001
-            memory.Add(_stats.Bytes);
+            _stats.Seen(quote.Bytes);
+            memory.Add(_stats.Bytes); // MT5001
             return quote.Rate == 0 ? null : amount * quote.Rate;
         }
     }

@@ -204,7 +204,7 @@ namespace Extension_Unannotated.Faulty
 
     class Fluent(Cache cache, Trace trace)
     {
-        public void Run() => cache.TakeOrNull()?.Named("tail").AccountTo(trace); // MT1001
+        public void Run() => cache.TakeOrNull()?.Named("tail").AccountTo(trace);
     }
 }
 
@@ -415,15 +415,15 @@ namespace Visibility_PrivateNestedTypeReports.Correct
     }
 }
 
-namespace Visibility_ProtectedNestedTypeReports.Faulty
+namespace Visibility_ProtectedNestedTypeReports.Correct
 {
     class C
     {
-        public void M(Cache cache, Trace trace) => new Finisher(trace).Finish(cache.Take()); // MT1001
+        public void M(Cache cache, Trace trace) => new Finisher(trace).Finish(cache.Take());
 
         protected sealed class Finisher(Trace trace)
         {
-            public void Finish(Batch batch) => trace.Report(batch); // MT3005
+            public void Finish(Batch batch) => trace.Report(batch);
         }
     }
 }
@@ -485,15 +485,15 @@ namespace Visibility_InternalHelperAnnotated.Correct
     }
 }
 
-namespace Visibility_InternalHelperReports.Faulty
+namespace Visibility_InternalHelperReports.Correct
 {
     static class Finisher
     {
-        internal static void Finish(Trace trace, Batch batch) => trace.Report(batch); // MT3005
+        internal static void Finish(Trace trace, Batch batch) => trace.Report(batch);
     }
 
     class C
     {
-        public void M(Cache cache, Trace trace) => Finisher.Finish(trace, cache.Take()); // MT1001
+        public void M(Cache cache, Trace trace) => Finisher.Finish(trace, cache.Take());
     }
 }

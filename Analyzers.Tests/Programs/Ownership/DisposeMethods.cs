@@ -516,10 +516,10 @@ namespace LinkedOwnersAreDisposedInALoop.Correct
         )
         {
             [OwnsMemory(MemoryPortion.None)]
-            public CachedEntries Batch { get; } = batch; // MT5001
+            public CachedEntries Batch { get; } = batch;
 
             [OwnsMemory(MemoryPortion.None)]
-            public Node? Next { get; } = next; // MT5001
+            public Node? Next { get; } = next;
         }
 
         [OwnsMemory(MemoryPortion.None)]

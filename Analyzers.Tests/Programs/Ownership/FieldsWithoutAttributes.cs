@@ -59,13 +59,13 @@ namespace OneFindingForOneParameter.Faulty
     // annotation: ReleasesMemory ; System.Buffers.ArrayPool<T>.Return ; #array
     using System.Buffers;
 
-    public sealed class Sender
+    public class Sender
     {
-        public void Small() => Send(ArrayPool<byte>.Shared.Rent(16)); // MT2001
+        public void Small(Sender other) => other.Send(ArrayPool<byte>.Shared.Rent(16)); // MT2001
 
-        public void Large() => Send(ArrayPool<byte>.Shared.Rent(4096));
+        public void Large(Sender other) => other.Send(ArrayPool<byte>.Shared.Rent(4096));
 
-        public void Send(byte[] body) => ArrayPool<byte>.Shared.Return(body);
+        public virtual void Send(byte[] body) => ArrayPool<byte>.Shared.Return(body);
     }
 }
 

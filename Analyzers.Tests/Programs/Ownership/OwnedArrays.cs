@@ -360,7 +360,7 @@ namespace Count_PostDecrementOverField.Correct
             _open[_n++] = cache.RentReported(); // MT5001
         }
 
-        public void Dispose() // MT5001
+        public void Dispose()
         {
             while (_n > 0)
                 _open[--_n].Dispose();
@@ -380,7 +380,7 @@ namespace Count_PostDecrementOverFieldLeavesOne.Faulty
         {
             if (_n == 32)
                 throw new InvalidOperationException("full");
-            _open[_n++] = cache.RentReported();
+            _open[_n++] = cache.RentReported(); // MT5001
         }
 
         public void Dispose() // MT3004

@@ -101,6 +101,8 @@ internal sealed class MentionClosure
             found.Sort(static (left, right) => left.Position.CompareTo(right.Position));
         }
 
+        // A name in a comment or in code that is compiled out must not decide which members are analyzed.
+        found.RemoveAll(mention => !tree.GetRoot().FindToken(mention.Position).Span.Contains(mention.Position));
         if (found.Count == 0 && everywhere == MentionRole.None)
         {
             _mentions.Remove(tree);
@@ -117,10 +119,6 @@ internal sealed class MentionClosure
     private void Carry(SyntaxTree tree, SyntaxNode root, FileMentions mentions, Mention mention)
     {
         var token = root.FindToken(mention.Position);
-        // Comments, strings and code that is compiled out carry nothing on.
-        if (!token.Span.Contains(mention.Position))
-            return;
-
         if (token.Parent?.FirstAncestorOrSelf<UsingDirectiveSyntax>() is { } directive)
         {
             if (directive.Alias is { } alias)
@@ -156,7 +154,8 @@ internal sealed class MentionClosure
             return;
         }
 
-        var role = mention.Role & ~MentionRole.Delegate;
+        // Inference finds the callers of a method that has copies. Only sizes are not followed there.
+        var role = mention.Role & (member is MethodDeclarationSyntax && !isSignature ? MentionRole.Bytes : ~MentionRole.Delegate);
         // The member's own name, where it is declared, says nothing new.
         if (role == MentionRole.None || (isSignature && PrivateMembers.NamesOf(member).Contains(token.ValueText)))
             return;

@@ -4,68 +4,9 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Execution;
 
 /// <summary>Knows the instructions from which a new copy can still appear. A path that has none ends when it leaves them.</summary>
-internal sealed class Slice(ExecutionOptions options)
+internal sealed class RemainingWork(ExecutionOptions options)
 {
     private readonly Dictionary<Function, bool[]> _slices = [];
-
-    /// <summary>Gives an unknown result for an operation on a collection, unless its arguments have to do with copies.</summary>
-    public static Value? TrySkip(PathRun path, Value[] arguments, bool changesFirst)
-    {
-        var state = path.State;
-        if (
-            state
-                .Reach(arguments, entersOwner: false)
-                .Exists(symbol =>
-                    symbol.LeadsToCopy()
-                    || symbol.Root.Role == InputRole.Borrowed
-                    || symbol.OwnerField?.Owned is not null
-                    || (
-                        state[symbol].Behavior is { } behavior
-                        && (
-                            behavior is not Closure closure
-                            || EffectSummaries.Contains(closure.Callee.Body!, HasEffect, _ => false)
-                        )
-                    )
-                )
-        )
-        {
-            return null;
-        }
-
-        path.Effort.Take(Shortcuts.Sliced);
-        var doubt = path.DoubtHere(Widening.Reason);
-        if (changesFirst && arguments is [Symbol list, ..])
-        {
-            state.Heap[list] = state[list].WithoutItems(doubt);
-            state.HasChangedOwner |= list.OwnerField is not null;
-        }
-
-        foreach (var argument in arguments.OfType<Symbol>())
-        {
-            if (state[argument].Fields is [({ Kind: FieldKind.Reference } cell, _)])
-                state.Set(argument, cell, Symbol.Unknown(doubt, cell.Type));
-        }
-
-        return Arithmetic.Unknown(path, arguments, doubt);
-
-        static bool HasEffect(Instruction instruction) =>
-            instruction
-                is {
-                        Op: OpCode.Invoke
-                            or OpCode.Throw
-                            or OpCode.SetItem
-                            or OpCode.Append
-                            or OpCode.Insert
-                            or OpCode.RemoveAt
-                    }
-                    or { Op: OpCode.Store, Data: Field { Kind: FieldKind.Mutable } }
-                    or {
-                        Data: Acquisition
-                            or Accounting
-                            or Field { Owned: not null }
-                            or Callee { Kind: CalleeKind.Private }
-                    };
-    }
 
     public bool HasWorkLeft(State state)
     {
@@ -125,8 +66,8 @@ internal sealed class Slice(ExecutionOptions options)
             Accounting { MayRepeat: false } => instruction.Op == OpCode.Release,
             Callee { Kind: CalleeKind.Inline } callee => instruction.Op == OpCode.Closure
                 || callee.Body!.Kind != FunctionKind.Synthetic,
-            Callee callee => options.AffectsCaller(callee)
-                || callee.Has(CalleeTraits.Virtual) && callee.Kind == CalleeKind.Private,
+            Callee callee => callee.Has(CalleeTraits.MakesCopies | CalleeTraits.SettlesArguments)
+                || (callee.Kind is CalleeKind.Helper or CalleeKind.Source && options.MayChangeOwner(callee)),
             _ => false,
         };
 }

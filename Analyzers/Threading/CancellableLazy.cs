@@ -1,4 +1,4 @@
-namespace MemTrace.Analyzers.Rules;
+namespace MemTrace.Analyzers.Threading;
 
 /// <summary>
 /// A value that is computed once, by whoever asks first, with that caller's cancellation. Unlike <see cref="Lazy{T}"/> it forgets a

@@ -1,0 +1,101 @@
+using MemTrace.Analyzers.Tests.Programs;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Invariance;
+
+/// <summary>How a program is written down changes no verdict. The seed picks the stored programs and their rewrites.</summary>
+public class InvarianceTests
+{
+    private const string Position = "position";
+    private const int ProgramsPerRewrite = 150;
+
+    /// <summary>Set <c>MEMTRACE_SEED</c> to try other programs and rewrites.</summary>
+    private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)
+        ? seed
+        : 1;
+
+    [Fact]
+    public Task Comments_and_layout_change_no_verdict() => AssertSameVerdictsAsync(ProgramVariants.Commented);
+
+    [Fact]
+    public Task Names_change_no_verdict() => AssertSameVerdictsAsync(ProgramVariants.Renamed);
+
+    [Fact]
+    public Task The_order_of_files_and_members_changes_no_verdict() =>
+        AssertSameVerdictsAsync(ProgramVariants.Shuffled);
+
+    [Fact]
+    public Task A_helper_may_be_private_or_internal() =>
+        AssertSameVerdictsAsync((root, _) => ProgramVariants.WithInternalHelpers(root));
+
+    private static async Task AssertSameVerdictsAsync(Func<SyntaxNode, Random, SyntaxNode[]> rewrite)
+    {
+        var random = new Random(Seed);
+
+        // An annotation line names members, so its program cannot be renamed.
+        var rewritten = StoredProgram
+            .All.Where(program => program.Annotations.Count == 0)
+            .OrderBy(_ => random.Next())
+            .Select(program => (Program: program, Root: WithPositions(program.Source)))
+            .Select(original => (original.Program, original.Root, Files: rewrite(original.Root, random)))
+            .Where(pair => pair.Files is not [var file] || file.ToFullString() != pair.Root.ToFullString())
+            .Take(ProgramsPerRewrite)
+            .ToList();
+        Assert.InRange(rewritten.Count, ProgramsPerRewrite / 3, ProgramsPerRewrite);
+
+        var differences = new List<string>();
+        foreach (var (program, root, files) in rewritten)
+        {
+            var (before, after) = (await VerdictsAsync(program, [root]), await VerdictsAsync(program, files));
+            if (before != after)
+                differences.Add($"{program.Name}: [{before}] became [{after}]");
+        }
+
+        Assert.True(differences.Count == 0, string.Join('\n', differences));
+    }
+
+    /// <summary>Notes the line of each token, so that a finding in a rewritten program can be traced back.</summary>
+    private static SyntaxNode WithPositions(string source)
+    {
+        var root = CSharpSyntaxTree.ParseText(source, TestCompilation.ParseOptions).GetRoot();
+        return root.ReplaceTokens(root.DescendantTokens(), (token, _) =>
+            token.WithAdditionalAnnotations(
+                new SyntaxAnnotation(Position, $"{token.GetLocation().GetLineSpan().StartLinePosition.Line + 1}")
+            )
+        );
+    }
+
+    /// <summary>The warnings with their original lines. Of several places with one doubt only the first is shown, so doubts have none.</summary>
+    private static async Task<string> VerdictsAsync(StoredProgram program, SyntaxNode[] files)
+    {
+        var trees = files
+            .Select(
+                (file, index) =>
+                    CSharpSyntaxTree.ParseText(file.ToFullString(), TestCompilation.ParseOptions, $"/File{index}.cs")
+            )
+            .ToList();
+        var findings = await AllAnalyzers.RunAsync(
+            TestCompilation.Empty.AddSyntaxTrees(trees),
+            new AnalyzerOptions([], new TestOptions(program.Options))
+        );
+        return string.Join(
+            ", ",
+            findings
+                .Select(finding =>
+                    finding.Id == "MT5001" ? finding.Id : $"{finding.Id} in line {LineOf(finding.Location)}"
+                )
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
+
+        string? LineOf(Location location) =>
+            files[trees.IndexOf(location.SourceTree!)]
+                .FindToken(location.SourceSpan.End - 1)
+                .GetAnnotations(Position)
+                .Single()
+                .Data;
+    }
+}

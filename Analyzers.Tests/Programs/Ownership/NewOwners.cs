@@ -1,0 +1,182 @@
+namespace WrapperIsDroppedOrReturned.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Writer : IDisposable
+    {
+        private byte[]? _array = ArrayPool<byte>.Shared.Rent(16);
+
+        public int Capacity => _array!.Length;
+
+        public void Dispose()
+        {
+            if (_array is not null)
+                ArrayPool<byte>.Shared.Return(_array);
+            _array = null;
+        }
+    }
+
+    public static class Messages
+    {
+        public static int Leak()
+        {
+            var writer = new Writer(); // MT2001
+            return writer.Capacity;
+        }
+
+        public static int Measure()
+        {
+            using var writer = new Writer();
+            return writer.Capacity;
+        }
+
+        public static Writer Begin() => new();
+    }
+}
+
+namespace OwnerInAFieldIsDisposedTwice.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Writer : IDisposable
+    {
+        private byte[]? _array = ArrayPool<byte>.Shared.Rent(16);
+
+        public int Capacity => _array!.Length;
+
+        public void Dispose()
+        {
+            if (_array is not null)
+                ArrayPool<byte>.Shared.Return(_array);
+            _array = null;
+        }
+    }
+
+    public sealed class Encoder : IDisposable
+    {
+        private readonly Writer _writer = new();
+
+        public void Finish() => _writer.Dispose();
+
+        public void Dispose()
+        {
+            Finish();
+            _writer.Dispose();
+        }
+    }
+}
+
+namespace StreamForgetsItsBuffer.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Packer(Stream output) : MemoryStream
+    {
+        private readonly byte[] _block = ArrayPool<byte>.Shared.Rent(16);
+
+        protected override void Dispose(bool disposing) => output.Flush(); // MT3004
+
+        public override ValueTask DisposeAsync()
+        {
+            ArrayPool<byte>.Shared.Return(_block);
+            return default;
+        }
+    }
+}
+
+namespace StructCarriesTheArray.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    readonly struct Frame(byte[] array)
+    {
+        public int Length => array.Length;
+
+        public void Return() => ArrayPool<byte>.Shared.Return(array);
+    }
+
+    public static class Frames
+    {
+        public static int Read()
+        {
+            var frame = Next();
+            var length = frame.Length;
+            frame.Return();
+            return length;
+        }
+
+        public static int Leak() => Next().Length; // MT2001
+
+        private static Frame Next() => new(ArrayPool<byte>.Shared.Rent(16));
+    }
+}
+
+namespace KeptBufferIsOnlyLent.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Scratch
+    {
+        private byte[]? _array;
+
+        public Span<byte> Get() => _array ??= ArrayPool<byte>.Shared.Rent(16); // MT2001
+    }
+}
+
+namespace OverwrittenFieldWithoutAttribute.Faulty
+{
+    public sealed class Window(Cache cache) : IDisposable
+    {
+        private Lease? _last;
+
+        public void Remember() => _last = cache.RentReported(); // MT2001
+
+        public void Dispose() => _last?.Dispose();
+    }
+}
+
+namespace OverloadLeavesABufferInAField.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    sealed class Codec
+    {
+        internal byte[]? Window;
+
+        internal void Initialize() => Initialize(16);
+
+        internal void Initialize(int size) => Window = ArrayPool<byte>.Shared.Rent(size); // MT2001
+    }
+
+    public static class Codecs
+    {
+        public static void Start() => new Codec().Initialize();
+    }
+}
+
+namespace SecondFieldPointsToAnOwnedBuffer.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Reader : IDisposable
+    {
+        private readonly Cursor _cursor = new();
+        private readonly byte[] _array = ArrayPool<byte>.Shared.Rent(16);
+
+        public void Rewind() => _cursor.Input = _array;
+
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_array);
+    }
+
+    sealed class Cursor
+    {
+        public byte[]? Input;
+    }
+}

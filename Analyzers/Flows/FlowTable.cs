@@ -1,0 +1,105 @@
+using System.Runtime.CompilerServices;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Flows;
+
+/// <summary>
+/// Computes flows on demand, and keeps them. A cycle of calls is solved as a unit, so no answer depends on the order of the
+/// questions. Not thread-safe.
+/// </summary>
+internal sealed class FlowTable(IFlowFacts facts)
+{
+    private readonly Dictionary<(Function, FlowStart), Flow> _solved = [];
+
+    private readonly Dictionary<(Function, ulong, bool), Slice> _slices = [];
+
+    /// <summary>The flows of the current question, while it is being solved. They only grow.</summary>
+    private readonly Dictionary<(Function, FlowStart), Flow> _open = [];
+    private readonly HashSet<(Function, FlowStart)> _visited = [];
+    private bool _hasReusedOpenFlow;
+    private bool _hasGrown;
+
+    public IFlowFacts Facts => facts;
+
+    /// <summary>What a callee does with an argument. A callee without a body only borrows it.</summary>
+    public Flow OfArgument(Callee callee, int argument) =>
+        facts.MayUse(callee, argument) && callee.Body is { } body
+            ? Of(body, new FlowStart.Parameter(argument))
+            : Flow.None;
+
+    /// <summary>The slice of a function. Each bit of <paramref name="parameters"/> stands for a parameter that leads to copies.</summary>
+    public Slice SliceOf(Function function, ulong parameters, bool isResultRead)
+    {
+        var key = (function, parameters, isResultRead);
+        var registers = Enumerable
+            .Range(0, function.ParameterCount)
+            .Where(register => (parameters >> register & 1) != 0);
+        return _slices.TryGetValue(key, out var known)
+            ? known
+            : _slices[key] = new(function, this, registers, isResultRead);
+    }
+
+    public Flow Of(Function function, FlowStart start)
+    {
+        var key = (function, start);
+        if (_solved.TryGetValue(key, out var known))
+            return known;
+
+        return _visited.Count > 0 ? Visit(key) : Solve(key);
+    }
+
+    private Flow Solve((Function, FlowStart) key)
+    {
+        try
+        {
+            do
+            {
+                _visited.Clear();
+                _hasReusedOpenFlow = _hasGrown = false;
+                Visit(key);
+            } while (_hasReusedOpenFlow && _hasGrown);
+
+            foreach (var solved in _visited)
+                _solved[solved] = _open[solved];
+            return _solved[key];
+        }
+        finally
+        {
+            _visited.Clear();
+            _open.Clear();
+        }
+    }
+
+    private Flow Visit((Function Function, FlowStart Start) key)
+    {
+        var flow = _open.TryGetValue(key, out var earlier) ? earlier : _open[key] = new();
+        if (!_visited.Add(key))
+        {
+            _hasReusedOpenFlow = true;
+            return flow;
+        }
+
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        var extent = flow.Extent;
+        new FlowSearch(key.Function, this, flow).Run(key.Start);
+        _hasGrown |= flow.Extent != extent;
+        return flow;
+    }
+}
+
+/// <summary>The values that a flow follows.</summary>
+internal abstract record FlowStart
+{
+    /// <summary>The copies and owners that a function makes, gets from its callees, or takes out of owned fields.</summary>
+    public static readonly FlowStart NewCopies = new New();
+
+    public sealed record Parameter(int Register) : FlowStart;
+
+    /// <summary>Those of the new copies that one instruction gives.</summary>
+    public sealed record NewAt(int Position) : FlowStart;
+
+    /// <summary>Whatever is read from a field, of any object.</summary>
+    public sealed record Content(object Member) : FlowStart;
+
+    private sealed record New : FlowStart;
+}

@@ -1,0 +1,33 @@
+using MemTrace.Analyzers.Ir;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Inference;
+
+/// <summary>What inference has found out about a field that gets copies.</summary>
+internal sealed class FieldFacts
+{
+    /// <summary>The members that read or write it were searched for.</summary>
+    public bool HasUsers { get; set; }
+
+    /// <summary>The members whose copies may go into it.</summary>
+    public HashSet<IMethodSymbol> Fillers { get; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>The members that return its content. Their callers use it too.</summary>
+    public HashSet<IMethodSymbol> Getters { get; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>Its content is reported, released or moved to an owned field.</summary>
+    public bool IsSettled { get; set; }
+
+    /// <summary>That happens through an annotated member, and not only by a disposal.</summary>
+    public bool IsSettledAsCopy { get; set; }
+
+    public bool IsDisposedByOwnType { get; set; }
+
+    public bool IsReleased { get; set; }
+
+    /// <summary>The portions of its content that are reported.</summary>
+    public Portion Reported { get; set; }
+
+    /// <summary>A field with <c>[OwnsMemory]</c> has the same copies, so this one only points to them.</summary>
+    public bool IsIndex { get; set; }
+}

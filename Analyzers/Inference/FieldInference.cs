@@ -1,0 +1,221 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Flows;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Inference;
+
+/// <summary>Finds the fields that own their content without an attribute: they get a copy, and the project reports or releases it.</summary>
+/// <remarks>
+/// A field may also get an object that owns a copy. Such objects are shared and point back to each other, so that a chain of them
+/// soon takes in a whole program. The chain therefore has one link: an object that a type makes for itself.
+/// </remarks>
+/// <param name="context">Lowers the code.</param>
+/// <param name="found">Gets the results.</param>
+/// <param name="addMembers">Gets the members that are found on the way.</param>
+internal sealed class FieldInference(
+    LoweringContext context,
+    InferredContracts found,
+    Action<IEnumerable<IMethodSymbol>> addMembers
+)
+{
+    private readonly Dictionary<ISymbol, FieldFacts> _fields = new(SymbolEqualityComparer.Default);
+
+    /// <summary>It grows whenever the facts do.</summary>
+    public int Extent =>
+        found.HoldingFields.Count
+        + found.OwnedFields.Count
+        + found.FillingTypes.Count
+        + _fields.Values.Sum(facts => facts.Fillers.Count);
+
+    /// <summary>The inferred fields whose content the project reports.</summary>
+    public IEnumerable<(ISymbol Field, FieldFacts Facts)> Reported =>
+        _fields
+            .Where(entry => entry.Value.Reported != Portion.None && found.OwnedFields.ContainsKey(entry.Key))
+            .Select(entry => (entry.Key, entry.Value));
+
+    public bool IsOwned(ISymbol field) => found.OwnedFields.ContainsKey(field) || IsWritten(field);
+
+    /// <summary>Notes the fields into which a member puts the copies that it makes or takes over.</summary>
+    public void NoteNewCopies(MemberCode member, FlowTable flows)
+    {
+        var (method, contract) = (member.Method, context.Contracts.For(member.Method));
+        var taken = method
+            .Parameters.Where(parameter => contract.Parameter(parameter.Ordinal).Owns is not null)
+            .Select(parameter =>
+                flows.Of(member.Body, new FlowStart.Parameter(parameter.Ordinal + (method.IsStatic ? 0 : 1)))
+            );
+        foreach (var flow in member.Functions.SelectMany(function => NewCopiesOf(function, flows)).Concat(taken))
+            NoteStores(flow, method);
+        foreach (var field in member.Fields.Where(IsWritten))
+            FactsOf(field);
+    }
+
+    /// <summary>Notes what the members do with the content of each field that has got a copy.</summary>
+    public void FollowContents(List<MemberCode> members, FlowTable flows)
+    {
+        foreach (var (field, facts) in _fields.Select(entry => (entry.Key, entry.Value)).ToList())
+        {
+            AddUsers(field, facts);
+            foreach (
+                var user in members.Where(user => user.Fields.Contains(field) || user.Callees.Overlaps(facts.Getters))
+            )
+            {
+                foreach (var function in user.Functions)
+                    NoteUse(field, user, flows.Of(function, new FlowStart.Content(field)));
+            }
+
+            if (facts is { IsSettled: true, Fillers.Count: > 0 } && !IsOwned(field) && CanOwn(field, facts))
+                found.OwnedFields.Add(field, MemoryPortion.None);
+            if (IsOwned(field) && !field.IsStatic)
+                AddCreators(field, facts);
+        }
+    }
+
+    public void Finish()
+    {
+        foreach (var (field, facts) in _fields.Select(entry => (entry.Key, entry.Value)))
+        {
+            if (facts.IsIndex)
+                found.OwnedFields.Remove(field);
+            if (facts.IsSettled)
+                found.SettledFields.Add(field);
+            else if (!IsLink(field))
+                found.UnsettledFields.Add(field);
+        }
+    }
+
+    /// <summary>A link to another object of the same type is walked by whoever owns the whole chain.</summary>
+    private static bool IsLink(ISymbol field) =>
+        !field.IsStatic && SymbolFacts.Same(field.HeldType(), field.ContainingType);
+
+    private static bool IsInOwnType(IMethodSymbol method, ISymbol field) =>
+        SymbolFacts.Same(method.ContainingType, field.ContainingType);
+
+    /// <summary>Whether a type is a struct of the program, or has one inside collections, tasks and tuples.</summary>
+    private static bool HasOwnStruct(ITypeSymbol type) =>
+        type is INamedTypeSymbol { IsTupleType: true } tuple
+            ? tuple.TupleElements.Any(element => HasOwnStruct(element.Type))
+        : IsSystem(type) && HeldIn(type) is { } held ? HasOwnStruct(held)
+        : type is { IsValueType: true, SpecialType: SpecialType.None };
+
+    private bool IsWritten(ISymbol field) => context.Contracts.For(field).Owns is not null;
+
+    private FieldFacts FactsOf(ISymbol field)
+    {
+        found.HoldingFields.Add(field);
+        return _fields.TryGetValue(field, out var known) ? known : _fields[field] = new();
+    }
+
+    /// <summary>The flows are kept apart only where that matters: if some go into a field with the attribute.</summary>
+    private IEnumerable<Flow> NewCopiesOf(Function function, FlowTable flows) =>
+        flows.Of(function, FlowStart.NewCopies) is var all
+        && all.Fields.Count > 1
+        && all.Fields.Cast<ISymbol>().Any(IsWritten)
+            ? Enumerable
+                .Range(0, function.Code.Length)
+                .Where(position =>
+                    function.Code[position] is { Op: OpCode.New or OpCode.Load } or { Data: Acquisition or Callee }
+                )
+                .Select(position => flows.Of(function, new FlowStart.NewAt(position)))
+            : [all];
+
+    private void NoteStores(Flow flow, IMethodSymbol filler)
+    {
+        var fields = flow.Fields.Cast<ISymbol>().ToList();
+        foreach (var facts in fields.Select(FactsOf))
+        {
+            facts.Fillers.Add(filler);
+            facts.IsIndex |= fields.Exists(IsWritten);
+        }
+
+        found.HoldingFields.UnionWith(flow.FieldsOfParts.Cast<ISymbol>());
+    }
+
+    /// <summary>Whether a field is declared for a copy, or for a struct that stands for one. Any other field has an object of its own.</summary>
+    private bool HoldsCopies(ISymbol field) =>
+        context.Shapes.Of(field.HeldType()).HasCopies
+        || HasOwnStruct(field.HeldType())
+        || IsSpanOrMemory(field.HeldType());
+
+    /// <summary>A view cannot be released, so only the type that has it can know what is behind it.</summary>
+    private void AddUsers(ISymbol field, FieldFacts facts)
+    {
+        if (facts.HasUsers)
+            return;
+
+        facts.HasUsers = true;
+        var onlyOwnType = !HoldsCopies(field) || IsSpanOrMemory(field.HeldType());
+        addMembers(
+            context
+                .Index.Mentioning(field, onlyOwnType)
+                .Where(user =>
+                    context.Callees.TryLower(user) is { } code && new MemberCode(code).Fields.Contains(field)
+                )
+        );
+    }
+
+    private void NoteUse(ISymbol field, MemberCode user, Flow content)
+    {
+        var facts = _fields[field];
+
+        // What a constructor reads from a field is what it has just put there.
+        var isBeingBuilt =
+            user.Method.MethodKind == MethodKind.Constructor && IsInOwnType(user.Method, field) && !field.IsStatic;
+        var settles = (content.Whole & (Effect.Settles | Effect.Empties)) != 0 && !isBeingBuilt;
+        var isMoved = (content.Whole & Effect.Changes) != 0 || user.Clears(field);
+        var targets = content.Fields.Cast<ISymbol>().Where(other => !SymbolFacts.Same(other, field)).ToList();
+        facts.IsSettled |= settles || (isMoved && targets.Exists(IsOwned));
+        facts.IsSettledAsCopy |= (content.Whole & (Effect.Reports | Effect.Releases)) != 0;
+        facts.IsDisposedByOwnType |= (content.Whole & Effect.Disposes) != 0 && IsInOwnType(user.Method, field);
+        facts.IsIndex |= !isMoved && targets.Exists(IsWritten);
+        facts.IsReleased |= content.Has(Effect.Releases | Effect.Disposes);
+        facts.Reported |= content.Reported;
+        if (settles && !IsInOwnType(user.Method, field))
+            found.SettledByOthers.Add(field);
+
+        if (isMoved && (HoldsCopies(field) || facts.IsSettledAsCopy || IsWritten(field)))
+            NoteStores(content, user.Method);
+        else
+            found.HoldingFields.UnionWith(
+                targets.Concat(content.FieldsOfParts.Cast<ISymbol>()).Where(_ => IsWritten(field))
+            );
+        foreach (var other in IsWritten(field) && !isMoved && !user.Writes(field) ? targets : [])
+            FactsOf(other).IsIndex = true;
+
+        if ((content.Whole & Effect.Returns) != 0 && !IsOwned(field) && facts.Getters.Add(user.Method))
+        {
+            found.Getters.Add(user.Method);
+            addMembers(context.Index.Mentioning(user.Method, onlyOwnType: true));
+        }
+    }
+
+    private bool CanOwn(ISymbol field, FieldFacts facts)
+    {
+        if (IsLink(field) || context.Fields.Of(field).Kind == FieldKind.Computed)
+            return false;
+        if (HoldsCopies(field) || facts.IsSettledAsCopy)
+            return true;
+
+        var isOneObject = !field.IsStatic && context.Fields.Of(field).Type?.Element is null;
+        var isComposed =
+            isOneObject && facts.IsDisposedByOwnType && facts.Fillers.All(filler => IsInOwnType(filler, field));
+        return isComposed && found.ObjectFields.Add(field);
+    }
+
+    /// <summary>Code that creates an owner which fills itself must release it. Code that fills another owner has a copy anyway.</summary>
+    private void AddCreators(ISymbol field, FieldFacts facts)
+    {
+        var type = field.ContainingType;
+        var fillsItself = facts.Fillers.Any(filler => !filler.IsStatic && IsInOwnType(filler, field));
+        if (!fillsItself || !context.Project.HasSource(type))
+            return;
+
+        if (!found.ObjectFields.Contains(field))
+            found.FillingTypes.Add(type);
+        foreach (var constructor in type.InstanceConstructors)
+            addMembers(context.Index.CallersOf(constructor).Members);
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+
+namespace MemTrace.Analyzers.Ir;
+
+/// <summary>The instructions that write and read each register of a function.</summary>
+internal sealed class Registers(ImmutableArray<Instruction> code)
+{
+    /// <summary>Positions. A parameter has none unless it is assigned.</summary>
+    public ILookup<int, int> Writers { get; } =
+        Enumerable.Range(0, code.Length).ToLookup(position => code[position].Result);
+
+    public ILookup<int, (int Position, int Argument)> Readers { get; } =
+        code.SelectMany(
+                (instruction, position) =>
+                    instruction.Args.Select((register, argument) => (register, Use: (position, argument)))
+            )
+            .ToLookup(read => read.register, read => read.Use);
+
+    /// <summary>The instructions that compute the values of a register, through any number of moves.</summary>
+    public List<Instruction> Sources(int register)
+    {
+        List<int> aliases = [register];
+        var sources = new List<Instruction>();
+        for (var i = 0; i < aliases.Count; i++)
+        {
+            foreach (var writer in Writers[aliases[i]].Select(position => code[position]))
+            {
+                if (writer.Op is not (OpCode.Move or OpCode.Clone))
+                    sources.Add(writer);
+                else if (!aliases.Contains(writer.Args[0]))
+                    aliases.Add(writer.Args[0]);
+            }
+        }
+
+        return sources;
+    }
+}

@@ -1,0 +1,157 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Verdicts;
+
+/// <summary>Decides whether the violations of one copy prove a fault, and otherwise names the doubt that the fault depends on.</summary>
+internal sealed class FaultDoubts(Run run, ExecutionOptions options)
+{
+    private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
+
+    private Certainty Certainty => field ??= new(run.Exploration.Start);
+
+    /// <param name="verdict">The fault, with one of the violations as its example.</param>
+    /// <param name="violations">All that show it.</param>
+    public Verdict Weigh(Verdict verdict, List<Violation> violations)
+    {
+        var example = verdict.Example!;
+        if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
+            return verdict;
+
+        var acquisitions = AcquisitionsOf(example);
+        if (Certainty.Obstacle(NodesOf(violations), acquisitions, node => node.Doubt is not null) is { } inexact)
+            return verdict with { Doubt = inexact.Doubt, NeedsHistory = example.Copy.IsContent };
+        if (IsOmission(example) && DoubtAboutOtherPaths(example.Copy.Origin, acquisitions) is { } elsewhere)
+            return verdict with { Doubt = elsewhere };
+        return DependsOnOwner(example, violations)
+            ? verdict with
+            {
+                Doubt = new(example.Site, "it depends on the state of its owner"),
+                NeedsHistory = true,
+            }
+            : verdict;
+    }
+
+    private static HashSet<PathNode> NodesOf(IEnumerable<Violation> violations) =>
+        [.. violations.Select(violation => violation.Node)];
+
+    private static bool IsLoss(Violation violation) =>
+        violation.Kind is ViolationKind.Unreported or ViolationKind.Unreleased;
+
+    /// <summary>Something was left undone, or was done to an element that may be another one.</summary>
+    private static bool IsOmission(Violation violation) =>
+        IsLoss(violation)
+        || violation
+            is { Kind: ViolationKind.NotDisposed }
+                or { Copy: { IsContent: true, Origin.Source.Layout: ListLayout } };
+
+    /// <summary>A disposal must deal with the content of a field whether or not it reads that field.</summary>
+    private HashSet<PathNode> AcquisitionsOf(Violation violation) =>
+        violation.Kind == ViolationKind.NotDisposed
+            ? []
+            :
+            [
+                .. run
+                    .Copies.Acquisitions.Where(made => made.Source == violation.Copy.Origin.Source)
+                    .Select(made => made.Node),
+            ];
+
+    /// <summary>Two releases with no fork between them are wrong however the code is reached.</summary>
+    private bool IsRepeatedAtOnce(Violation example, List<Violation> violations) =>
+        example is { Kind: ViolationKind.ReleasedTwice, IsSelfContained: true, Copy.Origin.Source.Layout: CopyLayout }
+        && run.Copies.FirstReleases.GroupBy(release => release.Call)
+            .Any(call => call.All(release => violations.Exists(second => second.Node == release.Node)));
+
+    /// <summary>If no path meets an obligation, and the copy goes nowhere, it does not matter which paths are possible.</summary>
+    private bool IsNeverMet(Violation loss)
+    {
+        var source = loss.Copy.Origin.Source;
+        var isSingleCopy = source.Layout is CopyLayout { IsWrapper: false };
+
+        // Only a disposal is the last member that can deal with the content of a field.
+        var isLastChance = !loss.Copy.IsContent || options.IsDisposal;
+        if (!IsLoss(loss) || loss.Exception is not null || !isSingleCopy || !isLastChance)
+            return false;
+
+        var isEverMet =
+            run.Copies.Settled.ContainsKey(source)
+            || (!loss.Copy.IsContent && _ends[loss.Copy.Origin.Site].Any(end => end.IsClean));
+
+        // An event that has happened twice to another copy may have been meant for this one.
+        var mayBeMistaken = run.Exploration.Violations.Exists(other =>
+            other.Kind is ViolationKind.ReportedTwice or ViolationKind.ReleasedTwice
+        );
+        return !isEverMet && !mayBeMistaken && HasSeenAll();
+    }
+
+    /// <summary>Whether the paths have covered all code that could deal with a copy. Behind a bound, any store or call could.</summary>
+    private bool HasSeenAll()
+    {
+        return run.Copies.Abandoned.Count == 0
+            && !run.Effort.RanOutOfBudget
+            && Gaps.FirstUnreached(run, MayDealWithCopy) is null;
+
+        bool MayDealWithCopy(Instruction instruction, Function _) =>
+            instruction.Data is Accounting
+            || (run.Effort.Took(Shortcuts.Cut) && instruction.Op is OpCode.Store or OpCode.Call or OpCode.Leave);
+    }
+
+    /// <summary>A path that skips the work proves little if the paths that do the work are not understood.</summary>
+    private Doubt? DoubtAboutOtherPaths(Origin origin, HashSet<PathNode> acquisitions)
+    {
+        if (
+            run
+                .Copies.Abandoned.Find(lost =>
+                    lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason
+                )
+                .Doubt is
+            { } doubt
+        )
+            return doubt;
+        HashSet<PathNode> correct =
+        [
+            .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
+        ];
+        return correct.Count == 0
+            ? null
+            : Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason })?.Doubt;
+    }
+
+    /// <summary>Whether the fault needs a state of the owner that its other members may never leave behind.</summary>
+    private bool DependsOnOwner(Violation example, List<Violation> violations)
+    {
+        var unconditional = violations.FindAll(violation =>
+            !violation.NeedsHistory && !MayBeEmptyAtEachCall(violation)
+        );
+        if (unconditional.Count == 0)
+            return true;
+        var wasInOwner = example.Copy.IsContent || example.Copy.RemovedAt is not null;
+        if (!wasInOwner || (example.IsSelfContained && !MayHoldOtherValues(example)))
+            return false;
+        return Certainty.Obstacle(NodesOf(unconditional), [], node =>
+            node.Doubt is not null || AssumesOtherField(node, example)
+        )
+            is not null;
+    }
+
+    /// <summary>That no worker runs at the same time is presumed for every member but the disposal, which has to wait for it.</summary>
+    private static bool AssumesOtherField(PathNode fork, Violation example) =>
+        fork.Assumption is { } field
+        && field.Owned != example.Copy.Origin.Source
+        && (field != PathRun.IdleWorker || example.Kind == ViolationKind.NotDisposed);
+
+    /// <summary>A field without an attribute may be a scratch variable, which each call fills and empties. A history knows.</summary>
+    private bool MayBeEmptyAtEachCall(Violation violation) =>
+        !options.IsHistory
+        && IsLoss(violation)
+        && violation is { IsSelfContained: false, Copy.Origin.Source.IsInferred: true };
+
+    /// <summary>
+    /// A field without an attribute may also hold values that are no copies. A member that releases its content on some paths
+    /// may have a flag that tells them apart.
+    /// </summary>
+    private bool MayHoldOtherValues(Violation loss) =>
+        loss is { Kind: ViolationKind.Unreleased, Copy.Origin.Source: { IsInferred: true } field }
+        && run.Copies.Settled.ContainsKey(field);
+}
