@@ -28,6 +28,12 @@ internal sealed class OwnerCheck : Check
             );
         }
 
+        if (store.New is not null && IsElementOfOwnedArray(store.Holder))
+            path.Abandon(
+                state.CopiesIn(store.New).Union(state.CarriedBy(store.New)),
+                path.DoubtHere("it is stored in an element of an owned array that is not tracked")
+            );
+
         var isPlainNewObject = store.Holder.Source == SymbolSource.Created && !store.Holder.Has(TypeTraits.Disposable);
         if (store.New is not null && store.DeclaredField?.Owned is null && !isPlainNewObject)
             LeaveNewOwners(path, store.New, store);
@@ -106,6 +112,10 @@ internal sealed class OwnerCheck : Check
             Owners.MayHaveLeft(state, value, doubt);
         }
     }
+
+    /// <summary>Where arrays are rented, an owned array is one copy, and what its elements hold is not known.</summary>
+    private static bool IsElementOfOwnedArray(Symbol holder) =>
+        holder.Root.Formula?.Operands.Any(operand => operand is Symbol { Copy.Field.Owned: not null }) == true;
 
     /// <summary>Such as the last node of a list whose first node is owned.</summary>
     private static bool MayBeOwnedThroughOtherField(State state, Store store)

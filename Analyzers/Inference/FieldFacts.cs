@@ -18,7 +18,10 @@ internal sealed class FieldFacts
     /// <summary>Its content is reported, released or moved to an owned field.</summary>
     public bool IsSettled { get; set; }
 
-    /// <summary>That happens through an annotated member, and not only by a disposal.</summary>
+    /// <summary>Its content goes to another field, or to code that is not followed.</summary>
+    public bool IsPassedOn { get; set; }
+
+    /// <summary>Its content is settled through an annotated member, and not only by a disposal.</summary>
     public bool IsSettledAsCopy { get; set; }
 
     public bool IsDisposedByOwnType { get; set; }

@@ -82,7 +82,7 @@ internal sealed class FieldInference(
                 found.OwnedFields.Remove(field);
             if (facts.IsSettled)
                 found.SettledFields.Add(field);
-            else if (!IsLink(field))
+            else if (!IsLink(field) && !facts.IsPassedOn)
                 found.UnsettledFields.Add(field);
         }
     }
@@ -172,6 +172,7 @@ internal sealed class FieldInference(
         facts.IsDisposedByOwnType |= (content.Whole & Effect.Disposes) != 0 && IsInOwnType(user.Method, field);
         facts.IsIndex |= !isMoved && targets.Exists(IsWritten);
         facts.IsReleased |= content.Has(Effect.Releases | Effect.Disposes);
+        facts.IsPassedOn |= (content.Whole & (Effect.Keeps | Effect.Escapes | Effect.Invokes)) != 0;
         facts.Reported |= content.Reported;
         if (settles && !IsInOwnType(user.Method, field))
             found.SettledByOthers.Add(field);

@@ -180,3 +180,23 @@ namespace SecondFieldPointsToAnOwnedBuffer.Correct
         public byte[]? Input;
     }
 }
+
+namespace CarrierGoesIntoOneOfSeveralQueues.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    readonly struct Frame(byte[] array)
+    {
+        public void Return() => ArrayPool<byte>.Shared.Return(array);
+    }
+
+    public sealed class Shards
+    {
+        private readonly Queue<Frame>[] _queues = [new(), new()];
+
+        public void Add(int shard) => _queues[shard].Enqueue(new(ArrayPool<byte>.Shared.Rent(16))); // MT5001
+
+        public void Work(int shard) => _queues[shard].Dequeue().Return();
+    }
+}
