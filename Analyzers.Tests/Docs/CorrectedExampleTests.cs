@@ -10,6 +10,7 @@ public sealed class CorrectedExampleTests
         [
             .. CodeBlock
                 .All.Where(block => block is { Heading: "Corrected", Language: "csharp" })
+                .Where(block => block.Text.Contains("MemoryTrace", StringComparison.Ordinal))
                 .Select(block => block.Name),
         ];
 

@@ -69,6 +69,8 @@ public class FlowTableTests
 
         public bool MayGive(Callee callee, FlowStart start) => true;
 
+        public bool IsEvent(Instruction instruction) => false;
+
         public bool MayUse(Callee callee, int argument) => true;
     }
 }

@@ -11,7 +11,17 @@ public class LayerTests
     private const string Root = "MemTrace.Analyzers.";
 
     /// <summary>The layers that know nothing of Roslyn.</summary>
-    private static readonly string[] Core = ["Ir", "Models", "Flows", "Domain", "Execution", "Checks", "Verdicts"];
+    private static readonly string[] Core =
+    [
+        "Ir",
+        "Models",
+        "Flows",
+        "Domain",
+        "Execution",
+        "Checks",
+        "Counters",
+        "Verdicts",
+    ];
 
     /// <summary>The layers that read symbols and syntax.</summary>
     private static readonly string[] Front =

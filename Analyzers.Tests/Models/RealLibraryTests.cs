@@ -13,6 +13,8 @@ public class RealLibraryTests
         "Environment.FailFast",
         // Lowering turns list[i] into an Item instruction before it looks for a model.
         "Lists.get_Item",
+        // This says only whose memory the result is.
+        "ArrayBufferWriter.GetSpan|GetMemory",
     ];
 
     private static readonly string[] Lines =
@@ -43,7 +45,9 @@ public class RealLibraryTests
     public void Every_comparable_row_is_entered_by_a_snippet()
     {
         var entered = Runs.Value.SelectMany(runs => runs).SelectMany(run => run.Seen.Coverage.Entered.Keys).ToHashSet();
-        var missed = ModelTable.Shipped.Models.Where(model => !entered.Contains(model.Callee.Body!));
+        var missed = ModelTable.Shipped.Models.Where(model =>
+            !model.IsCounted && !entered.Contains(model.Callee.Body!)
+        );
         Assert.Equal(NotComparable.Order(), missed.Select(model => model.Callee.Name).Order());
     }
 

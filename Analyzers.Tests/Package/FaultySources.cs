@@ -182,6 +182,28 @@ internal static class FaultySources
                 }
             }
             """,
+        ["MT2008"] = """
+            using MemTrace;
+
+            public sealed class ForgetsToSubtract
+            {
+                private readonly Queue<byte[]> _items = new();
+
+                [CountsMemory]
+                private long _bytes;
+
+                public void Add(byte[] item)
+                {
+                    _items.Enqueue(item);
+                    _bytes += item.Length;
+                }
+
+                public void Clear()
+                {
+                    _items.Clear();
+                }
+            }
+            """,
         ["MT2006"] = """
             using MemTrace;
 

@@ -146,6 +146,10 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         {
             path.Abandon([part.Copy!], path.DoubtHere(MixedSigns));
         }
+        else if (isReported && IsDifferenceBeforeChange(sizes))
+        {
+            path.Abandon([part.Copy!], path.DoubtHere("a difference is reported before its size changes"));
+        }
         else if (_isRelease != isNegative)
         {
             if (!isReported && (isNegative || !copy.Layout.NeedsRelease))
@@ -157,6 +161,13 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             ReportSizes(part, sizes, portion, isMixed);
         }
     }
+
+    /// <summary>The new size is computed in advance, and the analysis cannot tell whether the change will give that size.</summary>
+    private bool IsDifferenceBeforeChange((Symbol Symbol, double Factor)[] sizes) =>
+        amount.Terms.Any(term => term.Symbol.Source != SymbolSource.Size && term.Factor * sizes[0].Factor < 0)
+        && _state.Frame.Stack.Any(frame =>
+            frame.Function.Code.Skip(frame.Position).Any(later => later.Op == OpCode.Change)
+        );
 
     private void ReportSizes(Symbol part, (Symbol Symbol, double Factor)[] sizes, Portion portion, bool isMixed)
     {

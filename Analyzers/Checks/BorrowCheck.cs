@@ -8,25 +8,46 @@ namespace MemTrace.Analyzers.Checks;
 internal sealed class BorrowCheck : Check
 {
     private const string Held = "held across an await or yield";
+    private const string InTask = "given to a task that is not awaited";
 
-    /// <summary>Code that reports a number from a borrow counts the borrowed bytes itself.</summary>
-    public override void OnCount(PathRun path, Value amount, Accounting how)
+    public override void OnCount(PathRun path, Value amount, Accounting how) =>
+        NoteCounted(
+            path.State,
+            [
+                .. amount.Terms.Where(term =>
+                    path.Instruction.Op == OpCode.Release == term.Factor < 0 && !IsExactSize(path.State, term)
+                ),
+            ],
+            isReservation: false
+        );
+
+    public override void OnReserve(PathRun path, Value amount) =>
+        NoteCounted(path.State, amount.Terms, isReservation: true);
+
+    /// <summary>What becomes of the borrows is not known. A copy that has lent them is still checked.</summary>
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        var arguments = call.Callee.Has(CalleeTraits.MayKeepBytes)
+            ? call.Arguments.Where(argument => argument != call.Receiver)
+            : [];
+        foreach (var lender in arguments.SelectMany(argument => Borrows.LendersIn(path.State, argument)))
+        {
+            if (path.State[lender].Obligation is { IsPayload: false } lent)
+                path.Copies.Abandoned.Add((lent.Origin, call.Doubt));
+        }
+    }
+
+    /// <summary>A wait that blocks is presumed to be for the tasks that were started before.</summary>
+    public override void OnWait(PathRun path)
     {
         var state = path.State;
-        var lenders = amount
-            .Terms.Where(term => path.Instruction.Op == OpCode.Release == term.Factor < 0)
-            .SelectMany(term => term.Symbol.Inputs)
-            .SelectMany(number => number.Holders)
-            .Where(part => part.IsLent || state[part].Obligation is { IsBorrow: true });
-        foreach (var part in lenders)
+        var isAwait = path.Instruction.Op == OpCode.Await && state.Frame.Function.IsAsync;
+        foreach (var lender in state.Copies.Where(copy => state[copy].Obligation!.Kept?.Reason == InTask))
         {
-            state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
-            foreach (
-                var copy in state.Copies.Where(copy =>
-                    state[copy].Obligation!.IsPayload && state.Unreported(copy) != Portion.None
-                )
-            )
-                state.Flag(copy, CopyFlags.Exempt);
+            if (!isAwait)
+                state.Update(lender, copy => copy with { Kept = null });
+            else if (state.Frame.Function.Kind != FunctionKind.Synthetic)
+                state.Update(lender, copy => copy with { Kept = copy.Kept! with { Reason = Held } });
         }
     }
 
@@ -45,6 +66,8 @@ internal sealed class BorrowCheck : Check
     {
         if (boundary == Boundary.Awaited)
             Array.ForEach(values, value => Hold(path, value));
+        else if (boundary == Boundary.Started)
+            Array.ForEach(values, value => Start(path, value));
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
             Return(path, values[0], mayLend: boundary != Boundary.Exposed);
     }
@@ -57,12 +80,62 @@ internal sealed class BorrowCheck : Check
 
         var isUncounted = !lender.Has(CopyFlags.BorrowsCounted) && (lender.IsBorrow || state.HasReleasedLender(copy));
         var isSubtractedPayload =
-            lender.IsPayload && kept.Reason != Held && state[copy].Progress.HasFlag(Progress.Counted);
+            lender.IsPayload && kept.Reason is not (Held or InTask) && state[copy].Progress.HasFlag(Progress.Counted);
         if (
             (isUncounted && lender.KeptPortion is null or Portion.None)
             || (isSubtractedPayload && lender.KeptPortion is null)
         )
             Fail(path, copy, kept);
+    }
+
+    /// <summary>The length of an array of copied payload is its byte count, which has to be released again.</summary>
+    private static bool IsExactSize(State state, (Symbol Symbol, double Factor) term) =>
+        term.Symbol is { IsSizeOfCopy: true, Copy: { } copy }
+        && Math.Abs(term.Factor) == 1
+        && copy.Has(TypeTraits.ByteBuffer)
+        && state[copy].Obligation!.IsPayload;
+
+    /// <summary>Code that reports a number from a borrow, or from a destination of payload, counts those bytes itself.</summary>
+    private static void NoteCounted(State state, (Symbol Symbol, double Factor)[] terms, bool isReservation)
+    {
+        var unreported = state
+            .Copies.Where(copy => state[copy].Obligation!.IsPayload && state.Unreported(copy) != Portion.None)
+            .ToList();
+        var inputs = terms.SelectMany(term => term.Symbol.Inputs).SelectMany(number => number.Holders);
+        foreach (var part in inputs.Select(state.Unwrap).OfType<Symbol>().Distinct().ToList())
+        {
+            // A report of a copy's own size is for that copy. A reservation is for further bytes.
+            var isSource =
+                part.IsLent
+                || state[part].Obligation is { } lender && (lender.IsBorrow || (isReservation && !lender.IsPayload));
+            if (isSource)
+                state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
+            foreach (var copy in unreported.Where(copy => isSource || IsPlaceOf(state, copy, part)))
+                state.Flag(copy, CopyFlags.Exempt);
+            PayloadCopies.NoteCounted(state, part);
+        }
+    }
+
+    /// <summary>Whether a value is the copy, its destination, or the length of that.</summary>
+    private static bool IsPlaceOf(State state, Symbol copy, Symbol value) =>
+        value == copy
+        || (
+            state[copy].Obligation!.Destination is { } destination
+            && (value == destination || value == state[destination][Field.Count])
+        );
+
+    /// <summary>A task holds the value from now on. Where a copy has lent it, the task matters only at the release of that copy.</summary>
+    private static void Start(PathRun path, Value value)
+    {
+        foreach (var lender in Borrows.LendersIn(path.State, value))
+            path.State.Update(lender, copy =>
+                copy.Origin.Source.Loan == Loan.None
+                    ? copy
+                    : copy with
+                    {
+                        Kept = copy.Kept ?? KeptHere(path, copy, InTask),
+                    }
+            );
     }
 
     /// <summary>Notes whether an object that outlives the call holds a borrow from the lender now.</summary>

@@ -20,6 +20,7 @@ internal sealed class CheckSet
         [
             KeptCopies,
             new ForeignValueCheck(),
+            new PlainNumberCheck(),
             new BorrowCheck(),
             new ResizeCheck(),
             new ReleaseCheck(),

@@ -76,7 +76,7 @@ internal sealed class ForeignValueCheck : Check
         : state[value].Obligation is { Origin.Source.Layout: CopyLayout } copy && copy.Has(CopyFlags.Abandoned) ? copy
         : null;
 
-    private static void Fail(PathRun path, ViolationKind kind, Symbol value, Site? written)
+    public static void Fail(PathRun path, ViolationKind kind, Symbol value, Site? written)
     {
         var layout = new CopyLayout(value.Type!, NeedsRelease: true, Disposal.None, IsWrapper: false);
         var source = new Acquisition(AcquisitionKind.Call, written ?? path.Site, "", Portion.None, layout)

@@ -40,7 +40,7 @@ internal sealed class KeptCopyCheck : Check
     }
 
     /// <summary>Flags the new copies that the receiver, an argument or a static field leads to.</summary>
-    public override void OnFinish(PathRun path)
+    public override void OnFinish(PathRun path, Thrown? exception)
     {
         var state = path.State;
         var outer = state.Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true });

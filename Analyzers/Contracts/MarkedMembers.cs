@@ -118,7 +118,7 @@ internal static class MarkedMembers
             if (parameter.Tracks is not null)
                 role |= MentionRole.Copy;
             if (parameter.Releases)
-                role |= NumericTypes.IsNumeric(ParametersOf(member).ElementAtOrDefault(ordinal)?.Type) ? MentionRole.TakesNumber : MentionRole.Copy;
+                role |= MentionRole.Copy | (NumericTypes.IsNumeric(ParametersOf(member).ElementAtOrDefault(ordinal)?.Type) ? MentionRole.TakesNumber : MentionRole.None);
             if (parameter.Reports is null && parameter.Owns is null)
                 continue;
             role |= NumericTypes.IsNumeric(ParametersOf(member).ElementAtOrDefault(ordinal)?.Type) ? MentionRole.TakesNumber : MentionRole.TakesCopy;

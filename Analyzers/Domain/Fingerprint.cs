@@ -66,11 +66,53 @@ internal sealed class Fingerprint
         if (_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
             Essence++;
         Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)_state.Totals;
+        if (!ReferenceEquals(_state.Tally, Tally.Empty))
+            CompleteTally();
         CompleteHeap();
         CompleteFacts();
         Whole = Essence;
         foreach (var detail in Details)
             Whole += detail.Hash;
+    }
+
+    /// <summary>All of a tally is essential. A key that the program no longer has cannot be looked up again, and is dropped.</summary>
+    private void CompleteTally()
+    {
+        var keys = _state.Tally.Keys.RemoveAll(known => !IsInUse(known));
+
+        // The keys of earlier iterations would keep the states of a loop apart for ever.
+        var isLoopHead = _state.Frame.Function.Liveness.IsLoopHead(_state.Frame.Position);
+        var tally = _state.Tally = _state.Tally with
+        {
+            Keys = isLoopHead
+                ? [.. keys.Where(IsHeld).GroupBy(known => known.Collection, (_, same) => same.First())]
+                : keys,
+        };
+        foreach (var (collection, key, entry) in tally.Keys)
+        {
+            var name = Mix(collection.Id, Visit(key, 7).Hash);
+            Essence += Mix(name, entry is null ? 0 : Visit(entry, name).Hash);
+        }
+
+        var hash = Mix(Mix((ulong)tally.Flags, Id(tally.Clearing?.Site)), Id(tally.Reset));
+        foreach (var change in tally.Changes)
+            hash = Mix(Mix(hash + (ulong)change.Kind, Id(change.Site)), Visit(change.Entry!, hash).Hash);
+        foreach (var amount in tally.Drifts.Append(tally.Counted))
+            hash = Mix(hash, Visit(amount, hash).Hash);
+
+        // A tally that says nothing must equal the one with which the path has started.
+        Essence += tally is { Flags: TallyFlags.None, Clearing: null, Reset: null, Changes: [], Update: null }
+            ? 0
+            : hash;
+
+        bool IsHeld(KnownKey known) => known.Key.Terms.All(term => IsLive(term.Symbol));
+
+        bool IsInUse(KnownKey known) =>
+            (!known.Key.IsConstant && CanName(known.Key))
+            || (
+                known.Entry is { } entry
+                && (IsLive(entry) || (_state[entry][Field.Value] is Symbol value && IsLive(value)))
+            );
     }
 
     private void CompleteHeap()

@@ -37,6 +37,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>Where and how a borrow from it is kept.</summary>
     public Doubt? Kept { get; init; }
 
+    /// <summary>The object that copied payload was written to, or that was made from it.</summary>
+    public Symbol? Destination { get; init; }
+
     /// <summary>A field that holds it and does not own it.</summary>
     public Field? StoredIn { get; init; }
 
@@ -47,7 +50,7 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public Resize? Resize { get; init; }
 
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
-    public bool IsPayload => Origin.Source.Loan == Loan.Payload;
+    public bool IsPayload => Origin.Source.Loan is Loan.Payload or Loan.Parsed;
     public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
 
     /// <summary>The portions that a report of the copy is about. For a copy that arrives reported, any report is one too many.</summary>

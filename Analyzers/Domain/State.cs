@@ -31,6 +31,8 @@ internal sealed class State(Frame frame)
 
     public TotalFlags Totals { get; set; }
 
+    public Tally Tally { get; set; } = Tally.Empty;
+
     public HeapObject this[Value value]
     {
         get => value is Symbol symbol && Heap.TryGetValue(symbol, out var known) ? known : HeapObject.Empty;

@@ -1,17 +1,22 @@
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>A verdict and the check that it comes from. That is null for the check of an owner.</summary>
 internal sealed record FoundVerdict(Verdict Verdict, MemberCheck? Check);
 
-/// <summary>Leaves out the doubts that say nothing new. It changes no verdict, and keeps every fault.</summary>
+/// <summary>Leaves out the verdicts that say nothing new. It changes none.</summary>
 internal static class DistinctVerdicts
 {
-    public static IEnumerable<FoundVerdict> Of(List<FoundVerdict> all)
+    public static IEnumerable<FoundVerdict> Of(GroupCheck group)
     {
+        var all = group.Verdicts.FindAll(found =>
+            !group.IsLeftToCounter(found.Verdict) && !IsNamedByOtherRule(found, group.Verdicts)
+        );
         var faults = all.FindAll(found => found.Verdict is { Doubt: null, IsSuggestion: false });
         var doubts = all.Where(found =>
             found.Verdict.Doubt is not null && !IsImplied(found) && !faults.Exists(fault => Covers(fault, found))
@@ -22,6 +27,25 @@ internal static class DistinctVerdicts
         ];
         return all.Where(found => found.Verdict.Doubt is null || first.Contains(found));
     }
+
+    /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
+    private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)
+    {
+        return found.Verdict is { Kind: FindingKind.CounterMismatch, Site: SourceSite site }
+            && all.Exists(other => Names(other.Verdict, MemberOf(site)));
+
+        // A wrong trace involves the member that adds and the one that subtracts.
+        static bool Names(Verdict other, MemberDeclarationSyntax? member) =>
+            other is { Doubt: null, IsSuggestion: false, Origin: not null, Site: SourceSite place }
+            && (
+                other.Kind == FindingKind.WrongTrace
+                    ? MemberOf(place)?.Parent == member?.Parent
+                    : MemberOf(place) == member
+            );
+    }
+
+    private static MemberDeclarationSyntax? MemberOf(SourceSite site) =>
+        site.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>();
 
     /// <summary>Tells the copies apart. Many members use one field, and the first doubt says that its content is not fully checked.</summary>
     private static object CopyOf(FoundVerdict found) =>

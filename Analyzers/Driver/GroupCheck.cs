@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Checks;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -13,6 +14,13 @@ internal sealed class GroupCheck
 {
     private readonly MemberChecks _members;
     private readonly Dictionary<ISymbol, OwnerHistory> _histories = new(SymbolEqualityComparer.Default);
+
+    /// <summary>The owned collections that a counter measures.</summary>
+    private readonly HashSet<Acquisition> _measured = [];
+
+    /// <summary>The places at which such a counter changes.</summary>
+    private readonly HashSet<Site> _sizeUpdates = [];
+    private LoweringContext? _counterContext;
 
     public GroupCheck(FileGroup group, MemberChecks members)
     {
@@ -31,6 +39,8 @@ internal sealed class GroupCheck
                         Responsibility.InOwnCode(verdict, type) ?? verdict with { Site = SourceSite.Of(type)! }
                     )
             );
+        foreach (var type in Candidates.Types(group, Context))
+            CheckCounters(type);
         foreach (var check in Checks)
         {
             var verdicts = WrongTraces(check.Outcome)
@@ -49,7 +59,44 @@ internal sealed class GroupCheck
 
     public List<MemberCheck> Checks { get; }
 
+    /// <summary>The verdicts, of which some may say the same.</summary>
     public List<FoundVerdict> Verdicts { get; } = [];
+
+    /// <summary>
+    /// Whether the check of a counter has already decided a question: what becomes of elements that owe only their number, or what a
+    /// parameter is that goes into the counter. It is the size of an element, and no caller has to report it.
+    /// </summary>
+    public bool IsLeftToCounter(Verdict verdict)
+    {
+        if (verdict.Report is { } report)
+            return _sizeUpdates.Contains(report);
+        var field = verdict.Origin?.Source;
+        var owesOnlyNumbers =
+            field is { Layout: ListLayout { Element: CopyLayout { NeedsRelease: false } }, Portion: Portion.None };
+        return verdict.Doubt is not null && owesOnlyNumbers && _measured.Contains(field!);
+    }
+
+    private void CheckCounters(INamedTypeSymbol type)
+    {
+        foreach (var counter in CountingTypes.CountersOf(type, Context))
+        {
+            _counterContext ??= new(Context.Project, InferredContracts.None, Context.Cancellation)
+            {
+                IsForCounter = true,
+            };
+            Collect(type, null, SourceSite.Of(type)!, () =>
+            {
+                var checks = new CounterChecks(type, counter, _counterContext);
+                _measured.UnionWith(
+                    checks
+                        .Measured.Select(collection => Context.Fields.Of((ISymbol)collection.Member!).Owned)
+                        .OfType<Acquisition>()
+                );
+                _sizeUpdates.UnionWith(checks.Updates);
+                return checks.Verdicts().Select(verdict => Responsibility.InOwnCode(verdict, type)).OfType<Verdict>();
+            });
+        }
+    }
 
     private void Collect(INamedTypeSymbol type, MemberCheck? check, Site site, Func<IEnumerable<Verdict>> decide)
     {

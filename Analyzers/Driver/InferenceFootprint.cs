@@ -59,7 +59,9 @@ internal sealed class InferenceFootprint
             .Compilation.SyntaxTrees.Select(tree => s_latest.TryGetValue(tree, out var latest) ? latest.Value : null)
             .FirstOrDefault(found => found is not null);
         return footprint is not null
-            && !group.Files.Any(file => footprint._read.Contains(file.Model.SyntaxTree))
+            && !group.Files.Any(file =>
+                footprint._read.Contains(file.Model.SyntaxTree) || project.Contracts.MayMatter(file.Root)
+            )
             && footprint.StillHolds(project, settings, cancellation)
             && !footprint.MayHaveOwner(group, new(project, InferredContracts.None, cancellation));
     }

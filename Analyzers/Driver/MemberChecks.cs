@@ -90,24 +90,26 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
     {
         var (method, body) = (member.Method, nested?.Callee.Body ?? member.Body);
         var entry = EntryBuilder.For(context, method, nested);
-        var mayReportParameter = entry.Code.Any(instruction => instruction.Data is InputRole.Borrowed);
+        var mayReportParameter =
+            entry.Code.Any(instruction => instruction.Data is InputRole.Borrowed)
+            && CallTree.Contains(entry, instruction => instruction.Data is Accounting, _ => false);
         var hasCopies = CallTree.Contains(entry, HasToDoWithCopies, _ => false) || DealsWithContent(body, entry);
-        if (
-            suspects.Count == 0
-            && !hasCopies
-            && !(
-                mayReportParameter
-                && CallTree.Contains(entry, instruction => instruction.Data is Accounting, _ => false)
-            )
-        )
+
+        // That takes a report and two releases.
+        var mayReleaseNumberTwice =
+            body.Code.Count(instruction => instruction.Data is Accounting { Form: ArgumentForm.Number }) >= 3;
+        var mayHaveFault = hasCopies || mayReportParameter || mayReleaseNumberTwice;
+        if (suspects.Count == 0 && !mayHaveFault)
             return null;
 
         var options = OptionsFor(method.ContainingType) with
         {
             Suspects = suspects,
             Doubt = doubt,
+            ChecksNumbers = mayReleaseNumberTwice,
             IsDisposal = nested is null && method.IsDisposal(),
         };
+
         if (suspects.Count > 0)
             options = options with { MayChangeOwner = _ => true };
 

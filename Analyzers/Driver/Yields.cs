@@ -30,7 +30,7 @@ internal sealed class Yields
             .Of(producer)
             .Where(check => check is { Nested: null, Outcome.RanOutOfBudget: false })
             .SelectMany(check => check.Outcome.Runs)
-            .SelectMany(run => run.Checks.Contracts.Yields)
+            .SelectMany(run => run.Checks.Contracts.Yields.Concat(run.Copies.FillsArgument ? [Yield.Mixed] : []))
             .Distinct()
             .ToList();
         return yields switch

@@ -54,10 +54,10 @@ internal static class Acquiring
         var state = path.State;
         if (!path.Copies.Sources.Contains(origin.Source))
             path.Copies.Sources.Add(origin.Source);
-        if (
-            (path.Explorer.Options.Focus is { } focus && focus != origin.Source)
-            || (layout is CopyLayout && IsUndecidedAlready(path, origin))
-        )
+        var isOutOfFocus =
+            path.Explorer.Options is { Counter: not null }
+            || (path.Explorer.Options.Focus is { } focus && focus != origin.Source);
+        if (isOutOfFocus || (layout is CopyLayout && IsUndecidedAlready(path, origin)))
             return new Symbol(SymbolSource.Input, layout.Type)
             {
                 Parent = parent,

@@ -66,6 +66,8 @@ internal static class Arithmetic
                 return Value.Zero;
             }
 
+            if (function == "*" && (path.Facts.Is(left, 0) || path.Facts.Is(right, 0)))
+                return Value.Zero;
             if (a.IsPoint && b.IsPoint && Fold(function, (long)a.Min, (long)b.Min) is { } folded)
                 return Value.Of(Constants.Number(folded));
             if ((function == "%" && a.Min >= 0 && a.Max < b.Min) || (function == "/" && b is { Min: 1, Max: 1 }))

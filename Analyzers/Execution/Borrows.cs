@@ -3,14 +3,14 @@ using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 
-/// <summary>Makes borrows, and the copies that are taken of their bytes.</summary>
+/// <summary>Makes borrows, and finds their lenders.</summary>
 /// <remarks>
 /// A borrow from a cache is followed as a copy that owes nothing. A borrow from a copy is a part of that copy. In both
 /// cases <see cref="Symbol.Copy"/> is the lender.
 /// </remarks>
 internal static class Borrows
 {
-    private static readonly Field s_wrapped = new("<wrapped>");
+    private static readonly Field s_wrapped = new("<wrapped>") { Kind = FieldKind.ReadOnly };
 
     /// <summary>The result of a <c>[LendsMemory]</c> method of a copy or of another borrow.</summary>
     public static Value Lend(PathRun path, Value lender) =>
@@ -21,25 +21,29 @@ internal static class Borrows
             Role = InputRole.Result,
         };
 
-    /// <summary>Lets a new object hold the borrows that its constructor got.</summary>
-    public static void Wrap(State state, Symbol wrapper, Value[] arguments)
-    {
-        if (Array.FindAll(arguments, argument => LendersIn(state, argument).Count > 0) is { Length: > 0 } borrows)
-            state.Set(wrapper, s_wrapped, state.Create(HeapObject.Empty.WithItems([.. borrows])));
-    }
-
-    /// <summary>A new copy if the source is borrowed, and otherwise the plain result of the call.</summary>
-    public static Value CopyPayload(PathRun path, Value source, Value result)
+    /// <summary>Lets the objects that a call makes or gives out hold the borrows that it got. Returns what stands for its result.</summary>
+    public static Value Wrap(PathRun path, UnknownCall call, Value result)
     {
         var state = path.State;
         if (
-            !HasBorrow(state, source)
-            || Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
-                is not Symbol { Source: SymbolSource.Copy } copy
+            Array.FindAll(call.Arguments, argument => LendersIn(state, argument).Count > 0)
+            is not [var first, ..] borrows
         )
             return result;
-        state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
-        return copy;
+        foreach (var cell in call.Arguments.OfType<Symbol>().Where(argument => state[argument].IsReferenceCell))
+            state.Set(cell, state[cell].Fields[0].Field, Wrapper(state[cell].Fields[0].Field.Type));
+        if (call.Callee.Has(CalleeTraits.Constructor))
+            state.Set(call.Receiver!, s_wrapped, state.Create(HeapObject.Empty.WithItems([.. borrows])));
+        return call.ResultType?.Has(TypeTraits.Scalar) == false ? Wrapper(call.ResultType) : result;
+
+        Symbol Wrapper(IrType? type)
+        {
+            var content =
+                borrows.Length == 1 && type?.Has(TypeTraits.ByteBuffer) == true
+                    ? HeapObject.Empty.With(HeapObject.Target, state.Unwrap(first))
+                    : HeapObject.Empty.With(s_wrapped, state.Create(HeapObject.Empty.WithItems([.. borrows])));
+            return state.Create(content with { Unread = Unread.Input }, type);
+        }
     }
 
     /// <summary>The lenders of the borrows in a value. Copied payload is included, because keeping it matters too.</summary>

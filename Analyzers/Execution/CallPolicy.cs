@@ -38,7 +38,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         var isJudgedByContract =
             callee.Kind == CalleeKind.Source
             && !callee.Has(CalleeTraits.Annotated | CalleeTraits.Constructor)
-            && HasKnownTarget;
+            && HasKnownTarget
+            && _options.Counter is null;
         for (var i = 0; isJudgedByContract && i < arguments.Length; i++)
         {
             var isOwner = arguments[i] is Symbol { Role: not InputRole.This } && arguments[i].Has(TypeTraits.Owner);
@@ -54,6 +55,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     {
         if (callee.Kind == CalleeKind.Inline)
             return Treatment.Run;
+        if (_options.Counter is { } counter)
+            return CounterCallPolicy.Decide(path, counter, callee, arguments);
         if (callee.Kind is CalleeKind.Library or CalleeKind.External || callee.Has(CalleeTraits.Annotated))
             return Treatment.Unknown;
         if (callee.Has(CalleeTraits.Virtual) && (!HasKnownType(_receiver) || callee.Body is null))
@@ -113,7 +116,11 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (!LeadsToCopies(argument) && !_state.IsReleased(argument))
             return ForOtherValue(index);
         var contract = ContractOf(index);
-        return contract.OnlyBorrows ? (ShowsFaultWhenRead(argument) ? Treatment.Run : Treatment.Borrow)
+
+        // A buffer that is no borrow is checked only for its lifetime.
+        var isPlainBuffer = argument.Has(TypeTraits.ByteBuffer) && Borrows.LendersIn(_state, argument).Count == 0;
+        var onlyBorrows = !contract.Has(~(isPlainBuffer ? Effect.Borrows | Effect.TakesBytes : Effect.Borrows));
+        return onlyBorrows ? (ShowsFaultWhenRead(argument) ? Treatment.Run : Treatment.Borrow)
             : Fits(contract) ? Treatment.Run
             : Treatment.TooLarge;
     }

@@ -45,6 +45,8 @@ internal static class CallResults
         );
         if (callee.Has(CalleeTraits.Annotated))
             return new(SymbolSource.Input, type) { Range = range, Role = InputRole.Result };
+        if (path.Explorer.Options.Counter is not null && MayBeSizeFunction(call))
+            return Arithmetic.Compute(path, new OpaqueFunction(callee.Name), call.Arguments, type, range);
 
         var inputs = call.Arguments.SelectMany(argument => argument.Terms).Select(term => term.Symbol).ToList();
         doubt ??= callee.IsLibrary ? LibraryDoubt(path, call, inputs) : ProgramDoubt(path, call, inputs);
@@ -64,6 +66,11 @@ internal static class CallResults
                 HasHiddenRange = callee.IsLibrary,
             };
     }
+
+    private static bool MayBeSizeFunction(UnknownCall call) =>
+        call.ResultType?.Has(TypeTraits.Number) == true
+        && call.Arguments.Length > 0
+        && (!call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Pure));
 
     /// <summary>The result of a library member is as unknown as the arguments that it is computed from.</summary>
     private static Doubt? LibraryDoubt(PathRun path, UnknownCall call, List<Symbol> inputs)

@@ -179,7 +179,7 @@ internal static class Calls
 
         foreach (
             var target in callee.Implementations.Where(target =>
-                borrows.Exists(index => flows.OfArgument(target, index).Has(Effect.Keeps))
+                borrows.Exists(index => flows.OfArgument(target, index).Has(Effect.Keeps | Effect.TakesBytes))
             )
         )
         {

@@ -31,6 +31,9 @@ internal abstract class Check
     /// <summary>A number is reported or released. It is not known yet which bytes it stands for.</summary>
     public virtual void OnCount(PathRun path, Value amount, Accounting how) { }
 
+    /// <summary>A trace reserves a number of bytes.</summary>
+    public virtual void OnReserve(PathRun path, Value amount) { }
+
     /// <summary>A value is released whose obligations are not checked.</summary>
     public virtual void OnReleaseForeign(PathRun path, Symbol value, Accounting how) { }
 
@@ -42,6 +45,12 @@ internal abstract class Check
 
     /// <summary>A value has taken the place of another in a field or collection.</summary>
     public virtual void OnStore(PathRun path, Store store) { }
+
+    /// <summary>Something has happened to an element of a collection that a counter measures.</summary>
+    public virtual void OnElement(PathRun path, ElementChange change) { }
+
+    /// <summary>The path is about to be compared with others. Facts about values that it no longer has are then lost.</summary>
+    public virtual void OnJoin(PathRun path) { }
 
     /// <summary>A value is read, and with it these copies.</summary>
     public virtual void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies) { }
@@ -65,7 +74,7 @@ internal abstract class Check
     public virtual void OnExit(PathRun path, Boundary boundary, Value[] values) { }
 
     /// <summary>The path ends. The copies that are left end after this.</summary>
-    public virtual void OnFinish(PathRun path) { }
+    public virtual void OnFinish(PathRun path, Thrown? exception) { }
 
     /// <summary>The life of a copy ends. This is also raised for an exempt copy.</summary>
     public virtual void OnEnd(PathRun path, Symbol copy, Thrown? exception) { }

@@ -26,7 +26,10 @@ internal static class Containers
         if (receiver.Copy is not null)
             return state[receiver].Obligation is { IsContent: true, Layout.IsWrapper: true };
 
-        var isCollection = state[receiver].Items is not null && state.Unwrap(receiver) == receiver;
+        var isCollection =
+            state[receiver].Items is not null
+            && state.Unwrap(receiver) == receiver
+            && !receiver.Has(TypeTraits.ByteBuffer);
         var isOwned = receiver.OwnerField?.Owned is not null;
         return isCollection && (isOwned || (callee.IsLibrary && state.CopiesBehind([receiver]).Count > 0));
     }

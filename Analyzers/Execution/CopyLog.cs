@@ -17,6 +17,9 @@ internal sealed class CopyLog
     /// <summary>The nodes at which each call released a value for the first time.</summary>
     public List<(Site Call, PathNode Node)> FirstReleases { get; } = [];
 
+    /// <summary>Some path has copied payload into an object of the caller, which has to judge that.</summary>
+    public bool FillsArgument { get; set; }
+
     /// <summary>What some path has done to a copy from each source.</summary>
     public Dictionary<Acquisition, Progress> Settled { get; } = [];
 

@@ -32,7 +32,7 @@ internal static class Enumerators
             && path.Instruction.Site is not null
         )
             Exceptions.MayThrow(path, null);
-        if (state.Frame.Slice?.Contains(state.Frame.Position) == false && !Slicing.Matters(state, [sequence]))
+        if (state.Frame.Slice?.Contains(state.Frame.Position) == false && !Slicing.Matters(path, [sequence]))
         {
             path.Effort.Take(Shortcuts.Sliced);
             return Slicing.Skipped(path);

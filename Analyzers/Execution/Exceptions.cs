@@ -16,6 +16,7 @@ internal static class Exceptions
                 || path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
             )
             || callee?.NeverThrows == true
+            || (callee is not null && IsBetweenChanges(path.State.Tally))
         )
         {
             return;
@@ -57,6 +58,10 @@ internal static class Exceptions
             Unwind(other, exception);
         });
     }
+
+    /// <summary>The few calls between a change to a collection and the one to its counter are presumed not to throw.</summary>
+    private static bool IsBetweenChanges(Tally tally) =>
+        !tally.Drifts.IsEmpty || tally.Clearing is not null || tally.Reset is not null;
 
     /// <summary>Whether the current instruction makes a later exception differ from an earlier one.</summary>
     public static bool IsVisibleToHandler(PathRun path) =>

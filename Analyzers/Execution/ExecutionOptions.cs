@@ -21,6 +21,9 @@ internal sealed record ExecutionOptions
     /// <summary>How many states with equal obligations stay apart where paths meet.</summary>
     public int StatesPerJoin { get; init; } = 2;
 
+    /// <summary>The member may release a plain number twice, so a path matters even without a copy.</summary>
+    public bool ChecksNumbers { get; init; }
+
     /// <summary>How many copies of one origin may exist at once.</summary>
     public int CopiesPerOrigin { get; init; } = 2;
 
@@ -35,6 +38,9 @@ internal sealed record ExecutionOptions
 
     /// <summary>What the check of a callee has shown about its result.</summary>
     public Func<Callee, Yield> YieldOf { get; init; } = _ => Yield.Mixed;
+
+    /// <summary>Set if the exploration follows a counter.</summary>
+    public CounterScope? Counter { get; init; }
 
     /// <summary>The only source of copies to follow. Null for all of them.</summary>
     public Acquisition? Focus { get; init; }

@@ -6,6 +6,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Reads and writes fields. The fields of an input get their values when they are first read.</summary>
 internal static class Fields
 {
+    /// <summary>The function of a formula that stands for a slice of a value without copies.</summary>
+    public const string Slice = "slice";
+
     /// <summary>Ends the walk along a linked structure.</summary>
     private const int MaxDepth = 6;
 
@@ -128,8 +131,14 @@ internal static class Fields
 
     public static void RaiseStore(PathRun path, Store store)
     {
+        CountedCollections.NoteSampledChange(path, store);
+
         // An empty owner matters too, because it may be filled later.
-        foreach (var check in path.State.Copies.IsEmpty && store.New?.Has(TypeTraits.Owner) != true ? [] : path.Checks)
+        var mayMatter =
+            !path.State.Copies.IsEmpty
+            || store.New?.Has(TypeTraits.Owner) == true
+            || path.Explorer.Options.Counter is not null;
+        foreach (var check in mayMatter ? path.Checks : [])
             check.OnStore(path, store);
     }
 
@@ -160,7 +169,7 @@ internal static class Fields
         {
             if (target is Symbol { Source: SymbolSource.Created } list && !list.Has(TypeTraits.ByteBuffer))
                 Escapes.Escape(path, [list], doubt);
-            return Arithmetic.Compute(path, "slice", path.Arguments(), path.Instruction.Type, Interval.NotNull);
+            return Arithmetic.Compute(path, Slice, path.Arguments(), path.Instruction.Type, Interval.NotNull);
         }
 
         var view = new Symbol(SymbolSource.Created, path.Instruction.Type);
@@ -172,6 +181,7 @@ internal static class Fields
             Unread = Unread.Input,
             Doubt = isBuffer ? null : doubt,
         };
+        PayloadCopies.NoteSlice(state, view, path.Arguments());
         return view;
     }
 

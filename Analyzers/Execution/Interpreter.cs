@@ -111,8 +111,9 @@ internal static class Interpreter
             OpCode.Measure => Sizes.Measure(path, first, instruction.Get<Portion>()),
             OpCode.Share => Fields.Share(path, first),
             OpCode.Lend => Borrows.Lend(path, first),
-            OpCode.CopyPayload => Borrows.CopyPayload(path, first, second),
+            OpCode.CopyPayload => PayloadCopies.Copy(path, first, path.Arguments(1)),
             OpCode.Adopt => Owners.Adopt(path, first, path.Arguments(1)),
+            OpCode.Tally => CountedCollections.Run(path, instruction.Get<string>(), path.Arguments()),
             OpCode.Recount => Sizes.Recount(path, first, second),
             _ => throw new InvalidOperationException($"{instruction.Op} has no result"),
         };
@@ -137,6 +138,12 @@ internal static class Interpreter
                 break;
             case OpCode.Report or OpCode.Release or OpCode.Transfer or OpCode.Dispose:
                 Ledger.Account(path, first, instruction.Get<Accounting>());
+                break;
+            case OpCode.WritePayload:
+                PayloadCopies.Write(path, first, path.Arguments(1));
+                break;
+            case OpCode.Reserve:
+                Ledger.Reserve(path, first);
                 break;
             case OpCode.Change:
                 Sizes.Change(path, first);

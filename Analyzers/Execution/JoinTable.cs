@@ -13,6 +13,11 @@ internal sealed class JoinTable(Explorer explorer)
 
     public void Arrive(PathRun path)
     {
+        foreach (var check in path.Checks)
+            check.OnJoin(path);
+        if (path.IsOver)
+            return;
+
         var print = Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;

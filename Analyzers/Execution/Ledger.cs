@@ -46,6 +46,12 @@ internal static class Ledger
     /// <summary>The disposal of an owner meets all obligations of a copy.</summary>
     public static void Complete(PathRun path, Symbol copy) => Note(path, copy, Progress.Reported | Progress.Released);
 
+    public static void Reserve(PathRun path, Value amount)
+    {
+        foreach (var check in path.Checks)
+            check.OnReserve(path, amount);
+    }
+
     public static void Refuse(PathRun path, Value value)
     {
         foreach (var copy in path.State.CopiesBehind([value]))

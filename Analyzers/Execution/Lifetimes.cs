@@ -69,7 +69,7 @@ internal static class Lifetimes
         ExemptEmptyCopies(path.State);
         Owners.KeepForAll(path.State);
         foreach (var check in path.Checks)
-            check.OnFinish(path);
+            check.OnFinish(path, exception);
         foreach (var copy in path.State.Copies)
             Judge(path, copy, exception);
         path.Node.IsFailure = exception is not null;

@@ -145,6 +145,7 @@ internal static class Lists
                 .WithoutItems(path.DoubtHere("the elements of this collection are not tracked"))
                 .With(Field.Count, length);
             state.HasChangedOwner |= list.OwnerField is not null;
+            CountedCollections.NoteSampledChange(path, new(list, null, null, value));
         }
         else
         {
@@ -255,6 +256,8 @@ internal static class Lists
     /// <summary>Whether an access has nothing to do with copies, and is not worth a fork.</summary>
     private static bool IsPlain(PathRun path, Symbol list, Value index)
     {
+        if (path.Explorer.Options.Counter?.CollectionOf(path.State, list) is not null)
+            return false;
         var content = path.State[list];
         var position = path.Facts.Simplify(index);
         if (content.Items is { } items)

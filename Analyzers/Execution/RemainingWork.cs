@@ -10,7 +10,7 @@ internal sealed class RemainingWork(ExecutionOptions options)
 
     public bool HasWorkLeft(State state)
     {
-        if (!state.Copies.IsEmpty)
+        if (!state.Copies.IsEmpty || options.ChecksNumbers || options.Counter is not null)
             return true;
         for (var frame = state.Frame; frame is not null; frame = frame.Caller)
         {
@@ -62,7 +62,7 @@ internal sealed class RemainingWork(ExecutionOptions options)
     private bool IsSeed(Instruction instruction) =>
         instruction.Data switch
         {
-            Acquisition { Loan: not Loan.Payload } or Field { Owned: not null } => true,
+            Acquisition { Loan: Loan.None or Loan.Borrow } or Field { Owned: not null } => true,
             Accounting { MayRepeat: false } => instruction.Op == OpCode.Release,
             Callee { Kind: CalleeKind.Inline } callee => instruction.Op == OpCode.Closure
                 || callee.Body!.Kind != FunctionKind.Synthetic,

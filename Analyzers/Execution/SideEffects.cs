@@ -23,7 +23,8 @@ internal static class SideEffects
                 ChangeAnalyzedObject(path, call, target, doubt);
             else if (target is { Source: SymbolSource.Created, Type: null } && state[target].IsReferenceCell)
                 ChangeVariable(path, call, target, doubt);
-            else
+            // The size of an element is presumed to change only where the path sees it.
+            else if (path.Explorer.Options.Counter is null || call.Callee.Has(CalleeTraits.Constructor))
                 ChangeObject(path, call, target, doubt);
         }
     }

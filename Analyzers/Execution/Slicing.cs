@@ -16,14 +16,14 @@ internal static class Slicing
         if (path.Explorer.Options is not { IsSliced: true, Flows: { } flows } || body.Kind == FunctionKind.Synthetic)
             return null;
 
-        var (state, caller) = (path.State, path.State.Frame);
+        var caller = path.State.Frame;
         var parameters = 0ul;
         for (var i = 0; i < arguments.Length; i++)
         {
             if (
                 arguments[i] is Symbol { Role: InputRole.This }
                 || arguments[i].Has(TypeTraits.Owner)
-                || Matters(state, [arguments[i]])
+                || Matters(path, [arguments[i]])
             )
                 parameters |= 1ul << i;
         }
@@ -65,7 +65,7 @@ internal static class Slicing
     public static bool TrySkipModel(PathRun path, Callee model, Value[] arguments)
     {
         var state = path.State;
-        if (!path.Explorer.Options.IsSliced || Matters(state, arguments))
+        if (!path.Explorer.Options.IsSliced || Matters(path, arguments))
             return false;
 
         var doubt = path.DoubtHere(Widening.Reason);
@@ -107,10 +107,10 @@ internal static class Slicing
                 return instruction.Type?.Has(TypeTraits.Scalar) == true
                     && path.Arguments().All(argument => argument is Symbol { Type: null, Doubt: not null })
                     && TrySkipModel(path, model, []);
-            case { Op: OpCode.SetItem } when !Matters(state, path.Arguments()) && path.Argument(0) is Symbol list:
+            case { Op: OpCode.SetItem } when !Matters(path, path.Arguments()) && path.Argument(0) is Symbol list:
                 ForgetElements(state, list, path.DoubtHere(Widening.Reason));
                 return true;
-            case { Op: OpCode.Item } when !Matters(state, path.Arguments()):
+            case { Op: OpCode.Item } when !Matters(path, path.Arguments()):
                 state.Frame.Registers[instruction.Result] = Skipped(path, instruction.Type);
                 return true;
             default:
@@ -126,14 +126,15 @@ internal static class Slicing
     }
 
     /// <summary>Whether the values lead to a copy, to a place for one, or to code that may deal with one.</summary>
-    public static bool Matters(State state, Value[] values) =>
-        state
-            .Reach(values, entersOwner: false)
+    public static bool Matters(PathRun path, Value[] values) =>
+        path
+            .State.Reach(values, entersOwner: false)
             .Exists(symbol =>
-                symbol.LeadsToCopy()
+                path.Explorer.Options.Counter?.CollectionOf(path.State, symbol) is not null
+                || symbol.LeadsToCopy()
                 || symbol.Root.Role == InputRole.Borrowed
                 || symbol.OwnerField?.Owned is not null
-                || state[symbol].Behavior switch
+                || path.State[symbol].Behavior switch
                 {
                     Closure closure => CallTree.Contains(closure.Callee.Body!, HasEffect, _ => false),
                     var behavior => behavior is not null,

@@ -83,9 +83,7 @@ internal sealed class UnknownCall
         Owners.Lend(path, this);
         var result = CallResults.Of(path, this, doubt);
         SideEffects.Apply(path, this);
-        if (Callee.Has(CalleeTraits.Wraps) && Receiver is not null)
-            Borrows.Wrap(path.State, Receiver, Arguments);
-        return result;
+        return Callee.Has(CalleeTraits.Wraps) ? Borrows.Wrap(path, this, result) : result;
     }
 
     /// <summary>Gives the arguments to the callee. Returns why its result may depend on copies in a way that is not known.</summary>
@@ -110,7 +108,7 @@ internal sealed class UnknownCall
             .FirstOrDefault(content => content is { Obligation.Layout.IsWrapper: true, Doubt: not null });
         if (hasEscaped)
             Escapes.Escape(path, Arguments.Where(argument => argument is not Symbol { Role: InputRole.This }), Doubt);
-        foreach (var copy in CanKeepReference(state) ? Copies : [])
+        foreach (var copy in Copies.Count > 0 && CanKeepReference(state) ? Copies : [])
             path.Copies.Lend(state[copy].Obligation!.Origin.Source, Doubt);
         if (Copies.Count > 0)
             Sizes = state.Reach(Arguments, entersOwner: false).FindAll(symbol => symbol.IsSizeOfCopy);
@@ -122,6 +120,13 @@ internal sealed class UnknownCall
     /// <summary>The simple helpers of the .NET libraries have no state. They can pass a reference on only through their results.</summary>
     private bool CanKeepReference(State state)
     {
+        // Borrowed bytes do not lead back to their lender.
+        var getsOnlyBytes = Arguments.All(argument =>
+            state.CopiesBehind([argument]).Count == 0
+            || (argument.Has(TypeTraits.ByteBuffer) && Borrows.HasBorrow(state, argument))
+        );
+        if (Callee.IsLibrary && getsOnlyBytes)
+            return false;
         var isSimpleHelper = Callee.IsLibrary && Callee.Has(CalleeTraits.NeverThrows);
         var returnsObject = ResultType?.Has(TypeTraits.Scalar) == false || Callee.Has(CalleeTraits.Constructor);
         return !isSimpleHelper || returnsObject || Arguments.Any(argument => state[argument].IsReferenceCell);

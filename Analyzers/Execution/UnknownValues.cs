@@ -37,7 +37,7 @@ internal static class UnknownValues
     }
 
     private static bool Reports(OpCode op, Accounting how) =>
-        op == OpCode.Report
+        (op == OpCode.Report && !how.IsInitial)
         || (op == OpCode.Transfer && how is { Portion: not Portion.None, Form: not ArgumentForm.Result });
 
     /// <summary>An argument, or what another field leads to, may also be in an owned field. Only the owner's history tells.</summary>

@@ -15,7 +15,9 @@ internal enum Effect
 
     /// <summary>Reads its size.</summary>
     Measures = 8,
-    CopiesBytes = 16,
+
+    /// <summary>Copies its payload, or gives that to a task or a library that may keep it.</summary>
+    TakesBytes = 16,
 
     /// <summary>Stores it in a field, or in an object that the caller has.</summary>
     Keeps = 32,

@@ -71,6 +71,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             : IsNewCopy(instruction);
         if (isStart)
             Alias(instruction.Result, Relation.Whole);
+        if (instruction.Op == OpCode.WritePayload && start == FlowStart.NewCopies)
+            AliasDestination(instruction.Args[0]);
         flow.TakesContent |= isStart && instruction.Op == OpCode.Load;
         if (
             instruction.Data is Callee callee
@@ -79,6 +81,23 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             && callee.Body is { } body
         )
             Receive(instruction, table.Of(body, start), Relation.Whole);
+    }
+
+    /// <summary>The object that payload is written to holds a copy, also if the write goes through a slice of it.</summary>
+    private void AliasDestination(int target)
+    {
+        List<int> registers = [target];
+        for (var i = 0; i < registers.Count; i++)
+        {
+            Alias(registers[i], Relation.Whole);
+            if (registers[i] < function.ParameterCount)
+                Hold(registers[i], Relation.Whole);
+            var sources = function
+                .Registers.Writers[registers[i]]
+                .Select(position => function.Code[position])
+                .Where(source => source.Op is OpCode.Move or OpCode.Share);
+            registers.AddRange([.. sources.Select(source => source.Args[0]).Except(registers)]);
+        }
     }
 
     private bool IsNewCopy(Instruction instruction) =>
@@ -166,6 +185,9 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                     ? instruction.Get<Accounting>().Portion
                     : Portion.None;
                 break;
+            case OpCode.Reserve:
+                Note(Effect.TakesBytes, Relation.Part);
+                break;
             case var _ when relation != Relation.Length:
                 ReadObject(instruction, argument, relation);
                 break;
@@ -220,7 +242,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             { Op: OpCode.Transfer, Data: Accounting { Portion: not Portion.None } } => Effect.Reports | Effect.Releases,
             { Op: OpCode.Release or OpCode.Transfer } => Effect.Releases,
             { Op: OpCode.Dispose } => Effect.Disposes,
-            { Op: OpCode.CopyPayload } => Effect.CopiesBytes,
+            { Op: OpCode.CopyPayload or OpCode.WritePayload } or { Data: Boundary.Started } => Effect.TakesBytes,
             { Op: OpCode.Return or OpCode.Yield } => Effect.Returns,
             { Op: OpCode.Abandon or OpCode.Throw } => Effect.Escapes,
             _ => Effect.None,
@@ -362,6 +384,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 : Effect.Lends,
             relation
         );
+        if (callee.Has(CalleeTraits.MayKeepBytes))
+            Note(Effect.TakesBytes, relation);
         if (argument == 0 && callee is { Kind: CalleeKind.Source, Property: null } && callee.Has(CalleeTraits.Virtual))
             Note(Effect.CallsOverride, relation);
         if (!callee.IsLibrary && callee.Property is null)
@@ -370,11 +394,9 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         // A library or a getter may give out the same bytes in another form, also through an out parameter.
         if (call.Type?.Has(TypeTraits.HoldsCopies | TypeTraits.View) == true)
             Alias(call.Result, relation);
-        foreach (var cell in call.Args.Where(other => other != call.Args[argument] && IsCell(other)))
+        foreach (var cell in call.Args.Where(other => other != call.Args[argument] && function.Registers.IsCell(other)))
             Alias(cell, relation);
     }
-
-    private bool IsCell(int register) => function.Registers.Sources(register) is [{ Op: OpCode.New, Type: null }];
 
     /// <summary>Passes a value to every parameter of the delegates that this function has put into a register.</summary>
     private void PassToDelegate(int target, Instruction call, Relation relation)

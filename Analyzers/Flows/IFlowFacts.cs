@@ -25,6 +25,9 @@ internal interface IFlowFacts
     /// <summary>Whether a callee may give such values to its caller.</summary>
     bool MayGive(Callee callee, FlowStart start);
 
+    /// <summary>Whether an instruction matters, with all its operands, whatever values it gets.</summary>
+    bool IsEvent(Instruction instruction);
+
     /// <summary>Whether the body of a callee may do something with this argument.</summary>
     bool MayUse(Callee callee, int argument);
 }

@@ -10,6 +10,7 @@ namespace MemTrace.Analyzers.Flows;
 internal sealed class Slice
 {
     private readonly Function _function;
+    private readonly IFlowFacts _facts;
 
     /// <summary>The instructions that run with exact operands.</summary>
     private readonly bool[] _needed;
@@ -35,7 +36,7 @@ internal sealed class Slice
         var code = function.Code;
         var positions = Enumerable.Range(0, code.Length).ToList();
         (_function, _needed, _events) = (function, new bool[code.Length], new bool[code.Length]);
-        _kept = new bool[code.Length];
+        (_facts, _kept) = (flows.Facts, new bool[code.Length]);
         _stores = positions.Where(at => code[at].Op == OpCode.Store).ToLookup(at => code[at].Get<Field>().Id);
 
         var search = new FlowSearch(function, flows, new());
@@ -49,7 +50,10 @@ internal sealed class Slice
         _aliases = [.. search.Aliases];
         foreach (
             var position in positions.Where(at =>
-                search.Events.Contains(at) || IsEvent(code[at]) || (isResultRead && code[at].Op == OpCode.Return)
+                search.Events.Contains(at)
+                || IsEvent(code[at])
+                || _facts.IsEvent(code[at])
+                || (isResultRead && code[at].Op == OpCode.Return)
             )
         )
             AddEvent(position, readsOperands: code[position].Op != OpCode.Return || isResultRead);
@@ -75,7 +79,7 @@ internal sealed class Slice
         {
             { Op: OpCode.Dispose } => false,
             { Data: Acquisition or Accounting }
-            or { Op: OpCode.Change or OpCode.Refuse or OpCode.Stop or OpCode.Check } => true,
+            or { Op: OpCode.Change or OpCode.Refuse or OpCode.Reserve or OpCode.Stop or OpCode.Check } => true,
             { Op: OpCode.Store, Data: Field { Owned: not null } } => true,
             { Data: Callee { Kind: CalleeKind.Inline, Body: { } body } } => body.Kind != FunctionKind.Synthetic
                 ? CallTree.Contains(body, inner => inner.Data is Acquisition or Accounting, _ => false)
@@ -134,7 +138,12 @@ internal sealed class Slice
         // Whoever reads a cell or a tuple reads what was put into it.
         foreach (var (position, argument) in _function.Registers.Readers[register])
         {
-            if (argument == 0 && _function.Code[position] is { Op: OpCode.Store, Data: Field { Member: null } })
+            var isStore =
+                argument == 0 && _function.Code[position] is { Op: OpCode.Store, Data: Field { Member: null } };
+            var isFilledByModel =
+                _function.Code[position].Data is Callee { Kind: CalleeKind.Inline }
+                && _function.Registers.IsCell(register);
+            if (isStore || isFilledByModel)
                 Add(position);
         }
 
@@ -175,6 +184,8 @@ internal sealed class Slice
     /// <summary>Whether the exact value of an operand is worth computing.</summary>
     private bool IsDecisive(Instruction instruction, int operand)
     {
+        if (_facts.IsEvent(instruction))
+            return true;
         if (instruction.Data is not Callee callee || callee.Kind == CalleeKind.Inline || instruction.Op != OpCode.Call)
             return instruction.Op is not (OpCode.Store or OpCode.Report or OpCode.Release or OpCode.Transfer)
                 || !_aliases.Contains(operand);

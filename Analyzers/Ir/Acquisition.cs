@@ -46,8 +46,11 @@ internal enum Loan
     /// <summary>A borrow from a cache. It owes nothing, and must not be kept.</summary>
     Borrow,
 
-    /// <summary>An array with the bytes of a borrow.</summary>
+    /// <summary>The bytes of a borrow, or text that is made from them, in a new place.</summary>
     Payload,
+
+    /// <summary>An object that is deserialized from a borrow. Its size is not known.</summary>
+    Parsed,
 }
 
 [Flags]

@@ -140,7 +140,7 @@ internal enum CalleeTraits
     /// <summary>It may leave a new copy to its caller.</summary>
     MakesCopies = 16384,
 
-    /// <summary>A constructor whose object refers to the bytes that it gets.</summary>
+    /// <summary>The object that it makes or gives out refers to the bytes that it gets.</summary>
     Wraps = 32768,
 
     /// <summary>It may report or release an argument.</summary>
@@ -151,4 +151,10 @@ internal enum CalleeTraits
 
     /// <summary>A copy may reach it other than as a borrowed argument.</summary>
     HandlesCopies = 262144,
+
+    /// <summary>A library member that inserts or removes elements, and has no model.</summary>
+    MovesElements = 524288,
+
+    /// <summary>A library member that may keep bytes which it gets.</summary>
+    MayKeepBytes = 1048576,
 }

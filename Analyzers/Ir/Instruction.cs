@@ -108,6 +108,9 @@ internal enum Boundary
     /// <summary>Passed to a call that is awaited.</summary>
     Awaited,
 
+    /// <summary>Passed to a call whose task is not awaited at once.</summary>
+    Started,
+
     /// <summary>Reachable by callers that are all in sight.</summary>
     Visible,
 

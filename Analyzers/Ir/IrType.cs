@@ -79,4 +79,10 @@ internal enum TypeTraits
 
     /// <summary>An array, span or other collection of bytes.</summary>
     ByteBuffer = 4194304,
+
+    /// <summary>An integer or a floating-point number, and no enum.</summary>
+    Number = 8388608,
+
+    /// <summary>It keeps what is written to it in memory, and grows to fit.</summary>
+    Growing = 16777216,
 }

@@ -124,14 +124,23 @@ internal enum OpCode
     /// <summary>(lender). Gives a borrow, if the lender is a copy or a borrow.</summary>
     Lend,
 
-    /// <summary>(source, array). Gives a copy if the source is borrowed, else the array. Data: <see cref="Acquisition"/>.</summary>
+    /// <summary>(result, sources...) A new copy if a source has borrowed payload, and otherwise the result.</summary>
     CopyPayload,
+
+    /// <summary>(destination, sources...) Puts a new copy into the destination if a source has borrowed payload.</summary>
+    WritePayload,
+
+    /// <summary>(amount) A trace reserves so many bytes.</summary>
+    Reserve,
 
     /// <summary>(new owner, values). Gives the owner as a copy if it takes over one of the values. Data: <see cref="Acquisition"/>.</summary>
     Adopt,
 
     /// <summary>(old value, new value) of a counter. Gives the amount that the assignment reports.</summary>
     Recount,
+
+    /// <summary>(collection, operands). Works on a collection that a counter measures. Data: the name of the operation.</summary>
+    Tally,
 
     /// <summary>(value). A conditional report did not happen.</summary>
     Refuse,

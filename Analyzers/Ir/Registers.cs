@@ -16,6 +16,24 @@ internal sealed class Registers(ImmutableArray<Instruction> code)
             )
             .ToLookup(read => read.register, read => read.Use);
 
+    /// <summary>Whether a register has the cell for a <c>ref</c> argument or a captured variable.</summary>
+    public bool IsCell(int register) => Sources(register) is [{ Op: OpCode.New, Type: null }];
+
+    /// <summary>Whether anything but a move reads a register, or a register that it is moved to.</summary>
+    public bool IsRead(int register)
+    {
+        List<int> aliases = [register];
+        for (var i = 0; i < aliases.Count; i++)
+        {
+            var readers = Readers[aliases[i]].Select(reader => code[reader.Position]).ToList();
+            if (readers.Exists(reader => reader.Op != OpCode.Move))
+                return true;
+            aliases.AddRange(readers.Select(move => move.Result).Except(aliases).ToList());
+        }
+
+        return false;
+    }
+
     /// <summary>The instructions that compute the values of a register, through any number of moves.</summary>
     public List<Instruction> Sources(int register)
     {

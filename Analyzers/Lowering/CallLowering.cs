@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -100,24 +99,20 @@ internal sealed class CallLowering(BodyBuilder code)
 
     public int Call(CallSite call)
     {
-        var (method, context) = (call.Method, code.Context);
-        var contract = context.Contracts.For(method);
-        var result = Dispatch(call, contract);
+        var context = code.Context;
+        var contract = context.Contracts.For(call.Method);
+        var result = LibraryCalls.FindCounted(code, call) is { } counted
+            ? LibraryCalls.LowerCounted(code, call, counted, () => Dispatch(call, contract))
+            : Dispatch(call, contract);
+
+        var payload = new PayloadLowering(code, call);
+
+        // A counter cares only for sizes, and a clone has the size of its original.
+        if (context.IsForCounter && payload.IsClone)
+            return call.Operands[0];
         if (contract.ChangesReceiver && call.Operands is [var changed, ..])
             code.Do(OpCode.Change, [changed]);
-        if (
-            context.Contracts.HasLenders
-            && method.IsLibrary()
-            && ModelTable.Shipped.HasTag("copies", method.ContainingType.Name, method.Name)
-            && call.Operands is [var source]
-            && TypeShapes.ElementOf(method.ReturnType)?.SpecialType == SpecialType.System_Byte
-        )
-            return code.Emit(
-                OpCode.CopyPayload,
-                [source, result],
-                ContractLowering.Loaned(code, MemberWords.Of(method), method.ReturnType, Loan.Payload)
-            );
-        return result;
+        return payload.LowerEnd(result);
     }
 
     private int Dispatch(CallSite call, MemberContract contract)
@@ -269,19 +264,7 @@ internal sealed class CallLowering(BodyBuilder code)
             Arguments = arguments,
             IsCreation = isCreation,
         };
-        if (isAwaited && code.Context.Contracts.HasLenders)
-            code.Do(
-                OpCode.Check,
-                [
-                    .. call.Operands.Take(instance is null ? 0 : 1),
-                    .. method
-                        .Parameters.Where(parameter =>
-                            !parameter.Type.IsRefLikeType && !PlainTypes.IsPlain(parameter.Type)
-                        )
-                        .Select(call.OperandFor),
-                ],
-                Boundary.Awaited
-            );
+        new PayloadLowering(code, call).LowerStart(isAwaited);
         var result = 0;
         if (copyBack.Count > 0 && (method.IsNested() || code.Context.Project.HasSource(method)))
         {

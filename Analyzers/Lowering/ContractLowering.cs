@@ -35,7 +35,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             AcquisitionKind.Call,
             code.Site!,
             origin,
-            loan == Loan.Payload ? Portion.All : Portion.None,
+            loan == Loan.Borrow ? Portion.None : Portion.All,
             LayoutOf(type)
         )
         {

@@ -121,7 +121,7 @@ internal sealed class CreationLowering(BodyBuilder code)
         )
             return code.Emit(
                 OpCode.CopyPayload,
-                [code.Emit(OpCode.NewList, [.. spreads]), list],
+                [list, .. spreads],
                 ContractLowering.Loaned(code, "", type!, Loan.Payload)
             );
         return code.TypeOf(type)?.Has(TypeTraits.Set) == true

@@ -155,7 +155,7 @@ internal sealed class FieldTable(LoweringContext context)
             ?.ParameterList.Parameters.Any(parameter => parameter.Identifier.ValueText == name.Identifier.ValueText)
             == true;
 
-    private IEnumerable<ExpressionSyntax> AssignedValues(ISymbol member) =>
+    public IEnumerable<ExpressionSyntax> AssignedValues(ISymbol member) =>
         context
             .NamesAround(member)
             .Mentioning(member.Name)

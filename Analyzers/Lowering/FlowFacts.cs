@@ -36,6 +36,8 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
             ? callee.Body!.Kind != FunctionKind.Synthetic
             : (start is FlowStart.Content ? inferred.Getters : inferred.Producers).Contains(method.Definition());
 
+    public bool IsEvent(Instruction instruction) => false;
+
     /// <summary>A member of an object that holds copies is not even bound unless it names one of those fields, or the object itself.</summary>
     public virtual bool MayUse(Callee callee, int argument)
     {

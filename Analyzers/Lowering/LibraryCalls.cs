@@ -13,20 +13,7 @@ internal static class LibraryCalls
         var method = call.Method;
         if (!method.IsLibrary() || (method.MethodKind == MethodKind.Constructor && !call.IsCreation))
             return null;
-        var types = Modeled(method)
-            .Select(parameter =>
-                parameter.OriginalDefinition.Type switch
-                {
-                    INamedTypeSymbol { DelegateInvokeMethod: { } invoke } => invoke.ReturnType.IsTask()
-                        ? "AsyncFunc"
-                        : "Func",
-                    var type => type.Name,
-                }
-            );
-        var model = ModelTable.Shipped.Find(
-            $"{method.ContainingType.Name}.{(call.IsCreation ? "new" : method.Name)}",
-            [.. HasReceiver(call) ? types.Prepend("this") : types]
-        );
+        var model = ModelTable.Shipped.Find(NameOf(call), ParameterTypesOf(call));
         var subject = HasReceiver(call)
             ? method.ContainingType
             : call.Arguments.FirstOrDefault()?.Value.WithoutConversions().Type
@@ -49,15 +36,24 @@ internal static class LibraryCalls
             : model;
     }
 
+    /// <summary>The model that runs if the receiver is a collection that a counter measures.</summary>
+    public static Model? FindCounted(BodyBuilder code, CallSite call) =>
+        !code.Context.IsForCounter || call.IsCreation ? null
+        : call.Method.IsLibrary() ? ModelTable.Shipped.FindCounted(NameOf(call), ParameterTypesOf(call))
+        : OwnQueues.ModelOf(call.Method);
+
+    public static int LowerCounted(BodyBuilder code, CallSite call, Model model, Func<int> otherwise) =>
+        code.Choose(
+            code.Emit(OpCode.Tally, [call.Operands[0]], "isCounted"),
+            () => code.Emit(OpCode.Call, OperandsOf(call), model.Callee, code.TypeOf(call.Method.ReturnType)),
+            otherwise
+        );
+
     public static int? Lower(BodyBuilder code, CallSite call)
     {
-        if (Find(code, call) is not { } model)
+        if (Find(code, call) is not { } model || new PayloadLowering(code, call).WritesBytes)
             return null;
-        int[] operands =
-        [
-            .. call.Operands.Take(HasReceiver(call) ? 1 : 0),
-            .. Modeled(call.Method).Select(call.OperandFor),
-        ];
+        var operands = OperandsOf(call);
         var space = call.Method.ContainingNamespace;
         var isQuery = space.Name == "Linq";
         var callee =
@@ -143,6 +139,27 @@ internal static class LibraryCalls
             true
         );
     }
+
+    private static string NameOf(CallSite call) =>
+        $"{call.Method.ContainingType.Name}.{(call.IsCreation ? "new" : call.Method.Name)}";
+
+    private static List<string> ParameterTypesOf(CallSite call)
+    {
+        var types = Modeled(call.Method)
+            .Select(parameter =>
+                parameter.OriginalDefinition.Type switch
+                {
+                    INamedTypeSymbol { DelegateInvokeMethod: { } invoke } => invoke.ReturnType.IsTask()
+                        ? "AsyncFunc"
+                        : "Func",
+                    var type => type.Name,
+                }
+            );
+        return [.. HasReceiver(call) ? types.Prepend("this") : types];
+    }
+
+    private static int[] OperandsOf(CallSite call) =>
+        [.. call.Operands.Take(HasReceiver(call) ? 1 : 0), .. Modeled(call.Method).Select(call.OperandFor)];
 
     private static bool HasReceiver(CallSite call) => !call.Method.IsStatic && !call.IsCreation;
 

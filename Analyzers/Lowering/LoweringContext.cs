@@ -19,6 +19,9 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
 
     public InferredContracts Inferred => inferred;
 
+    /// <summary>The code is lowered for the check of a counter, with the models of <c>Weighed.models</c>.</summary>
+    public bool IsForCounter { get; init; }
+
     public TypeShapes Shapes => project.Shapes;
 
     public CancellationToken Cancellation => cancellation;

@@ -10,6 +10,9 @@ namespace MemTrace.Analyzers.Lowering;
 /// </summary>
 internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context, bool isAnnotated)
 {
+    /// <summary>The rows that say what a member does with the bytes that it gets.</summary>
+    private static readonly string[] s_payloadRows = ["copies", "writes", "parses", "wraps", "reads", "borrows"];
+
     private readonly bool _isLibrary = method.IsLibrary();
 
     private bool IsConstructor => method.MethodKind == MethodKind.Constructor;
@@ -68,6 +71,25 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         && method.OriginalDefinition.Parameters.Any(IsOpaqueToLibrary)
         && !HasRow("borrows");
 
+    /// <summary>A span cannot be kept, and a member without state can keep bytes only in the objects that it gives out.</summary>
+    private bool MayKeepBytes
+    {
+        get
+        {
+            if (!_isLibrary || isAnnotated || !context.Contracts.HasLenders || s_payloadRows.Any(HasRow))
+                return false;
+            var givesObject = method
+                .Parameters.Where(parameter => parameter.RefKind == RefKind.Out)
+                .Select(parameter => parameter.Type)
+                .Append(method.ReturnType)
+                .Any(CanHoldBytes);
+            var isStateless = IsPure || HasRow("safe") || LibraryCalls.IsGuard(method);
+            return (givesObject || !isStateless) && method.Parameters.Any(parameter => CanHoldBytes(parameter.Type));
+
+            bool CanHoldBytes(ITypeSymbol type) => !type.IsRefLikeType && !context.TypeOf(type).Has(TypeTraits.Scalar);
+        }
+    }
+
     public CalleeTraits All()
     {
         var isExternal = !context.Project.HasSource(method);
@@ -80,12 +102,14 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
             | If(MayStore, CalleeTraits.Stores)
+            | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
             | If(isExternal && HasRow("wraps"), CalleeTraits.Wraps)
             | If(
                 isExternal && method.Parameters.IsEmpty && (method.IsDisposal() || HasRow("closes")),
                 CalleeTraits.CallsBack
             )
             | If(_isLibrary && HasRow("unknown"), CalleeTraits.Unknown)
+            | If(_isLibrary && HasRow("moves"), CalleeTraits.MovesElements)
             | If(_isLibrary && HasRow("waits"), CalleeTraits.Waits)
             | If(context.Inferred.Members.Contains(method.Definition()), CalleeTraits.HandlesCopies)
             | If(context.Inferred.Producers.Contains(method.Definition()), CalleeTraits.MakesCopies)

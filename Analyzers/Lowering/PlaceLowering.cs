@@ -60,6 +60,12 @@ internal sealed class PlaceLowering(BodyBuilder code)
                     () => code.Choose(test, first.Read, second.Read),
                     value => code.If(test, () => first.Write(value), () => second.Write(value))
                 ),
+            IInvocationOperation { TargetMethod: { ReturnsByRef: true } method }
+                when LibraryCalls.FindCounted(code, new(method, [])) is not null
+                    && code.Value(operation) is var entry => new(
+                () => code.Load(entry, Field.Value),
+                value => code.Store(entry, Field.Value, value)
+            ),
             _ => Unknown(code.Value(operation)),
         };
 
@@ -284,7 +290,11 @@ internal sealed class PlaceLowering(BodyBuilder code)
                 code.Do(
                     OpCode.Report,
                     [amount, holder],
-                    new Accounting(Portion.All, ArgumentForm.Number, counter.Type, code.Site) { Counter = counter }
+                    new Accounting(Portion.All, ArgumentForm.Number, counter.Type, code.Site)
+                    {
+                        Counter = counter,
+                        IsInitial = code.Member.Method.MethodKind == MethodKind.Constructor,
+                    }
                 );
             }
         );

@@ -1,6 +1,7 @@
 using System.Globalization;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -89,6 +90,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                     .SelfAndBases()
                     .SelectMany(part => part.GetMembers("this[]").Concat(part.GetMembers("GetEnumerator")))
                     .Any(member => context.Contracts.For(member).Lends),
+            TypeTraits.Number => NumericTypes.IsNumeric(Symbol),
             TypeTraits.Trace => context.Contracts.HasReports
                 && !Has(TypeTraits.Library | TypeTraits.Reportable | TypeTraits.Owner)
                 && Symbol
@@ -103,6 +105,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 .Any(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")).Any()),
             TypeTraits.Reportable => context.Contracts.IsReportable(Symbol),
             TypeTraits.ByteBuffer => TypeShapes.ElementOf(Symbol)?.SpecialType == SpecialType.System_Byte,
+            TypeTraits.Growing => IsSystem(Symbol) && ModelTable.Shipped.HasTag("grows", Symbol.Name, "*"),
             TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
             _ => context.Fields.OwnedBy(Symbol).Count > 0,
         };

@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Models;
 /// <summary>What members of the .NET libraries do. The rows are in the <c>.models</c> files of this folder.</summary>
 internal sealed class ModelTable
 {
+    private const string CountedPrefix = "counted ";
+
     private static readonly Lazy<ModelTable> s_shipped = new(() => new(ReadResources()));
 
     private readonly Dictionary<string, string[]> _groups = [];
@@ -47,6 +49,10 @@ internal sealed class ModelTable
     /// <param name="parameters">The type names of the receiver and the parameters. Every delegate is <c>Func</c>.</param>
     public Model? Find(string member, IReadOnlyList<string> parameters) =>
         _models.TryGetValue(member, out var models) ? models.Find(model => model.Accepts(parameters)) : null;
+
+    /// <summary>The same, for a collection that a counter measures.</summary>
+    public Model? FindCounted(string member, IReadOnlyList<string> parameters) =>
+        Find(CountedPrefix + member, parameters);
 
     public Interval RangeOf(string type, string member) =>
         _ranges.TryGetValue($"{type}.{member}", out var range) || _ranges.TryGetValue($"*.{member}", out range)
@@ -96,11 +102,21 @@ internal sealed class ModelTable
                         )
                     );
                 break;
-            case "pure" or "safe" or "borrows" or "volatile" or "unknown" or "waits" or "copies" or "wraps":
-            case "throws" or "stores" or "closes" or "readonly":
+            case "pure"
+            or "safe"
+            or "borrows"
+            or "volatile"
+            or "unknown"
+            or "waits"
+            or "throws"
+            or "stores"
+            or "closes"
+            or "readonly":
+            case "copies" or "writes" or "parses" or "grows" or "wraps" or "reads":
+            case "moves" or "counts" or "views":
                 _tags.UnionWith(Members(words.Skip(1)).Select(member => $"{words[0]} {member}"));
                 break;
-            case "model" when parts.Length == 2 && words.Length > 1:
+            case "model" or "counted" when parts.Length == 2 && words.Length > 1:
                 var parameters = Words(parts[1]).Select(parameter => parameter.Split(':')).ToList();
                 var callee = new InlineCallee(words[1], () =>
                     new ModelCompiler(this, [.. parameters.Select(parameter => parameter[0])], body).Compile(words[1])
@@ -110,7 +126,8 @@ internal sealed class ModelTable
                     [.. parameters.Select(parameter => parameter.ElementAtOrDefault(1))],
                     callee
                 );
-                foreach (var member in Members(words.Skip(1)))
+                var prefix = words[0] == "counted" ? CountedPrefix : "";
+                foreach (var member in Members(words.Skip(1)).Select(name => name.Contains(".") ? prefix + name : name))
                     (_models.TryGetValue(member, out var known) ? known : _models[member] = []).Add(model);
                 break;
             default:
@@ -131,6 +148,9 @@ internal sealed class ModelTable
 /// <summary>One row. A parameter without a type accepts anything but a delegate.</summary>
 internal sealed record Model(string Header, ImmutableArray<string?> ParameterTypes, Callee Callee)
 {
+    /// <summary>It runs only for a collection that a counter measures.</summary>
+    public bool IsCounted => Header.StartsWith("counted ", StringComparison.Ordinal);
+
     public bool Accepts(IReadOnlyList<string> parameters) =>
         parameters.Count == ParameterTypes.Length
         && ParameterTypes

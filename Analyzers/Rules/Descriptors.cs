@@ -88,6 +88,11 @@ internal static class Descriptors
         "{0} released from a different trace than it was reported to{1}. Use the same trace for both.",
         "One trace keeps bytes that no longer exist, and the other loses bytes that it never had.");
 
+    public static readonly DiagnosticDescriptor MT2008CounterMismatch = Create(
+        "MT2008", RuleCategory.Releasing, "Counter does not match its collection",
+        "{0} does not match its collection{1}. Change the counter by the size of each element that enters or leaves.",
+        "A counter that misses an insertion, removal or replacement drifts away from the memory in use. The cache then grows past its limit, or evicts everything.");
+
     public static readonly DiagnosticDescriptor MT3001UnmarkedHandOut = Create(
         "MT3001", RuleCategory.Contracts, "Member returns a copy but lacks [TracksMemory]",
         "{0} returns a {1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked{3}.",

@@ -30,7 +30,7 @@ internal static class FindingBuilder
         var finding = new Finding(
             verdict.Kind,
             location,
-            variable ?? (acquisition is null ? MemberName(site, method) : PathWords.Short(acquisition.Node)),
+            variable ?? UnnamedSubject(verdict, method),
             source?.Kind == AcquisitionKind.Call ? source.Name : "",
             portion,
             verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict),
@@ -84,6 +84,12 @@ internal static class FindingBuilder
         };
     }
 
+    /// <summary>A call that writes to a destination is not the copy, so its text is no name for it.</summary>
+    private static string UnnamedSubject(Verdict verdict, IMethodSymbol? method) =>
+        verdict.Example?.Copy.Destination is not null ? ""
+        : verdict.Origin?.Site is SourceSite acquisition ? PathWords.Short(acquisition.Node)
+        : MemberName((SourceSite)verdict.Site, method);
+
     private static SubjectKind KindOf(Violation? example) =>
         example switch
         {
@@ -117,6 +123,8 @@ internal static class FindingBuilder
         properties[FindingProperties.KeptOn] = verdict.KeptOn.ToString();
         if (verdict.IsAlsoReportedTwice)
             properties[FindingProperties.AlsoReportedTwice] = "true";
+        if (verdict.Uncounted is { } change)
+            properties[FindingProperties.Uncounted] = change.ToString();
         if (variable is not null)
             properties[FindingProperties.Local] = variable;
         if (keeper is not null)

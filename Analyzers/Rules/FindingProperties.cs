@@ -30,6 +30,9 @@ internal static class FindingProperties
     /// <summary>The name of the parameter that should own the copy.</summary>
     public const string KeeperParameter = "keeperParameter";
 
+    /// <summary>The name of the <c>ChangeKind</c> for which a counter has no update. <see cref="Local"/> then names the counter.</summary>
+    public const string Uncounted = "uncounted";
+
     /// <summary>The name of a <c>SubjectKind</c>.</summary>
     public const string Subject = "subject";
 

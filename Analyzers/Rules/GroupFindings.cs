@@ -38,7 +38,7 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
             new Dictionary<SyntaxNode, bool>()
         );
         return DistinctVerdicts
-            .Of(group.Verdicts)
+            .Of(group)
             .Select(found =>
                 FindingBuilder.Create(
                     Keepers.Explain(found.Verdict, found.Check, group.Context),

@@ -35,6 +35,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
 
     public KeptOn KeptOn { get; init; }
 
+    /// <summary>The change to a collection for which its counter has no update at all.</summary>
+    public ChangeKind? Uncounted { get; init; }
+
     /// <summary>A report is missing on one path, and another path reports the same copy twice.</summary>
     public bool IsAlsoReportedTwice { get; init; }
 
@@ -79,6 +82,7 @@ internal enum FindingKind
     ReleasedTwice,
     ReleasedUnreported,
     UsedAfterRelease,
+    CounterMismatch,
     UnmarkedHandOut,
     ContractNotKept,
     UnmentionedReport,

@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Borrows;
 
-/// <summary>Reports the length of an array of copied payload, and releases it at the end of the array's block.</summary>
+/// <summary>Reports the length of an array or a string of copied payload, and releases it at the end of its block.</summary>
 internal static class PayloadReport
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
@@ -17,7 +17,10 @@ internal static class PayloadReport
     {
         if (
             CopyPlaces.Of(fault).FirstOrDefault()
-                is not { Symbol: ILocalSymbol { Type: IArrayTypeSymbol }, MayBeNull: false } place
+                is not {
+                    Symbol: ILocalSymbol { Type: IArrayTypeSymbol or { SpecialType: SpecialType.System_String } },
+                    MayBeNull: false
+                } place
             || fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>()
                 is not LocalDeclarationStatementSyntax declaration
             || EarlyRelease.Following(declaration).ToList() is not [_, ..] rest

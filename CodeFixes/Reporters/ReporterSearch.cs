@@ -34,7 +34,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
     {
         // Static analysis of nullness would warn about the annotation, not about the place.
         var plain = type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
-        var amounts = fault.Subject == SubjectKind.Payload ? [copy + ".Length"] : Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position);
+        var amounts = fault.Subject == SubjectKind.Payload ? [copy + (plain.SpecialType == SpecialType.System_String ? ".Length * sizeof(char)" : ".Length")] : Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position);
         var reporters = All(plain, copy, symbol)
             .OrderBy(reporter => reporter.Portion == portion ? 0 : 1)
             .ThenBy(static reporter => reporter.Rank)

@@ -1,0 +1,139 @@
+namespace LruCache.Correct
+{
+    public sealed class Lru(long limit)
+    {
+        private readonly Dictionary<string, LinkedListNode<(string Key, byte[] Value)>> _nodes = [];
+        private readonly LinkedList<(string Key, byte[] Value)> _order = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(string key, byte[] value)
+        {
+            Remove(key);
+            _nodes.Add(key, _order.AddFirst((key, value)));
+            Count(key, value, add: true);
+            while (_bytes > limit && _order.Last is { } oldest)
+                Remove(oldest.Value.Key);
+        }
+
+        public void Remove(string key)
+        {
+            if (!_nodes.Remove(key, out var node))
+                return;
+            _order.Remove(node);
+            Count(node.Value.Key, node.Value.Value, add: false);
+        }
+
+        private static long SizeOf(string key, byte[] value) => 2L * key.Length + value.Length + 64;
+
+        private void Count(string key, byte[] value, bool add) =>
+            _bytes += add ? SizeOf(key, value) : -SizeOf(key, value);
+    }
+}
+
+namespace RemovalForgetsTheKey.Faulty
+{
+    public sealed class Table
+    {
+        private readonly Dictionary<string, byte[]> _rows = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(string key, byte[] value)
+        {
+            _rows.Add(key, value);
+            _bytes += key.Length + value.Length;
+        }
+
+        public void Remove(string key)
+        {
+            if (_rows.Remove(key, out var old)) // MT2008
+                _bytes -= old.Length;
+        }
+    }
+}
+
+namespace TraceAsCounter.Faulty
+{
+    public sealed class Window(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _frames = [];
+
+        public void Send(byte[] frame)
+        {
+            _frames.Enqueue(frame);
+            trace.Add(frame.Length);
+        }
+
+        public void Acknowledge() => trace.Subtract(_frames.Dequeue().Length);
+
+        public void Reset() => _frames.Clear(); // MT2008
+    }
+}
+
+namespace BytesInFlight.Correct
+{
+    public sealed class Outbox
+    {
+        private readonly Queue<byte[]> _frames = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Send(byte[] frame)
+        {
+            _frames.Enqueue(frame);
+            _bytes += frame.Length;
+        }
+
+        public byte[] Take() => _frames.Dequeue();
+
+        public void Done(byte[] frame) => _bytes -= frame.Length; // MT5001
+    }
+}
+
+namespace PlainNumberReleasedTwice.Faulty
+{
+    public sealed class Quota(MemoryTrace trace)
+    {
+        public void Run(Stream input, Func<bool> work)
+        {
+            long bytes = input.ReadByte();
+            trace.Add(bytes);
+            try
+            {
+                if (!work())
+                    trace.Subtract(bytes);
+            }
+            finally
+            {
+                trace.Subtract(bytes); // MT2003
+            }
+        }
+    }
+}
+
+namespace PlainNumberInSeveralPlaces.Correct
+{
+    public sealed class Quota(MemoryTrace trace, MemoryTrace other)
+    {
+        public void Twice(Stream input)
+        {
+            long bytes = input.ReadByte();
+            trace.Add(bytes);
+            trace.Add(bytes);
+            trace.Subtract(bytes);
+            trace.Subtract(bytes);
+        }
+
+        public void Move(Stream input)
+        {
+            long bytes = input.ReadByte();
+            trace.Add(bytes);
+            other.Subtract(bytes);
+            trace.Subtract(bytes);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>
+/// On every path, a counter changes by the sizes of the elements that are inserted, minus those that are removed (MT2008). It keeps
+/// the <see cref="Tally"/> of the path.
+/// </summary>
+/// <param name="measures">The ways to measure the collections. The path must be right by one of them.</param>
+/// <param name="role">What the analyzed member is to its object.</param>
+internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : CounterWatch
+{
+    /// <summary>How many iterations may leave the counter behind. The path may add up their sizes, and apply them later.</summary>
+    private const int MaxOpenSteps = 2;
+
+    /// <summary>The same for the changes that it lags behind.</summary>
+    private const int MaxChanges = 6;
+
+    private readonly List<Mismatch> _mismatches = [];
+
+    /// <summary>The changes that some path has made up for.</summary>
+    private readonly HashSet<(Site Site, ChangeKind Kind)> _counted = [];
+
+    /// <summary>Some path removes elements, calls code that may, or computes a new value for the counter.</summary>
+    private bool _mayExplainZero;
+
+    /// <summary>A member that sets the counter to zero after it has removed elements is presumed to have removed them all.</summary>
+    public List<Mismatch> Mismatches => _mismatches.FindAll(mismatch => !(mismatch.IsReset && _mayExplainZero));
+
+    /// <summary>The nodes at which each site has changed a collection or the counter.</summary>
+    public List<(Site Site, PathNode Node)> Events { get; } = [];
+
+    /// <summary>Whether the code inserts or removes an element, and no path counts it. It then does not matter which paths are possible.</summary>
+    public bool IsNeverCounted(Mismatch fault) =>
+        fault is { IsReplacement: false, Change: { } kind and (ChangeKind.Inserted or ChangeKind.Removed) }
+        && !_counted.Contains((fault.Site, kind));
+
+    public override void OnElement(PathRun path, ElementChange change)
+    {
+        var state = path.State;
+        _mayExplainZero |= change.Kind is ChangeKind.Cleared or ChangeKind.Removed;
+        if (change.Kind == ChangeKind.Cleared)
+        {
+            // The total of the elements is not known, so any amount beside the clearing is presumed to be that total.
+            Events.Add((change.Site, path.Node));
+            state.Tally = state.Tally.Update is null ? state.Tally with { Clearing = change } : Balance(state.Tally);
+            return;
+        }
+
+        // The sizes are read even for a lookup, so that a later store into the element has an old value.
+        var sizes = SizesOf(path, change.Collection, change.Entry!);
+        if (change.Kind != ChangeKind.Found)
+            Apply(
+                path,
+                change,
+                sizes.ConvertAll(size =>
+                    size.Times(
+                        change.Kind == ChangeKind.Inserted ? -1
+                        : change.Kind == ChangeKind.Removed ? 1
+                        : 0
+                    )
+                )
+            );
+    }
+
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        var scope = path.Explorer.Options.Counter!;
+        _mayExplainZero |= scope.IsInvolved(call.Callee);
+        if (
+            !call.Callee.Has(CalleeTraits.MovesElements)
+            || call.Arguments is not [var first, ..]
+            || scope.CollectionOf(path.State, first) is null
+        )
+            return;
+        _mismatches.Add(new(MismatchKind.Unclear, path.Site, path.Node, $"{call.Callee.Words} has no model"));
+        path.End();
+    }
+
+    public override void OnJoin(PathRun path)
+    {
+        Simplify(path);
+        if (!IsAtLoopHead(path))
+            return;
+        EndStep(path);
+
+        // A loop that adds up sizes for later changes only one side. Other loops have shown their fault after one iteration.
+        var tally = path.State.Tally;
+        var isOneSided = tally.Update is null || tally.Changes.All(change => change.Kind == ChangeKind.Refused);
+        if (tally.OpenSteps > (isOneSided ? MaxOpenSteps : 1))
+            path.Cut();
+    }
+
+    public override void OnFinish(PathRun path, Thrown? exception)
+    {
+        Simplify(path);
+        EndStep(path);
+        _mayExplainZero |= path.State.Tally is { Reset: null } tally && tally.Has(TallyFlags.Recounted);
+        var isUnexpected = exception is { IsExplicit: false };
+        var isJudged = !path.IsOver && !isUnexpected && !path.State.Totals.HasFlag(TotalFlags.SwitchedOff);
+        if (isJudged && new Reckoning(path, measures, role).Mismatch() is { } mismatch)
+            _mismatches.Add(mismatch);
+    }
+
+    protected override void Count(PathRun path, Value amount)
+    {
+        if (path.State.Tally.Clearing is not null)
+        {
+            path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
+            return;
+        }
+
+        base.Count(path, amount);
+        Events.Add((path.Site, path.Node));
+        Shift(path, measures.ConvertAll(_ => amount));
+    }
+
+    /// <summary>A store into an element that is in a collection may change its size.</summary>
+    protected override void OnOtherStore(PathRun path, Store store)
+    {
+        var state = path.State;
+        foreach (
+            var (collection, _, entry) in state
+                .Tally.Keys.Where(known => known.Entry is not null && store.Old is not null)
+                .GroupBy(known => known.Entry, (_, same) => same.First())
+        )
+        {
+            var after = SizesOf(path, collection, entry!);
+            state.Set(store.Holder, store.Field!, store.Old);
+            var shrinkage = SizesOf(path, collection, entry!).Zip(after, (before, now) => before.Minus(now)).ToList();
+            state.Set(store.Holder, store.Field!, store.New);
+            if (!shrinkage.TrueForAll(Value.Zero.Equals))
+                Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), shrinkage);
+        }
+    }
+
+    /// <summary>Uses the facts that show a drift to be zero, while the path still has them.</summary>
+    private void Simplify(PathRun path)
+    {
+        var tally = path.State.Tally;
+        ImmutableArray<Value> drifts =
+        [
+            .. tally.Drifts.Select(drift =>
+                path.Facts.RangeOf(drift) is { IsPoint: true, Min: 0 } ? Value.Zero : drift
+            ),
+        ];
+        if (!drifts.IsEmpty)
+            path.State.Tally = drifts.All(Value.Zero.Equals) ? Balance(tally) : tally with { Drifts = drifts };
+    }
+
+    /// <summary>
+    /// Ends an iteration or the member. One right measure is enough now. Earlier, it may be right only because its collection has not
+    /// changed yet.
+    /// </summary>
+    private void EndStep(PathRun path)
+    {
+        var tally = path.State.Tally;
+        var ignoresConstants = tally.Has(TallyFlags.HasOverhead) || role == MemberRole.Constructor;
+        ImmutableArray<Value> drifts =
+        [
+            .. tally.Drifts.Select(drift => ignoresConstants ? EntryReader.WithoutSettings(path.State, drift) : drift),
+        ];
+        if (drifts.IsEmpty || drifts.Contains(Value.Zero))
+            path.State.Tally = Balance(tally) with { Flags = tally.Flags & ~TallyFlags.HasOverhead };
+        else if (tally.Earlier is { } earlier && earlier.Drifts.SequenceEqual(drifts))
+        {
+            NoteCounted(tally.Changes.Skip(earlier.Changes.Length));
+            path.State.Tally = (
+                earlier with
+                {
+                    Keys = tally.Keys,
+                    Flags = tally.Flags,
+                    Clearing = tally.Clearing,
+                }
+            ).AsEarlier();
+        }
+        else
+            path.State.Tally = (tally with { Drifts = drifts, OpenSteps = tally.OpenSteps + 1 }).AsEarlier();
+    }
+
+    private Tally Balance(Tally tally)
+    {
+        NoteCounted(tally.Changes);
+        return tally.Balanced();
+    }
+
+    private void NoteCounted(IEnumerable<ElementChange> changes) =>
+        _counted.UnionWith(changes.Select(change => (change.Site, change.Kind)));
+
+    private List<Value> SizesOf(PathRun path, Field collection, Symbol entry) =>
+        measures.ConvertAll(measure => measure.SizeIn(collection)?.For(path, entry) ?? Value.Zero);
+
+    private void Apply(PathRun path, ElementChange change, List<Value> drifts)
+    {
+        Events.Add((change.Site, path.Node));
+        path.State.Tally = path.State.Tally with { Changes = path.State.Tally.Changes.Add(change) };
+        if (change.Kind != ChangeKind.Refused)
+            Shift(path, drifts);
+        if (path.State.Tally.Changes.Length > MaxChanges)
+            path.Cut();
+    }
+
+    /// <summary>The measures that are not right yet may still be, once the path has changed the other collections too.</summary>
+    private void Shift(PathRun path, List<Value> amounts)
+    {
+        var tally = path.State.Tally;
+        ImmutableArray<Value> drifts =
+        [
+            .. amounts.Select((amount, i) => tally.Drifts.IsEmpty ? amount : tally.Drifts[i].Plus(amount)),
+        ];
+        path.State.Tally = drifts.All(Value.Zero.Equals) ? Balance(tally) : tally with { Drifts = drifts };
+    }
+}
+
+internal enum MemberRole
+{
+    Ordinary,
+
+    /// <summary>It may give the counter any first value.</summary>
+    Constructor,
+
+    /// <summary>The counter ends with its object.</summary>
+    Disposal,
+}

@@ -1,0 +1,77 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>Turns the events of a path into changes of a counter and of its collections.</summary>
+internal abstract class CounterWatch : Check
+{
+    public sealed override void OnStore(PathRun path, Store store)
+    {
+        var scope = path.Explorer.Options.Counter!;
+        if (store.Field == scope.Counter && store.Field.IsCounter)
+            Assign(path, store);
+        else if (
+            store.Field is not null
+            && scope.Collections.TryGetValue(store.Field, out var collection)
+            && collection == store.Field
+        )
+            ReplaceCollection(path, store);
+        else if (store.Field is not null)
+            OnOtherStore(path, store);
+    }
+
+    public sealed override void OnCount(PathRun path, Value amount, Accounting how)
+    {
+        var isTrace =
+            how.Counter is null
+            && path.Arguments() is [_, Symbol trace]
+            && trace.Field == path.Explorer.Options.Counter!.Counter;
+        if (isTrace)
+            Count(path, path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount);
+    }
+
+    /// <summary>Whether a loop of the program, and not one of a model, starts its next iteration.</summary>
+    protected static bool IsAtLoopHead(PathRun path) =>
+        path.State.Frame is { Function: { Kind: not FunctionKind.Synthetic } function } frame
+        && function.Liveness.IsLoopHead(frame.Position);
+
+    protected virtual void OnOtherStore(PathRun path, Store store) { }
+
+    protected virtual void Count(PathRun path, Value amount)
+    {
+        var tally = path.State.Tally;
+        path.State.Tally = tally with { Counted = tally.Counted.Plus(amount), Update = path.Site };
+    }
+
+    private void Assign(PathRun path, Store store)
+    {
+        var (state, old, value) = (path.State, store.Old, store.New!);
+        if (old is not null && old.Terms.All(value.Terms.Contains))
+            Count(path, value.Minus(old));
+        else
+            state.Tally = state.Tally.With(TallyFlags.Recounted) with
+            {
+                Reset = value.Equals(Value.Zero) ? path.Site : null,
+            };
+
+        // The value of the counter does not matter, and a comparison with a limit goes both ways.
+        state.Set(
+            store.Holder,
+            store.Field!,
+            new Symbol(SymbolSource.Input, store.Field!.Type) { Parent = store.Holder, Field = store.Field }
+        );
+    }
+
+    private void ReplaceCollection(PathRun path, Store store)
+    {
+        var state = path.State;
+        var wasEmpty = store.Old is null
+            ? state[store.Holder].Unread == Unread.Default
+            : state.IsNull(store.Old) || state.Facts.Is(state[store.Old][Field.Count], 0);
+        state.Tally = state.Tally.With(TallyFlags.HasOverhead) with { Keys = [] };
+        if (!wasEmpty)
+            OnElement(path, new(store.Field!, null, ChangeKind.Cleared, path.Site));
+    }
+}

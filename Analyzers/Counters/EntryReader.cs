@@ -1,0 +1,168 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>Finds the ways in which an amount can be computed from an entry, and from nothing else that changes.</summary>
+internal sealed class EntryReader
+{
+    private const int MaxDepth = 4;
+
+    /// <summary>The values that the path has read from the entry or put into it, the nearest first.</summary>
+    private readonly List<(Value Value, SizeTerm Term)> _parts = [];
+    private readonly State _state;
+    private readonly CounterScope _scope;
+
+    public EntryReader(PathRun path, Field collection, Symbol entry)
+    {
+        (_state, _scope) = (path.State, path.Explorer.Options.Counter!);
+        var hasKeys = collection.Type?.Element?.Has(TypeTraits.Pair) == true;
+        AddRoot(Field.Value, hasKeys ? "value" : "item");
+        if (hasKeys)
+            AddRoot(Field.Key, "key");
+        for (var (depth, done) = (1, 0); depth < MaxDepth; depth++)
+        {
+            var level = _parts.Skip(done).ToList();
+            done = _parts.Count;
+            _parts.AddRange(
+                level
+                    .Where(part => part.Value is not Symbol { Role: InputRole.This })
+                    .SelectMany(part =>
+                        _state[part.Value].Fields.Select(inner => (inner.Value, Member(part.Term, inner.Field)))
+                    )
+            );
+        }
+
+        void AddRoot(Field field, string name)
+        {
+            if (_state[entry][field] is { } value)
+                _parts.Add((value, new(name, DependsOnEntry: true, (other, of) => Read(other, of, field))));
+        }
+    }
+
+    /// <summary>An element often stores its size, or its key once more. A removal may then read either.</summary>
+    public List<SizeFormula> FormulasFor(Value amount)
+    {
+        var stored = _parts
+            .Where(part => part.Value is not Symbol && IsSummand(part.Value, amount))
+            .Select(part => FormulaFor(amount.Minus(part.Value), nearest: true)?.Plus(part.Term));
+        return
+        [
+            .. stored
+                .Append(FormulaFor(amount, nearest: true))
+                .Append(FormulaFor(amount, nearest: false))
+                .OfType<SizeFormula>()
+                .GroupBy(formula => formula.Text, (_, same) => same.First()),
+        ];
+    }
+
+    /// <summary>Whether the value is a part of the entry, or is computed from such parts and from settings.</summary>
+    public bool Explains(Symbol value) => TermFor(value, nearest: true) is not null;
+
+    /// <summary>The part of an amount that differs from one element to the next.</summary>
+    public static Value WithoutSettings(State state, Value amount) =>
+        amount
+            .Terms.Where(term => !IsSetting(state, term.Symbol))
+            .Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol, term.Factor));
+
+    /// <summary>Whether a value is the same in every call, as far as a size is concerned.</summary>
+    private static bool IsSetting(State state, Symbol value) =>
+        value.Inputs.All(input => IsFieldOfProgram(state, input) && input.Holders.All(IsFixed));
+
+    private static bool IsFixed(Symbol holder) =>
+        holder.Field is not { Kind: FieldKind.Mutable } && holder.Field != Field.Count;
+
+    private static bool IsFieldOfProgram(State state, Symbol value) =>
+        value.Parent is null
+            ? value == state.Statics || value.Role == InputRole.This
+            : value.Field is not null && IsFieldOfProgram(state, value.Parent);
+
+    private static bool IsSummand(Value part, Value amount) =>
+        !part.IsConstant && part.Terms.All(amount.Terms.Contains);
+
+    private static SizeTerm Member(SizeTerm holder, Field field) =>
+        new(
+            $"{holder.Text}.{(field == Field.Count ? "Length" : field.Name)}".TrimStart('.'),
+            holder.DependsOnEntry,
+            (path, entry) => Read(path, holder.For(path, entry), field)
+        );
+
+    /// <summary>A value that is still null has no size.</summary>
+    private static Value Read(PathRun path, Value holder, Field field) =>
+        holder.IsConstant || path.State.IsNull(holder) ? Value.Zero
+        : field == Field.Count ? Lists.Length(path, holder)
+        : Fields.Load(path, holder, field);
+
+    private SizeFormula? FormulaFor(Value amount, bool nearest)
+    {
+        // The two portions of one object are its whole size.
+        var terms = amount
+            .Terms.GroupBy(term =>
+                (
+                    term.Symbol.Source == SymbolSource.Size ? term.Symbol.Parent! : term.Symbol,
+                    term.Symbol.Source,
+                    term.Factor
+                )
+            )
+            .Select(same =>
+                (
+                    Term: same.Count() == 2
+                        ? SizeOf(same.Key.Item1, Portion.All, nearest)
+                        : TermFor(same.First().Symbol, nearest),
+                    same.Key.Factor
+                )
+            )
+            .ToList();
+        return terms.Exists(summand => summand.Term is null) ? null : new(terms!, amount.Offset);
+    }
+
+    private SizeTerm? TermFor(Symbol value, bool nearest)
+    {
+        var places = _parts.FindAll(part => part.Value == value);
+        if (places.Count > 0)
+            return places[nearest ? 0 : places.Count - 1].Term;
+        if (value is { Source: SymbolSource.Size, Formula.Function: Portion portion })
+            return SizeOf(value.Parent!, portion, nearest);
+        return value.Formula is { } formula ? Function(value, formula, nearest) : Setting(value);
+    }
+
+    private SizeTerm? SizeOf(Symbol measured, Portion portion, bool nearest) =>
+        TermFor(measured, nearest) is { } whole
+            ? new(
+                $"{(portion == Portion.All ? "" : portion)}Bytes({whole.Text})",
+                whole.DependsOnEntry,
+                (path, entry) => whole.For(path, entry) is Symbol part ? Sizes.Measure(path, part, portion) : Value.Zero
+            )
+            : null;
+
+    private SizeTerm? Function(Symbol result, Formula formula, bool nearest)
+    {
+        var operands = formula.Operands.Select(operand => FormulaFor(operand, nearest)).OfType<SizeFormula>().ToList();
+        if (operands.Count < formula.Operands.Length)
+            return null;
+        return new(
+            $"{formula.Function}({string.Join(", ", operands.Select(operand => operand.Text).Where(text => text.Length > 0))})",
+            operands.Exists(operand => operand.DependsOnEntry),
+            (path, entry) =>
+                Arithmetic.Compute(
+                    path,
+                    formula.Function,
+                    [.. operands.Select(operand => operand.For(path, entry))],
+                    result.Type,
+                    result.Range
+                )
+        );
+    }
+
+    private SizeTerm? Setting(Symbol value)
+    {
+        if (!IsSetting(_state, value) || value.Holders.Any(holder => _scope.CollectionOf(_state, holder) is not null))
+            return null;
+        return value.Parent is { } holder ? Member(Setting(holder)!, value.Field!)
+            : value == _state.Statics ? new("", DependsOnEntry: false, (path, _) => path.State.Statics)
+            : new("", DependsOnEntry: false, (path, _) =>
+                path.State.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) ?? Value.Null
+            );
+    }
+}

@@ -1,0 +1,99 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>The size of the elements of each collection that a counter adds up.</summary>
+internal sealed class Measure(Dictionary<Field, SizeFormula> sizes)
+{
+    public IEnumerable<Field> Collections => sizes.Keys;
+
+    public SizeFormula? SizeIn(Field collection) => sizes.TryGetValue(collection, out var size) ? size : null;
+
+    public Measure With(Field collection, SizeFormula size) => new(new(sizes) { [collection] = size });
+}
+
+/// <summary>Finds what a counter measures, from what its members do. Where they disagree, the insertions are right.</summary>
+/// <remarks>
+/// There may be several answers. A cache often keeps each element in two collections, such as a dictionary and a list, and either
+/// can stand for both. A path is right if it is right by one of the answers.
+/// </remarks>
+internal static class Measures
+{
+    private const int MaxCount = 8;
+
+    /// <summary>Empty if the counter measures no collection.</summary>
+    public static List<Measure> From(List<SizeSample> samples)
+    {
+        var constants = ConstantSizes(samples);
+
+        // An amount that includes the constant of another collection is not the size of one element.
+        samples = samples.FindAll(sample => !sample.Changes.Exists(change => constants.ContainsKey(change.Collection)));
+        var sized = samples
+            .SelectMany(sample => sample.Changes)
+            .Where(HasOwnSize)
+            .ToLookup(change => change.Collection);
+        var collections = sized
+            .Select(changes => changes.Key)
+            .OrderBy(field => field.Name, StringComparer.Ordinal)
+            .ToList();
+        List<Measure> measures = [new(constants)];
+        foreach (var mirrors in MirrorGroups(collections, samples))
+        {
+            // A collection that only gets the elements is a log of them, and no mirror.
+            var complete = mirrors.FindAll(field => GoesBothWays(sized[field])) is { Count: > 0 } both ? both : mirrors;
+            measures =
+            [
+                .. measures
+                    .SelectMany(measure =>
+                        complete.SelectMany(field => SizesOf(field, samples).Select(size => measure.With(field, size)))
+                    )
+                    .Take(MaxCount),
+            ];
+        }
+
+        return collections.Count == 0 ? [] : measures;
+    }
+
+    private static bool HasOwnSize(SampledChange change) => change.Sizes.Exists(size => size.DependsOnEntry);
+
+    private static bool GoesBothWays(IEnumerable<SampledChange> changes) =>
+        changes.Select(change => change.IsInsertion).Distinct().Count() == 2;
+
+    /// <summary>Collections mirror each other if one amount was the size of an element in each.</summary>
+    private static List<List<Field>> MirrorGroups(List<Field> collections, List<SizeSample> samples)
+    {
+        var groups = collections.ConvertAll<List<Field>>(collection => [collection]);
+        foreach (var sample in samples)
+        {
+            var together = groups.FindAll(group =>
+                sample.Changes.Exists(change => HasOwnSize(change) && group.Contains(change.Collection))
+            );
+            groups =
+                together.Count < 2
+                    ? groups
+                    : [.. groups.Except(together), [.. collections.Intersect(together.SelectMany(group => group))]];
+        }
+
+        return groups;
+    }
+
+    /// <summary>The plainest insertion decides. The last criterion only makes the choice independent of the order of the members.</summary>
+    private static List<SizeFormula> SizesOf(Field collection, List<SizeSample> samples) =>
+        (
+            from sample in samples
+            from change in sample.Changes
+            where change.Collection == collection && HasOwnSize(change)
+            orderby change.IsInsertion descending, sample.HasOverhead, sample.Changes.Count, change.Sizes.Max(size =>
+                size.TermCount
+            ) descending, change.Sizes[0].Text
+            select change.Sizes
+        ).First();
+
+    /// <summary>The collections for whose elements, when nothing else changes, the counter always changes by the same constant.</summary>
+    private static Dictionary<Field, SizeFormula> ConstantSizes(List<SizeSample> samples) =>
+        samples
+            .Where(sample => sample is { HasOverhead: false, Changes: [{ Sizes: [_, ..] }] })
+            .GroupBy(sample => sample.Changes[0].Collection, sample => sample.Changes[0].Sizes[0])
+            .Where(sizes => sizes.All(size => !size.DependsOnEntry && size.Text == sizes.First().Text))
+            .ToDictionary(sizes => sizes.Key, sizes => sizes.First());
+}

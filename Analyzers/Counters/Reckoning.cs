@@ -1,0 +1,200 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>Judges the tally at the end of a path.</summary>
+internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole role)
+{
+    private readonly Tally _tally = path.State.Tally;
+
+    private List<ElementChange> Changes =>
+        field ??= [.. _tally.Changes.Where(change => change.Kind != ChangeKind.Refused)];
+
+    /// <summary>Null if the counter matches its collections.</summary>
+    public Mismatch? Mismatch()
+    {
+        if (role == MemberRole.Disposal)
+            return null;
+        if (_tally.Clearing is { } clearing)
+            return _tally.Has(TallyFlags.Recounted)
+                ? null
+                : Fault(clearing.Site, $"{clearing.Collection.Words} is emptied, and nothing is subtracted") with
+                {
+                    Change = ChangeKind.Cleared,
+                };
+        if (_tally.Has(TallyFlags.Recounted))
+            return OfReset();
+
+        var drifts = _tally.Drifts.ToList();
+        if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
+            return null;
+
+        // The measure that comes closest shows best what was meant.
+        var best = drifts.IndexOf(drifts.OrderBy(drift => drift.Terms.Length).First());
+        return OfDrift(drifts[best], measures[best]);
+    }
+
+    private Mismatch? OfReset()
+    {
+        var collections = measures.SelectMany(measure => measure.Collections).Distinct().ToList();
+        var lengths = path
+            .State.Heap.Where(pair => collections.Contains(pair.Key.Field!))
+            .Select(pair => pair.Value[Field.Count])
+            .OfType<Value>();
+        var mayBeEmpty = lengths.Any(length =>
+            length is not Symbol { Doubt: null } || path.Facts.RangeOf(length).Max < 1
+        );
+        return _tally.Reset is { } reset && role == MemberRole.Ordinary && !mayBeEmpty
+            ? Fault(reset, $"it is set to zero, and {collections[0].Words} keeps its elements") with
+            {
+                IsReset = true,
+            }
+            : null;
+    }
+
+    private Mismatch OfDrift(Value drift, Measure measure)
+    {
+        var variable = EntryReader.WithoutSettings(path.State, drift).Terms;
+        var measured = _tally.Changes.Where(change => measure.SizeIn(change.Collection) is not null).ToList();
+        var culprit = measured.Find(change => IsSizeOf(change, measure, drift))
+            ?? measured.Find(change =>
+                change.Kind != ChangeKind.Refused && variable.All(term => ReaderOf(change).Explains(term.Symbol))
+            );
+
+        // Without an update, it does not matter how well the sizes are understood.
+        var first = measured.Find(change => change.Kind != ChangeKind.Refused);
+        if (_tally.Update is not { } update)
+            return Fault(culprit ?? first!, measure);
+        if (culprit is null && first is null)
+            return WithoutChange(variable, update);
+
+        // Unknown values on both sides may be equal. So may two functions that are not run.
+        var hasBothSigns = variable.Any(term => term.Factor < 0) && variable.Any(term => term.Factor > 0);
+        var mayCancel =
+            hasBothSigns
+            && variable.Any(term => term.Symbol is { Doubt: not null } or { Formula.Function: OpaqueFunction });
+        var isFromElements = variable.All(term => measured.Exists(change => ReaderOf(change).Explains(term.Symbol)));
+        culprit ??= isFromElements && !hasBothSigns ? first : null;
+        if (culprit is null || mayCancel)
+            return new(
+                MismatchKind.Unclear,
+                update,
+                path.Node,
+                "it is not known whether this amount is the size of the element"
+            );
+        var isOnlyInsertion = measured is [{ Kind: ChangeKind.Inserted }] && Changes.Count == 1;
+        var addsOtherSize = variable.Length > 0 && _tally.Counted.Terms.All(term => term.Factor > 0);
+        return isOnlyInsertion && addsOtherSize
+            ? new(MismatchKind.Disagreement, update, path.Node, "the insertions disagree about the size of an element")
+            : Fault(culprit, measure);
+    }
+
+    /// <summary>The counter changes, and no collection does.</summary>
+    private Mismatch WithoutChange((Symbol Symbol, double Factor)[] amount, Site update) =>
+        amount.Length > 0 && amount.All(term => term.Factor < 0 && term.Symbol.Inputs.Any(IsFromParameter))
+            ? new(
+                MismatchKind.InFlight,
+                update,
+                path.Node,
+                "it counts bytes in flight, which are subtracted apart from their removal"
+            )
+            : new(
+                MismatchKind.OtherAmount,
+                update,
+                path.Node,
+                "it also counts something other than the elements of a collection"
+            );
+
+    private bool IsSizeOf(ElementChange change, Measure measure, Value drift) =>
+        measure.SizeIn(change.Collection)!.For(path, change.Entry!) is var size
+        && (drift.Equals(size) || drift.Equals(size.Times(-1)));
+
+    private static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
+
+    private EntryReader ReaderOf(ElementChange change) => new(path, change.Collection, change.Entry!);
+
+    private Mismatch Fault(Site site, string reason) => new(MismatchKind.Fault, site, path.Node, reason);
+
+    private Mismatch Fault(ElementChange change, Measure measure) =>
+        Fault(change.Site, Describe(change, measure)) with
+        {
+            IsReplacement = IsReplaced(change),
+            Change = change.Kind,
+            HasUpdate = _tally.Update is not null,
+        };
+
+    private bool IsReplaced(ElementChange change) =>
+        change.Kind == ChangeKind.Removed
+        && _tally.Changes.Any(other => other.Kind == ChangeKind.Inserted && other.Site == change.Site);
+
+    /// <summary>Gives both sides: what has happened to the collection, and what to the counter.</summary>
+    private string Describe(ElementChange change, Measure measure)
+    {
+        var (collection, size) = (change.Collection.Words, measure.SizeIn(change.Collection)!.Text);
+        var element = change.Kind switch
+        {
+            ChangeKind.Inserted => $"an element of size '{size}' enters {collection}",
+            ChangeKind.Removed when IsReplaced(change) => $"an element of size '{size}' is replaced in {collection}",
+            ChangeKind.Removed => $"an element of size '{size}' leaves {collection}",
+            ChangeKind.Modified => $"the size '{size}' of an element of {collection} changes",
+            _ => $"{collection} does not change on this path",
+        };
+        return $"{element}, and {DescribeCounted(change)}";
+    }
+
+    private string DescribeCounted(ElementChange change)
+    {
+        var reader = ReaderOf(change);
+        var ownTerms = EntryReader
+            .WithoutSettings(path.State, _tally.Counted)
+            .Terms.Where(term => reader.Explains(term.Symbol))
+            .ToList();
+        var verb =
+            change.Kind == ChangeKind.Removed || (ownTerms.Count > 0 && ownTerms.TrueForAll(term => term.Factor < 0))
+                ? "subtracted"
+                : "added";
+        var isForOthers = ownTerms.Count == 0 && (_tally.Update is null || Changes.Count > 1);
+        var amount = verb == "added" ? _tally.Counted : _tally.Counted.Times(-1);
+        return isForOthers ? $"nothing is {verb} for it"
+            : reader.FormulasFor(amount) is [var formula, ..] ? $"'{formula.Text}' is {verb}"
+            : $"another amount is {verb}";
+    }
+}
+
+/// <summary>A path on which a counter does not match its collections, or may not.</summary>
+internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, string Reason)
+{
+    /// <summary>Another element has taken the place of the one that is not subtracted.</summary>
+    public bool IsReplacement { get; init; }
+
+    /// <summary>What has happened to the collection at the site.</summary>
+    public ChangeKind? Change { get; init; }
+
+    /// <summary>The counter has changed too, by the wrong amount.</summary>
+    public bool HasUpdate { get; init; }
+
+    /// <summary>The change, if one more update of the counter would settle it.</summary>
+    public ChangeKind? Uncounted => HasUpdate || IsReplacement ? null : Change;
+
+    /// <summary>The counter is set to zero.</summary>
+    public bool IsReset { get; init; }
+}
+
+internal enum MismatchKind
+{
+    Fault,
+
+    /// <summary>This path is undecided.</summary>
+    Unclear,
+
+    /// <summary>The counter changes, and no collection does. This path is undecided.</summary>
+    OtherAmount,
+
+    /// <summary>The size is not known, so the whole counter is undecided.</summary>
+    Disagreement,
+
+    /// <summary>A removal may leave its subtraction to this member, so the whole counter is undecided.</summary>
+    InFlight,
+}

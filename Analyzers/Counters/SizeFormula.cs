@@ -1,0 +1,45 @@
+using System.Globalization;
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+
+namespace MemTrace.Analyzers.Counters;
+
+/// <summary>An amount as a function of an entry of a collection, such as <c>48 + 2 * key.Length + value.Length</c>.</summary>
+internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, double offset)
+{
+    public int TermCount => terms.Count;
+
+    public bool DependsOnEntry => terms.Exists(summand => summand.Term.DependsOnEntry);
+
+    /// <summary>Equal formulas have equal texts.</summary>
+    public string Text => field ??= Print();
+
+    public Value For(PathRun path, Symbol entry) =>
+        terms.Aggregate(Value.Of(offset), (sum, summand) => sum.Plus(summand.Term.For(path, entry), summand.Factor));
+
+    public SizeFormula Plus(SizeTerm term) => new([.. terms, (term, 1)], offset);
+
+    private string Print()
+    {
+        var summands = terms
+            .OrderBy(summand => summand.Term.Text, StringComparer.Ordinal)
+            .Select(summand =>
+                summand.Factor switch
+                {
+                    1 => summand.Term.Text,
+                    -1 => "-" + summand.Term.Text,
+                    var factor => $"{Number(factor)} * {summand.Term.Text}",
+                }
+            )
+            .Concat(offset != 0 || terms.Count == 0 ? [Number(offset)] : []);
+        return string.Join(" + ", summands).Replace("+ -", "- ");
+
+        static string Number(double value) => value.ToString(CultureInfo.InvariantCulture);
+    }
+}
+
+/// <summary>One summand of a size.</summary>
+/// <param name="Text">It looks like C#.</param>
+/// <param name="DependsOnEntry">Otherwise it is a setting, such as a static field.</param>
+/// <param name="For">Its value for an entry.</param>
+internal sealed record SizeTerm(string Text, bool DependsOnEntry, Func<PathRun, Symbol, Value> For);

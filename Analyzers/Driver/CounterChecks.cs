@@ -1,0 +1,228 @@
+using MemTrace.Analyzers.Counters;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>Checks one counter of a type. It first finds what the counter measures, and then checks each member against that.</summary>
+internal sealed class CounterChecks
+{
+    private const int SampleSteps = 5_000;
+
+    /// <summary>Enough to keep the elements of a loop apart, whose keys and values a merge would forget.</summary>
+    private const int ExactStatesPerJoin = 8;
+
+    private readonly INamedTypeSymbol _type;
+    private readonly LoweringContext _context;
+    private readonly Field _counter;
+    private readonly Dictionary<ISymbol, Result> _results = new(SymbolEqualityComparer.Default);
+    private readonly List<Measure> _measures;
+    private readonly CounterUsers _users;
+
+    /// <summary>Some member subtracts the size of an element that it removes.</summary>
+    private readonly bool _subtractsRemovals;
+
+    /// <param name="type">The type that has the collections.</param>
+    /// <param name="counter">The counter or trace.</param>
+    /// <param name="context">It must be one for counters.</param>
+    public CounterChecks(INamedTypeSymbol type, ISymbol counter, LoweringContext context)
+    {
+        (_type, _context, _counter) = (type, context, context.Fields.Of(counter));
+        var collections = CountingTypes.CollectionsOf(type, context);
+        var all = new CounterUsers(type, _counter, collections, context);
+        List<SizeSample> samples =
+            collections.Count == 0 ? [] : [.. all.Updaters().SelectMany(member => Sample(member, all))];
+        _measures = Measures.From(samples);
+        _subtractsRemovals = samples
+            .SelectMany(sample => sample.Changes)
+            .Any(change => change is { IsInsertion: false, Sizes: [{ DependsOnEntry: true }, ..] });
+        Measured = [.. _measures.SelectMany(measure => measure.Collections)];
+        _users = new(
+            type,
+            _counter,
+            collections.Where(pair => Measured.Contains(pair.Value)).ToDictionary(pair => pair.Key, pair => pair.Value),
+            context
+        );
+    }
+
+    /// <summary>The collections that the counter measures.</summary>
+    public HashSet<Field> Measured { get; }
+
+    /// <summary>The places at which the counter changes, if it measures anything.</summary>
+    public IEnumerable<Site> Updates => Measured.Count > 0 && _counter.IsCounter ? _users.UpdateSites() : [];
+
+    /// <summary>The faults, and at most one doubt. A trace counts much else by its nature, so it gets no doubt.</summary>
+    public List<Verdict> Verdicts()
+    {
+        var found = Measured.Count == 0 ? [] : ShownMismatches().OrderBy(mismatch => mismatch.Site.Position).ToList();
+        var whole = found.Find(SpoilsCounter);
+        var faults = whole is null ? found.FindAll(IsShownFault) : [];
+        var doubt = whole
+            ?? found.Find(mismatch =>
+                mismatch.Kind != MismatchKind.Fault && !faults.Exists(fault => fault.Site == mismatch.Site)
+            );
+        var verdicts = faults.ConvertAll(fault => new Verdict(FindingKind.CounterMismatch, fault.Site, null)
+        {
+            Reason = fault.Reason,
+            Variable = _counter.Name,
+            Uncounted = fault.Uncounted,
+        });
+        if (doubt is not null && _counter.IsCounter)
+            verdicts.Add(
+                Verdict.Undecided(null, new(doubt.Site, doubt.Reason), doubt.Site) with
+                {
+                    Variable = _counter.Name,
+                }
+            );
+        return verdicts;
+    }
+
+    /// <summary>A counter that changes for other reasons, and never for a removal, may only seem to measure the collection.</summary>
+    private bool SpoilsCounter(Mismatch mismatch) =>
+        mismatch.Kind is MismatchKind.Disagreement or MismatchKind.InFlight
+        || (mismatch.Kind == MismatchKind.OtherAmount && _counter.IsCounter && !_subtractsRemovals);
+
+    /// <summary>Other code may subtract from a trace what this type removes. A replaced element goes to no other code.</summary>
+    private bool IsShownFault(Mismatch mismatch)
+    {
+        var isOwnDuty =
+            _counter.IsCounter || _subtractsRemovals || (mismatch.IsReplacement && _users.SubtractsFromTrace());
+        return mismatch.Kind == MismatchKind.Fault && isOwnDuty;
+    }
+
+    private IEnumerable<Mismatch> ShownMismatches()
+    {
+        var members = _users.DirectUsers().ToList();
+        for (var i = 0; i < members.Count; i++)
+        {
+            if (ResultOf(members[i]).IsLeftToCallers)
+                members.AddRange(
+                    CallersInSight(members[i])
+                        .Where(caller => IsOwn(caller) && !members.Contains(caller, SymbolEqualityComparer.Default))
+                        .ToList()
+                );
+        }
+
+        return members.Where(member => !IsNeverCalled(member)).SelectMany(member => ResultOf(member).Shown);
+    }
+
+    private bool IsNeverCalled(IMethodSymbol method) =>
+        method is { DeclaredAccessibility: Accessibility.Private, MethodKind: MethodKind.Ordinary }
+        && _context.Index.CallersOf(method) is { HasDelegate: false, Members: [] };
+
+    private bool IsOwn(IMethodSymbol method) => SymbolFacts.Same(method.OutermostType(), _type.OutermostType());
+
+    /// <summary>None if the member answers for itself. A delegate or a constructor has no caller that knows more.</summary>
+    private List<IMethodSymbol> CallersInSight(IMethodSymbol method)
+    {
+        // A derived class may call a protected helper too, and must then use it in the same way.
+        var isHook =
+            method.DeclaredAccessibility == Accessibility.Protected
+            && _users.OnlyUpdates(_context.Callees.Of(method, method));
+        var isHelper =
+            method.MethodKind != MethodKind.Constructor && (isHook || _context.Index.AreCallersInSight(method));
+        return isHelper && _context.Index.CallersOf(method) is { HasDelegate: false } callers ? callers.Members : [];
+    }
+
+    private Result ResultOf(IMethodSymbol method)
+    {
+        if (_results.TryGetValue(method, out var known))
+            return known;
+
+        // A recursive call is presumed to be right.
+        _results[method] = new([], IsLeftToCallers: false);
+        var found = Check(method, hasFreeKeys: true);
+        if (
+            found.Count == 0
+            || found.Exists(mismatch => mismatch.Reason == Gaps.OutOfBudget)
+            || CallersInSight(method).Count == 0
+        )
+            return _results[method] = new(found, IsLeftToCallers: false);
+
+        // What goes wrong for any key, and what no caller can make up for, is this helper's own. That spares the check of long callers.
+        var own = MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
+        return _results[method] = new(own, IsLeftToCallers: own.Count == 0);
+    }
+
+    private bool MayCallersComplete(IMethodSymbol helper)
+    {
+        List<IMethodSymbol> callers = [helper];
+        for (var i = 0; i < callers.Count; i++)
+            callers.AddRange(
+                CallersInSight(callers[i])
+                    .Where(caller => !callers.Contains(caller, SymbolEqualityComparer.Default))
+                    .ToList()
+            );
+        return _users.OnlyUpdates(_context.Callees.Of(helper, helper))
+            || callers.Skip(1).Any(caller => !IsOwn(caller) || _users.UpdatesItself(caller));
+    }
+
+    private MemberRole RoleOf(IMethodSymbol method) =>
+        method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor ? MemberRole.Constructor
+        : _counter.IsCounter && EntryBuilder.EndsOwner(_context, method) ? MemberRole.Disposal
+        : MemberRole.Ordinary;
+
+    private bool IsPartial(Callee callee) =>
+        callee is MethodCallee { Method: var method } && ResultOf(method.Definition()).IsLeftToCallers;
+
+    /// <summary>Slices come first, because they are cheap. They may leave out a number that a size needs.</summary>
+    private List<Mismatch> Check(IMethodSymbol method, bool hasFreeKeys)
+    {
+        var options = OptionsFor(_users, IsPartial, hasFreeKeys) with { IsSliced = true };
+        var (found, effort) = Run(options);
+        if (effort.RanOutOfBudget)
+            return Run(options with { Reach = Reach.Near }).Found;
+        return
+            found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault)
+            && Run(options with { IsSliced = false, StatesPerJoin = ExactStatesPerJoin })
+                is (var exact, { RanOutOfBudget: false })
+            ? exact
+            : found;
+
+        (List<Mismatch> Found, Effort Effort) Run(ExecutionOptions bounds)
+        {
+            var check = new CounterCheck(_measures, RoleOf(method));
+            var exploration = Explorer.Explore(EntryBuilder.For(_context, method), bounds, [check]);
+            return (CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method)), exploration.Effort);
+        }
+    }
+
+    /// <summary>A sample is right even if the exploration does not finish.</summary>
+    private List<SizeSample> Sample(IMethodSymbol method, CounterUsers users)
+    {
+        var sampler = new SizeSampler();
+        var options = OptionsFor(users, users.OnlyUpdates, hasFreeKeys: false) with { Steps = SampleSteps };
+        if (Explorer.Explore(EntryBuilder.For(_context, method), options, [sampler]).Effort.RanOutOfBudget)
+            Explorer.Explore(
+                EntryBuilder.For(_context, method),
+                options with
+                {
+                    IsSliced = true,
+                    Reach = Reach.Near,
+                },
+                [sampler]
+            );
+        return sampler.Samples;
+    }
+
+    private ExecutionOptions OptionsFor(CounterUsers users, Func<Callee, bool> isPartial, bool hasFreeKeys) =>
+        new()
+        {
+            Counter = new(_counter, users.Collections)
+            {
+                IsInvolved = users.IsInvolved,
+                IsPartial = isPartial,
+                HasFreeKeys = hasFreeKeys,
+            },
+            Flows = users.Flows,
+            Cancellation = _context.Cancellation,
+        };
+
+    /// <param name="Shown">The mismatches that the member answers for.</param>
+    /// <param name="IsLeftToCallers">It has others, which its callers may make up for or rule out.</param>
+    private sealed record Result(List<Mismatch> Shown, bool IsLeftToCallers);
+}

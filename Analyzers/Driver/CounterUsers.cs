@@ -1,0 +1,136 @@
+using MemTrace.Analyzers.Flows;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>The code of a type that changes a counter or uses some collections. To a slice, these are what copies are elsewhere.</summary>
+internal sealed class CounterUsers(
+    INamedTypeSymbol type,
+    Field counter,
+    Dictionary<Field, Field> collections,
+    LoweringContext context
+) : IFlowFacts
+{
+    private readonly Dictionary<Callee, bool> _involved = [];
+
+    public Dictionary<Field, Field> Collections => collections;
+
+    public FlowTable Flows => field ??= new(this);
+
+    bool IFlowFacts.HasReports => false;
+
+    /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
+    public IEnumerable<IMethodSymbol> Updaters()
+    {
+        var members = Mentioning([counter]).Where(member => Contains(member, IsUpdate)).ToList();
+        for (var i = 0; i < members.Count; i++)
+        {
+            var callers = Contains(members[i], IsCollectionUse)
+                ? []
+                : context.Index.Mentioning(members[i], onlyOwnType: true);
+            members.AddRange(
+                callers
+                    .Where(caller =>
+                        !members.Contains(caller, SymbolEqualityComparer.Default)
+                        && context.Callees.TryLower(caller) is not null
+                    )
+                    .ToList()
+            );
+        }
+
+        return members;
+    }
+
+    /// <summary>The members that change the counter or use a collection in their own code.</summary>
+    public IEnumerable<IMethodSymbol> DirectUsers() =>
+        Mentioning([counter, .. collections.Keys])
+            .Where(member => Contains(member, instruction => IsUpdate(instruction) || IsCollectionUse(instruction)));
+
+    public IEnumerable<Site> UpdateSites() =>
+        DirectUsers()
+            .SelectMany(member => CallTree.Reachable(context.Callees.Lower(member)!.Body, _ => false))
+            .Where(IsUpdate)
+            .Select(update => update.Site!);
+
+    /// <summary>Whether a member changes the counter, in its own code or by a helper that does nothing else.</summary>
+    public bool UpdatesItself(IMethodSymbol member) =>
+        Contains(member, instruction =>
+            IsUpdate(instruction) || (instruction.Data is Callee callee && OnlyUpdates(callee))
+        );
+
+    public bool SubtractsFromTrace() =>
+        Mentioning([counter])
+            .Any(member => Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction)));
+
+    /// <summary>Whether a callee changes the counter and uses no collection.</summary>
+    public bool OnlyUpdates(Callee callee) =>
+        IsInvolved(callee) && !CallTree.Contains(callee.Body!, IsCollectionUse, MayBeInvolved);
+
+    public bool IsInvolved(Callee callee) =>
+        _involved.TryGetValue(callee, out var known)
+            ? known
+            : _involved[callee] =
+                MayBeInvolved(callee)
+                && callee.Body is { } body
+                && CallTree.Contains(
+                    body,
+                    instruction => IsUpdate(instruction) || IsCollectionUse(instruction),
+                    MayBeInvolved
+                );
+
+    public bool IsEvent(Instruction instruction) =>
+        instruction.Op == OpCode.Tally
+        || IsUpdate(instruction)
+        || (instruction is { Op: OpCode.Store } && IsCollectionUse(instruction))
+        || (
+            instruction.Data is Callee callee
+            && (
+                callee.Kind == CalleeKind.Inline
+                    ? CallTree.Contains(callee.Body!, inner => inner.Op == OpCode.Tally, _ => false)
+                    : IsInvolved(callee)
+            )
+        );
+
+    bool IFlowFacts.MayHoldCopies(Field field) => collections.ContainsKey(field);
+
+    bool IFlowFacts.IsOwned(Field field) => false;
+
+    bool IFlowFacts.IsOwner(IrType owner) => false;
+
+    bool IFlowFacts.FillsItself(IrType owner) => false;
+
+    bool IFlowFacts.HandlesCopies(Callee callee) => false;
+
+    bool IFlowFacts.MayGive(Callee callee, FlowStart start) => false;
+
+    bool IFlowFacts.MayUse(Callee callee, int argument) => callee.Kind == CalleeKind.Inline;
+
+    /// <summary>Names are enough to rule out most callees, and then they are not bound.</summary>
+    private bool MayBeInvolved(Callee callee) =>
+        callee is MethodCallee { Kind: CalleeKind.Helper or CalleeKind.Source, Method.ContainingType: var home }
+        && (
+            SymbolFacts.Same(home.OutermostType(), type.OutermostType())
+            || type.SelfAndBases().Any(part => SymbolFacts.Same(part, home))
+        )
+        && collections.Keys.Append(counter).Any(callee.MayAccess);
+
+    /// <summary>Which trace gets a number is known only on a path.</summary>
+    private bool IsUpdate(Instruction instruction) =>
+        instruction.Data is Accounting { Form: ArgumentForm.Number } how
+        && how.Counter == (counter.IsCounter ? counter : null);
+
+    private bool IsCollectionUse(Instruction instruction) =>
+        instruction.Data is Field field && collections.ContainsKey(field);
+
+    private bool Contains(IMethodSymbol member, Func<Instruction, bool> matches) =>
+        context.Callees.TryLower(member) is { } code && CallTree.Contains(code.Body, matches, _ => false);
+
+    private IEnumerable<IMethodSymbol> Mentioning(Field[] fields) =>
+        fields
+            .SelectMany(field => context.NamesAround(type).Mentioning(MemberNames.LastPart(field.Name)))
+            .SelectMany(context.Index.MethodsOf)
+            .Distinct<IMethodSymbol>(SymbolEqualityComparer.Default);
+}

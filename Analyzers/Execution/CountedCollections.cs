@@ -1,0 +1,231 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Runs the operations of <c>Weighed.models</c>. Two keys that are different values are presumed to differ.</summary>
+internal sealed class CountedCollections(PathRun path, Symbol list, Field collection)
+{
+    private readonly State _state = path.State;
+
+    private bool HasKeys => collection.Type?.Element?.Has(TypeTraits.Pair) == true;
+
+    public static Value Run(PathRun path, string operation, Value[] operands)
+    {
+        var collection = path.Explorer.Options.Counter?.CollectionOf(path.State, operands[0]);
+        return operation == "isCounted" || collection is null
+            ? Value.Of(collection is not null)
+            : new CountedCollections(path, (Symbol)operands[0], collection).Run(
+                operation,
+                operands.ElementAtOrDefault(1)
+            );
+    }
+
+    /// <summary>Raises the events for a change that an ordinary model has made to the sampled elements.</summary>
+    public static void NoteSampledChange(PathRun path, Store store)
+    {
+        if (
+            store.Field is not null
+            || path.Explorer.Options.Counter?.CollectionOf(path.State, store.Holder) is not { } collection
+        )
+            return;
+        var counted = new CountedCollections(path, store.Holder, collection);
+        counted.Forget(_ => true);
+        if (store.Old is not null)
+            counted.Raise(counted.EntryOf(store.Old), ChangeKind.Removed);
+        if (store.New is not null)
+            counted.Raise(counted.EntryOf(store.New), ChangeKind.Inserted);
+    }
+
+    /// <summary>Forgets what a call that is not followed may have changed: the lengths, the ends, and the keys if it gets one.</summary>
+    public static void ForgetElements(State state, CounterScope scope, bool mayChangeKeys)
+    {
+        foreach (var list in state.Heap.Keys.Where(symbol => scope.CollectionOf(state, symbol) is not null).ToList())
+            state.Heap[list] = state[list].WithoutItems(null);
+        state.Tally = state.Tally.With(mayChangeKeys ? TallyFlags.IsStale : TallyFlags.None) with
+        {
+            Keys = state.Tally.Keys.RemoveAll(known => mayChangeKeys || known.Key.IsConstant),
+        };
+    }
+
+    private Value Run(string operation, Value? operand) =>
+        operation switch
+        {
+            "find" => Find(operand!, presumed: null),
+            "findOld" => Find(operand!, presumed: true),
+            "findNew" => Find(operand!, presumed: false),
+            "peek" => Peek(operand!),
+            "isFull" => Value.Of(IsResultRead() && !path.IsZero(Question())),
+            "insert" when operand is Symbol entry => Insert(entry),
+            "remove" when operand is Symbol entry => Remove(entry),
+            "refuse" when operand is Symbol entry => Raise(entry, ChangeKind.Refused),
+            "clear" => Clear(),
+            _ => Value.Null,
+        };
+
+    /// <param name="key">The key, or the element.</param>
+    /// <param name="presumed">Whether code that ignores the result of the call expects the key to be there.</param>
+    private Value Find(Value key, bool? presumed)
+    {
+        if (Known(key) is { } known)
+            return known.Entry ?? Value.Null;
+        if (EntryWith(key) is { } enumerated)
+            return Learn(key, enumerated);
+
+        // Any caller may pass a key that is there, or one that is not.
+        var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
+        if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && presumed == false))
+            return Learn(key, null);
+        if (isOpen)
+            path.Fork(other => new CountedCollections(other, list, collection).Answer(key));
+
+        var entry = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
+        _state.Set(entry, Field.Key, key);
+        _state.Set(entry, Field.Value, HasKeys ? (presumed == true ? OwnerOf(key) : null) : key);
+        return Learn(key, entry);
+    }
+
+    private void Answer(Value absentKey) => path.Advance(Learn(absentKey, null));
+
+    /// <summary>A key that is read from an object is presumed to be the key under which that object is stored.</summary>
+    private static Symbol? OwnerOf(Value key) =>
+        key is Symbol { Field.Member: not null, Parent: { Role: not InputRole.This } owner } && !owner.Root.IsArgument
+            ? owner
+            : null;
+
+    private bool IsChosenByCaller(Value key) =>
+        path.Explorer.Options.Counter!.HasFreeKeys
+        && !_state.Tally.Has(TallyFlags.IsStale)
+        && !key.IsConstant
+        && key.Terms.SelectMany(term => term.Symbol.Inputs)
+            .All(input => input.Root is { IsArgument: true, Role: not InputRole.This });
+
+    /// <summary>The entry of a key or element that came out of this collection, by enumeration or through a node.</summary>
+    private Symbol? EntryWith(Value key)
+    {
+        var peeked = _state.Tally.Keys.FirstOrDefault(known =>
+            known.Collection == collection && known.Entry is { } entry && KeyOf(entry)?.Equals(key) == true
+        );
+        var item = key is Symbol symbol ? (HasKeys && symbol.Field?.Id == Field.Key.Id ? symbol.Parent : symbol) : null;
+        return peeked?.Entry ?? (item is { Field: null } && item.Parent == list ? EntryOf(item) : null);
+    }
+
+    private Value Peek(Value end)
+    {
+        // No key of the program is a constant this small.
+        var key = end.Plus(-2 * Constants.Largest);
+        if (Known(key)?.Entry is { } known)
+            return known;
+        if (path.IsZero(Lists.Length(path, list)))
+            return Value.Null;
+
+        return Learn(key, new(SymbolSource.Input) { Range = Interval.NotNull });
+    }
+
+    private Value Insert(Symbol entry)
+    {
+        var key = Fields.Load(path, entry, HasKeys ? Field.Key : Field.Value);
+        Resize(Interval.AtLeast(1), known => known.Key.IsConstant || known.Key.Equals(key));
+        Remember(key, entry);
+        return Raise(entry, ChangeKind.Inserted);
+    }
+
+    private Value Remove(Symbol entry)
+    {
+        // An element often remembers its own node.
+        if (
+            entry is { Field.Member: not null, Parent: { Role: not InputRole.This } element }
+            && _state[entry][Field.Value] is null
+        )
+            _state.Set(entry, Field.Value, element);
+        Resize(Interval.AtLeast(0), known =>
+            known.Key.IsConstant || known.Entry == entry || known.Key.Equals(KeyOf(entry))
+        );
+
+        // A list may have the same element again.
+        if (KeyOf(entry) is { } key && (HasKeys || collection.Type?.Has(TypeTraits.Set) == true))
+            Remember(key, null);
+        return Raise(entry, ChangeKind.Removed);
+    }
+
+    private Value Clear()
+    {
+        if (_state[list].Items is { } enumerated)
+        {
+            foreach (var item in enumerated)
+                Raise(EntryOf(item), ChangeKind.Removed);
+        }
+        else if (!_state.Facts.Is(Lists.Length(path, list), 0))
+        {
+            Raise(null, ChangeKind.Cleared);
+        }
+
+        Resize(Interval.Point(0), _ => true);
+
+        return Value.Null;
+    }
+
+    /// <summary>The new length is a free input, so that the states of a loop repeat.</summary>
+    private void Resize(Interval length, Predicate<KnownKey> isOutdated)
+    {
+        _state.Heap[list] = _state[list]
+            .WithoutItems(null)
+            .With(
+                Field.Count,
+                new Symbol(SymbolSource.Input)
+                {
+                    Parent = list,
+                    Field = Field.Count,
+                    Range = length,
+                }
+            );
+        Forget(isOutdated);
+    }
+
+    private void Forget(Predicate<KnownKey> isOutdated) =>
+        _state.Tally = _state.Tally with
+        {
+            Keys = _state.Tally.Keys.RemoveAll(known => known.Collection == collection && isOutdated(known)),
+        };
+
+    private KnownKey? Known(Value key) =>
+        _state.Tally.Keys.FirstOrDefault(known => known.Collection == collection && known.Key.Equals(key));
+
+    private void Remember(Value key, Symbol? entry) =>
+        _state.Tally = _state.Tally with { Keys = _state.Tally.Keys.Add(new(collection, key, entry)) };
+
+    private Value Learn(Value key, Symbol? entry)
+    {
+        Remember(key, entry);
+        if (entry is not null)
+            Raise(entry, ChangeKind.Found);
+        return entry ?? Value.Null;
+    }
+
+    private Value? KeyOf(Symbol entry) => _state[entry][HasKeys ? Field.Key : Field.Value];
+
+    private Symbol EntryOf(Value item) =>
+        HasKeys && item is Symbol pair ? pair : _state.Create(HeapObject.Empty.With(Field.Value, item));
+
+    private Value Raise(Symbol? entry, ChangeKind kind)
+    {
+        foreach (var check in path.Checks)
+            check.OnElement(path, new(collection, entry, kind, path.Site));
+        return Value.Null;
+    }
+
+    /// <summary>A free answer. The other path of its fork repeats the instruction, and must get the same symbol.</summary>
+    private Symbol Question()
+    {
+        var formula = new Formula("isFull", [Lists.Length(path, list)]);
+        return path.Explorer.Intern(formula, () => new(SymbolSource.Computed) { Formula = formula, Range = new(0, 1) });
+    }
+
+    /// <summary>Whether the program looks at the result of the modeled call.</summary>
+    private bool IsResultRead()
+    {
+        var frame = path.SourceFrame;
+        return frame.Instruction.Type?.Has(TypeTraits.Boolean) == true
+            && frame.Function.Registers.IsRead(frame.Instruction.Result);
+    }
+}

@@ -1,0 +1,59 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Execution;
+
+/// <summary>Decides which calls run where an exploration follows a counter.</summary>
+internal static class CounterCallPolicy
+{
+    private const int MaxLength = 400;
+    private const int MaxOptionalDepth = 3;
+
+    public static Treatment Decide(PathRun path, CounterScope scope, Callee callee, Value[] arguments)
+    {
+        if (callee.Kind is not (CalleeKind.Helper or CalleeKind.Source))
+            return Treatment.Unknown;
+
+        // The other methods of a queue of the program's own neither insert nor remove.
+        var given = arguments.Skip(callee.Has(CalleeTraits.Instance) ? 1 : 0);
+        if (scope.IsInvolved(callee) || given.Any(argument => scope.CollectionOf(path.State, argument) is not null))
+        {
+            // One that keeps the counter right by itself runs only for what it shows about a key that it gets.
+            var mayGetKey =
+                scope.HasKeys
+                && arguments.Any(argument =>
+                    argument is Symbol { Role: not InputRole.This } && !path.State[argument].IsReferenceCell
+                );
+            var isWorthRunning =
+                !scope.IsInvolved(callee)
+                || callee.Property is not null
+                || (mayGetKey && path.Explorer.Options.Reach != Reach.Near);
+            if (scope.IsPartial(callee) || (isWorthRunning && callee.Body?.Code.Length <= MaxLength))
+                return Treatment.Run;
+            CountedCollections.ForgetElements(path.State, scope, mayGetKey);
+            return Treatment.Unknown;
+        }
+
+        return path.State.Frame.OptionalDepth < MaxOptionalDepth && DecidesSize(path, callee)
+            ? Treatment.RunForResult
+            : Treatment.Unknown;
+    }
+
+    /// <summary>
+    /// A constructor makes the fields from which a size is read. A function with branches does not run, so that it gives the same
+    /// symbol on every path.
+    /// </summary>
+    private static bool DecidesSize(PathRun path, Callee callee)
+    {
+        var isConstructor = callee.Has(CalleeTraits.Constructor);
+        if (
+            path.State.Frame.Slice is { } slice
+            && !slice.Reads(isConstructor ? path.Instruction.Args[0] : path.Instruction.Result)
+        )
+            return false;
+        if (isConstructor)
+            return callee.Body?.Code.Length <= MaxLength;
+        var isValue = callee.Property is not null || path.Instruction.Type?.Has(TypeTraits.Number) == true;
+        return isValue && callee.IsSmall && !callee.Body!.Code.Any(instruction => instruction.Op == OpCode.Branch);
+    }
+}

@@ -1,0 +1,131 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Lowers what a call does to borrowed payload. The rows of <c>Payload.models</c> say which calls copy it.</summary>
+internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
+{
+    private readonly IMethodSymbol _method = call.Method;
+
+    /// <summary>The type of the object that the call makes or returns.</summary>
+    private ITypeSymbol ResultType => call.IsCreation ? _method.ContainingType : _method.ReturnType;
+
+    /// <summary>The receiver, if there is one, and the arguments that are passed by value.</summary>
+    private List<(int Value, ITypeSymbol Type)> Operands
+    {
+        get
+        {
+            var arguments = _method
+                .Parameters.Where(parameter => parameter.RefKind is RefKind.None or RefKind.In)
+                .Select(parameter => (call.OperandFor(parameter), TypeOf(parameter)));
+            return call.Operands.Length > _method.Parameters.Length
+                ? [(call.Operands[0], _method.ContainingType), .. arguments]
+                : [.. arguments];
+        }
+    }
+
+    /// <summary>Whether the call returns a new object with the bytes of its only operand.</summary>
+    public bool IsClone =>
+        HasRow("copies") && call.Operands.Length == 1 && code.TypeOf(ResultType)!.Has(TypeTraits.ByteBuffer);
+
+    /// <summary>Whether the call puts bytes into its receiver. A model would look at them one by one.</summary>
+    public bool WritesBytes =>
+        code.Context.Contracts.HasLenders
+        && HasRow("writes")
+        && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
+
+    /// <summary>Lowers what comes before the call: a task holds the values that it gets.</summary>
+    public void LowerStart(bool isAwaited)
+    {
+        // The members of a task only combine tasks and results, unless they get work to do.
+        var isCombinator =
+            _method.ContainingType.IsTask()
+            && !_method.Parameters.Any(parameter => parameter.Type.TypeKind == TypeKind.Delegate);
+        var startsTask = _method.ReturnType.IsTask() && !isCombinator;
+        if (code.Context.Contracts.HasLenders && (isAwaited || startsTask))
+            code.Do(OpCode.Check, [.. HeldOperands()], isAwaited ? Boundary.Awaited : Boundary.Started);
+    }
+
+    /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
+    public int LowerEnd(int result)
+    {
+        if (!code.Context.Contracts.HasLenders)
+            return result;
+        var objects = Operands
+            .FindAll(operand => IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
+            .ConvertAll(operand => operand.Value);
+        if (HasRow("copies") && IsBytesOrText(ResultType))
+            return objects.Count == 0
+                ? result
+                : code.Emit(OpCode.CopyPayload, [result, .. objects], Source(Loan.Payload));
+        if (HasRow("parses") && !PlainTypes.IsScalar(ResultType))
+            code.Do(OpCode.WritePayload, [result, .. objects], Source(Loan.Parsed));
+        else if (HasRow("copies") && objects is [_, .., var last])
+            code.Do(OpCode.WritePayload, [last, .. objects.Take(objects.Count - 1)], Source(Loan.Payload));
+        else if (WritesBytes)
+            code.Do(OpCode.WritePayload, [.. objects], Source(Loan.Payload));
+        else if (IsReservation())
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0])]);
+        return result;
+    }
+
+    private static bool IsBytesOrText(ITypeSymbol type) =>
+        (TypeShapes.ElementOf(type) ?? SegmentElement(type))?.SpecialType
+            is SpecialType.System_Byte
+                or SpecialType.System_Char;
+
+    private static ITypeSymbol? SegmentElement(ITypeSymbol type) =>
+        type.MetadataName == "ReadOnlySequence`1" ? HeldIn(type) : null;
+
+    /// <summary>Such as a stream, a writer or a reader. Tokens, numbers and collections of other elements hold none.</summary>
+    private static bool MayHoldBytes(ITypeSymbol type) =>
+        (type.IsReferenceType || type.IsRefLikeType) && TypeShapes.ElementOf(type) is null;
+
+    /// <summary>Only the argument shows what an <c>Array</c> holds.</summary>
+    private ITypeSymbol TypeOf(IParameterSymbol parameter) =>
+        parameter.Type.SpecialType == SpecialType.System_Array
+        && call.ArgumentFor(parameter)?.Value.WithoutConversions().Type is { } array
+            ? array
+            : parameter.Type;
+
+    /// <summary>A task cannot hold a span. A string may be decoded payload.</summary>
+    private static bool CanBeHeld(ITypeSymbol type) =>
+        !type.IsRefLikeType && (type.SpecialType == SpecialType.System_String || !PlainTypes.IsPlain(type));
+
+    private IEnumerable<int> HeldOperands() =>
+        call
+            .Operands.Take(call.Instance is null ? 0 : 1)
+            .Concat(_method.Parameters.Where(parameter => CanBeHeld(parameter.Type)).Select(call.OperandFor));
+
+    /// <summary>A trace that takes a number, and gives out something that is reported already, has reserved that many bytes.</summary>
+    private bool IsReservation()
+    {
+        var contract = code.Context.Contracts.For(_method);
+        var isReported = contract
+            .Parameters.Select(parameter => parameter.Tracks)
+            .Append(contract.Tracks)
+            .Any(tracks => tracks?.Portion == MemoryPortion.None);
+        return isReported
+            && _method.Parameters is [var amount, ..]
+            && NumericTypes.IsNumeric(amount.Type)
+            && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Trace);
+    }
+
+    /// <summary>A copy in a destination is not the destination itself, so it has a type of its own.</summary>
+    private Acquisition Source(Loan loan)
+    {
+        var compilation = code.Context.Compilation;
+        var type = IsBytesOrText(ResultType)
+            ? ResultType
+            : compilation.CreateArrayTypeSymbol(compilation.GetSpecialType(SpecialType.System_Byte));
+        return ContractLowering.Loaned(code, MemberWords.Of(_method), type, loan);
+    }
+
+    private bool HasRow(string tag) =>
+        _method.IsLibrary()
+        && ModelTable.Shipped.HasTag(tag, _method.ContainingType.Name, call.IsCreation ? "new" : _method.Name);
+}
