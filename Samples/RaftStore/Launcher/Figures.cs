@@ -7,7 +7,7 @@ internal static class Figures
     {
         long lookups = nodes.Sum(node => node.Hits + node.Misses);
         string process =
-            $"Peak heap {Peak(node => node.PeakHeapBytes)}, working set {Peak(node => node.PeakWorkingSetBytes)}";
+            $"Peak heap {Peak(node => node.PeakHeapBytes)}, working set {Peak(node => node.PeakWorkingSetBytes)}, table {Peak(node => node.TableBytes)}";
         return lookups == 0
             ? $"{process}."
             : $"{process}, trace {Peak(node => node.PeakTraceBytes)}. Hit rate {100.0 * nodes.Sum(node => node.Hits) / lookups:F1}%.";

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using MemTrace;
 
 namespace RaftStore;
 
@@ -10,19 +11,35 @@ internal class KeyValueTable
 {
     private volatile ConcurrentDictionary<string, Item> _items = new();
 
+    [CountsMemory]
+    private long _bytes;
+
+    /// <summary>The bytes of the keys and values. They are the data itself and cannot be evicted, so no limit applies to them.</summary>
+    public long Bytes => Volatile.Read(ref _bytes);
+
     public Item? Find(string key) => _items.GetValueOrDefault(key);
 
     /// <summary>Applies a write if it has the key's next version. A repeated write therefore changes nothing.</summary>
     public virtual void Apply(ReadOnlySpan<byte> command)
     {
         var header = WriteHeader.Read(command);
-        if (header.Version == (Find(header.Key)?.Version ?? 0) + 1)
-            _items[header.Key] = new Item(header.Version, command[^header.ValueLength..].ToArray());
+        _items.TryGetValue(header.Key, out Item? old);
+        if (header.Version != (old?.Version ?? 0) + 1)
+            return;
+
+        var item = new Item(header.Version, command[^header.ValueLength..].ToArray());
+        _items[header.Key] = item;
+        Interlocked.Add(ref _bytes, SizeOf(header.Key, item) - (old is null ? 0 : SizeOf(header.Key, old)));
     }
 
     public void Save(Stream snapshot) => JsonSerializer.Serialize(snapshot, _items);
 
-    public void Load(Stream snapshot) =>
+    public void Load(Stream snapshot)
+    {
         _items = JsonSerializer.Deserialize<ConcurrentDictionary<string, Item>>(snapshot)
             ?? throw new InvalidDataException("The snapshot has no table.");
+        Interlocked.Exchange(ref _bytes, _items.Sum(row => SizeOf(row.Key, row.Value)));
+    }
+
+    private static long SizeOf(string key, Item item) => (long)key.Length * sizeof(char) + item.Value.Length;
 }

@@ -10,13 +10,14 @@ internal sealed record NodeStatus(
     long CommittedIndex,
     long Hits,
     long Misses,
+    long TableBytes,
     long TraceBytes,
     long PeakTraceBytes,
     long PeakHeapBytes,
     long PeakWorkingSetBytes
 );
 
-internal sealed class StatusReader(RaftCluster cluster, MemoryTrace? trace = null)
+internal sealed class StatusReader(RaftCluster cluster, KeyValueTable table, MemoryTrace? trace = null)
 {
     private long _peakHeapBytes;
 
@@ -32,6 +33,7 @@ internal sealed class StatusReader(RaftCluster cluster, MemoryTrace? trace = nul
             cluster.AuditTrail.LastCommittedEntryIndex,
             statistics.Hits,
             statistics.Misses,
+            table.Bytes,
             statistics.TotalBytes,
             trace?.PeakBytes ?? 0,
             _peakHeapBytes,
