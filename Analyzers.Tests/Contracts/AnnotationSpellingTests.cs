@@ -19,6 +19,8 @@ public sealed class AnnotationSpellingTests
     [InlineData($"tracksmemory ; {Read}", "log.Read(1, 2)")]
     [InlineData($"# vendor log\nTracksMemory ; {Read} # the log", "log.Read(1, 2)")]
     [InlineData($"TracksMemory ; {Read}~Vendor.Batch", "log.Read(1, 2)")]
+    [InlineData($"TracksMemory ; ~{Read}~Vendor.Batch", "log.Read(1, 2)")]
+    [InlineData("TracksMemory ; ~P:Vendor.Log.Last", "log.Last")]
     [InlineData("TracksMemory ; M:Vendor.Log.Read(long,long)", "log.Read(1, 2)")]
     [InlineData("TracksMemory ; M:Vendor.Log.Read(System.Int64, System.Int64)", "log.Read(1, 2)")]
     [InlineData("TracksMemory ; Vendor.Log.Read(System.Int64,System.Int64)", "log.Read(1, 2)")]

@@ -52,6 +52,12 @@ public sealed class AnalysisModeTests(Consumers consumers)
     [InlineData("All")]
     public void RuleSetting_WinsOverTheMode(string mode) => Assert.Equal("note error", Levels(mode, "ByRule.cs"));
 
+    [Theory]
+    [InlineData("Default", "warning")]
+    [InlineData("Enforce", "error")]
+    public void SecondDisposal_WithPools_IsAWarning(string mode, string level) =>
+        Assert.Equal([("MT2007", level)], consumers.Findings(Consumers.Pools + mode).Select(finding => (finding.RuleId, finding.Level)));
+
     private string Levels(string mode, string file) => string.Join(
         ' ', consumers.Findings(Consumers.InMode(mode)).Where(finding => finding.Location.FileName == file).Select(finding => finding.Level));
 }

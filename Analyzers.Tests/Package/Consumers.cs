@@ -117,6 +117,8 @@ public sealed class Consumers : IAsyncLifetime
         LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.11")}</Project>"));
         LayOut(OptedOut, AnalyzersReference + Property("MemTraceGenerateAttributes", "false"), ("Uses.cs", ConsumerSources.OwnVocabulary));
         LayOut(Pools, AnalyzersReference + Property("MemTracePools", "True"), ("Client.cs", AdoptionTests.Client), ("Outbox.cs", AdoptionTests.Outbox(annotated: false)));
+        foreach (string mode in (string[])["Default", "Enforce"])
+            LayOut(Pools + mode, AnalyzersReference + Property("MemTracePools", "True") + Property("MemTraceAnalysisMode", mode), ("Owner.cs", FaultySources.ByRule["MT2007"]));
         LayOutLibrary();
         LayOutAnnotated();
         LayOutModes();

@@ -182,6 +182,27 @@ internal static class FaultySources
                 }
             }
             """,
+        ["MT2007"] = """
+            using MemTrace;
+
+            public interface IPagePool
+            {
+                [TracksMemory(MemoryPortion.None)]
+                byte[] Take();
+
+                void Give([ReleasesMemory] byte[] page);
+            }
+
+            public sealed class DisposesAgain(IPagePool pool) : System.IDisposable
+            {
+                private readonly byte[] _page = pool.Take();
+
+                public void Dispose()
+                {
+                    pool.Give(_page);
+                }
+            }
+            """,
         ["MT2008"] = """
             using MemTrace;
 

@@ -17,6 +17,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/AnnotationFileNames.targets",
             "buildTransitive/CompilerVersion.targets",
             "buildTransitive/MemTrace.Analyzers.targets",
+            "buildTransitive/pools/Pools.globalconfig",
+            "buildTransitive/pools/PoolsEnforced.globalconfig",
             "buildTransitive/presets/All.globalconfig",
             "buildTransitive/presets/Enforce.globalconfig",
             "buildTransitive/presets/None.globalconfig",

@@ -22,6 +22,9 @@ internal static class PresetFile
         file.Append("global_level = -1\n");
         foreach (DiagnosticDescriptor rule in AnalyzerRules.All)
         {
+            // Its severity in these modes depends on MemTracePools, and is set in the folder 'pools'.
+            if (rule.Id == "MT2007" && mode is "Enforce" or "Strict")
+                continue;
             file.Append('\n');
             file.Append("# ").Append(rule.Title.ToString(null)).Append('\n');
             file.Append("dotnet_diagnostic.").Append(rule.Id).Append(".severity = ").Append(Severity(mode, rule)).Append('\n');

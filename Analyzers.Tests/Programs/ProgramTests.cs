@@ -14,9 +14,12 @@ public sealed class ProgramTests
         StoredProgram program = StoredProgram.Named(name);
 
         var findings = await program.AnalyzeAsync();
-        // Many programs report a byte count on purpose, so this suggestion is compared only where one is expected.
-        if (!program.Source.Contains("MT1009", StringComparison.Ordinal))
-            findings = findings.RemoveAll(finding => finding.Id == "MT1009");
+        // To stay short, many programs report a byte count, await without a 'finally', or leave 'Dispose' unguarded. So these
+        // rules are compared only where a program expects one of their findings.
+        findings = findings.RemoveAll(finding =>
+            finding.Id is "MT1009" or "MT2002" or "MT2007"
+            && !program.Source.Contains(finding.Id, StringComparison.Ordinal)
+        );
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
         Assert.All(findings, finding => MessageWords.AssertKnownToTheReader(finding, program));

@@ -92,6 +92,44 @@ internal sealed class ReleaseCheck : Check
         );
     }
 
+    /// <summary>An exception would leave the member at once, and lose the copies that only its variables hold.</summary>
+    public override void OnUnguardedWait(PathRun path)
+    {
+        var state = path.State;
+        var pending = path.Instruction.Op == OpCode.Await ? state.CopiesIn(path.Argument(0)) : [];
+        var held = state.Copies.Except(pending).Where(copy => IsHeldOnlyHere(state, copy)).ToList();
+        foreach (var copy in held.Count == 0 ? [] : held.Except(SeenByHandlers(state)))
+        {
+            var obligation = state[copy].Obligation!;
+            path.Record(
+                path.Violation(ViolationKind.Unreleased, obligation, obligation.LossSite) with
+                {
+                    Exception = new(IsExplicit: false, []) { IsFromOtherCode = true },
+                    Trail = new(path.Trail, TrailStep.Exception, path.Site),
+                }
+            );
+        }
+    }
+
+    /// <summary>The copies that a <c>using</c> around the current instruction may still release.</summary>
+    private static List<Symbol> SeenByHandlers(State state) =>
+        state.CopiesBehind(
+            from frame in state.Frame.Stack
+            where frame.Instruction.Region.Handler is not null
+            from register in frame.Function.Liveness.At(frame.Instruction.Region.Handler!.Position)
+            where frame.Registers.ContainsKey(register)
+            select frame.Registers[register]
+        );
+
+    private static bool IsHeldOnlyHere(State state, Symbol copy)
+    {
+        var isLocal =
+            state.ObligationOf(copy)
+                is { Origin.Source.Kind: AcquisitionKind.Call, IsKept: false, StoredIn: null } local
+            && !local.Has(CopyFlags.Stored | CopyFlags.Unreachable);
+        return isLocal && !state.IsNull(copy) && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy);
+    }
+
     /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
     private static bool IsOnlyOwner(Obligation copy) =>
         copy.Layout.Disposal == Disposal.Completes && (copy.IsContent || copy.Origin.Source.IsNewOwner);
@@ -108,8 +146,9 @@ internal sealed class ReleaseCheck : Check
 
     private static void ReleasedTwice(PathRun path, Symbol part)
     {
+        var isDisposal = path.Instruction.Data is Accounting { MayRepeat: true } or Accounting { IsDisposal: true };
         if (path.ViolationAtEvent(ViolationKind.ReleasedTwice, part) is { } repeat)
-            path.Record(repeat with { IsSelfContained = true });
+            path.Record(repeat with { IsSelfContained = true, IsRepeatedDisposal = isDisposal });
     }
 
     private static void UsedAfterRelease(PathRun path, Symbol part)

@@ -45,7 +45,8 @@ internal static class AnnotationParser
         if (mark is null)
             return null;
 
-        var annotation = new MemoryAnnotation(mark.Value, parts[1].Trim(), OnReturn: onReturn);
+        // The target of a SuppressMessage is a documentation ID with a '~' in front.
+        var annotation = new MemoryAnnotation(mark.Value, parts[1].Trim().TrimStart('~'), OnReturn: onReturn);
         if (parts.Length == 3)
             annotation = ParseTarget(annotation, parts[2].Trim(), out error);
         error ??= CheckApplies(annotation);

@@ -27,4 +27,7 @@ internal sealed record Thrown(bool IsExplicit, ImmutableArray<Site> Finallies) :
 {
     /// <summary>A call in a <c>finally</c> block throws it.</summary>
     public bool IsFromCleanup { get; init; }
+
+    /// <summary>An <c>await</c> or a delegate throws it. Such code fails more often than a plain call.</summary>
+    public bool IsFromOtherCode { get; init; }
 }

@@ -39,6 +39,12 @@ internal sealed class GroupCheck
                         Responsibility.InOwnCode(verdict, type) ?? verdict with { Site = SourceSite.Of(type)! }
                     )
             );
+        foreach (var type in Candidates.Owners(group, Context))
+            Collect(type, null, SourceSite.Of(type)!, () =>
+                new SecondDisposal(type, members)
+                    .Check()
+                    .Where(verdict => Responsibility.InOwnCode(verdict, type)?.Site == verdict.Site)
+            );
         foreach (var type in Candidates.Types(group, Context))
             CheckCounters(type);
         foreach (var check in Checks)

@@ -54,6 +54,15 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         }
     }
 
+    /// <summary>Emits an object of the type in any state in which no disposal has started.</summary>
+    public int Undisposed(EntryBuilder code)
+    {
+        var self = code.Owner(type, InputRole.This);
+        foreach (var flag in DisposalFlags.Of(type, _context))
+            code.Store(self, _context.Fields.Of(flag), code.Const(0));
+        return self;
+    }
+
     /// <summary>Emits the calls that end an object's life, and the check of its fields.</summary>
     public void End(EntryBuilder code, int self, IEnumerable<IMethodSymbol> methods, IEnumerable<Field> fields)
     {
@@ -167,9 +176,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
     private Verdict? Run(Field field, List<IMethodSymbol> methods, string duty)
     {
         var code = new EntryBuilder(_context) { Site = field.Owned!.Site };
-        var self = code.Owner(type, InputRole.This);
-        foreach (var flag in DisposalFlags.Of(type, _context))
-            code.Store(self, _context.Fields.Of(flag), code.Const(0));
+        var self = Undisposed(code);
         End(code, self, methods, [field]);
         var seen = Refinement.Explore(
             code.Build(),

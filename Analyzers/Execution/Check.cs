@@ -64,6 +64,9 @@ internal abstract class Check
     /// <summary>The member waits for a task or a thread.</summary>
     public virtual void OnWait(PathRun path) { }
 
+    /// <summary>The member awaits a task or calls a delegate outside of any <c>try</c>. No path follows an exception from there.</summary>
+    public virtual void OnUnguardedWait(PathRun path) { }
+
     /// <summary>Other members may run before the path continues.</summary>
     public virtual void OnInterleave(PathRun path) { }
 

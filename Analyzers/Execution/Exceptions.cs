@@ -9,16 +9,19 @@ internal static class Exceptions
     /// <summary>Forks off a path on which the current call throws, if the author or the options expect that.</summary>
     public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
     {
+        var isInOptionalCode = path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry;
+        var isBetweenChanges = callee is not null && IsBetweenChanges(path.State.Tally);
+        if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true)
+            return;
+
+        var isOtherCode = WaitsForOtherCode(path);
         if (
-            (path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry)
-            || !(
-                path.Explorer.Options.AllExceptions
-                || path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
-            )
-            || callee?.NeverThrows == true
-            || (callee is not null && IsBetweenChanges(path.State.Tally))
+            !path.Explorer.Options.AllExceptions
+            && !path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
         )
         {
+            foreach (var check in isOtherCode ? path.Checks : [])
+                check.OnUnguardedWait(path);
             return;
         }
 
@@ -50,6 +53,7 @@ internal static class Exceptions
             {
                 Behavior = new Thrown(IsExplicit: false, [])
                 {
+                    IsFromOtherCode = isOtherCode,
                     IsFromCleanup = other.State.Frame.Stack.Any(frame => frame.Instruction.Region.Finally is not null),
                 },
             };
@@ -58,6 +62,11 @@ internal static class Exceptions
             Unwind(other, exception);
         });
     }
+
+    /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>
+    private static bool WaitsForOtherCode(PathRun path) =>
+        path.Instruction.Op is OpCode.Await or OpCode.Invoke
+        || (path.State.Frame.Function.IsAsync && path.Instruction.Type?.Has(TypeTraits.Task) == true);
 
     /// <summary>The few calls between a change to a collection and the one to its counter are presumed not to throw.</summary>
     private static bool IsBetweenChanges(Tally tally) =>

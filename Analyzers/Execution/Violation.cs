@@ -23,6 +23,9 @@ internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site,
     /// <summary>This call has shown that the copy was not released before, so the owner's history does not matter.</summary>
     public bool IsSelfContained { get; init; }
 
+    /// <summary>The call that repeats the release is a disposal, which must allow that.</summary>
+    public bool IsRepeatedDisposal { get; init; }
+
     /// <summary>A flag of the owner may prevent the fault.</summary>
     public bool NeedsHistory { get; init; }
 

@@ -65,7 +65,7 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
         "{0} not released when an exception is thrown{1}. Release the {2} with 'using' or in a 'finally' block.",
-        "An exception between the report and the release leaves the bytes in the trace. This rule applies when the option memtrace.exceptions is 'all'.",
+        "An exception between the report and the release leaves the bytes in the trace. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2003ReleasedTwice = Create(
@@ -87,6 +87,12 @@ internal static class Descriptors
         "MT2006", RuleCategory.Releasing, "Bytes are released from a different trace than they were reported to",
         "{0} released from a different trace than it was reported to{1}. Use the same trace for both.",
         "One trace keeps bytes that no longer exist, and the other loses bytes that it never had.");
+
+    public static readonly DiagnosticDescriptor MT2007SecondDisposal = Create(
+        "MT2007", RuleCategory.Releasing, "A second Dispose releases the bytes again",
+        "{0} released again if its owner is disposed twice. Return early from a second call, or clear the field.",
+        "Dispose may be called twice. A buffer that is returned twice goes to two users, who then overwrite each other's data. This rule is a warning with MemTracePools.",
+        DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2008CounterMismatch = Create(
         "MT2008", RuleCategory.Releasing, "Counter does not match its collection",

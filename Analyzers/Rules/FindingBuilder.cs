@@ -50,6 +50,7 @@ internal static class FindingBuilder
                 source?.Kind == AcquisitionKind.Field
                 && (
                     verdict.Doubt is not null
+                    || verdict.Kind == FindingKind.ReleasedBySecondDisposal
                     || example?.Kind
                         is ViolationKind.Unreported
                             or ViolationKind.Unreleased

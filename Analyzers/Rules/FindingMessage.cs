@@ -30,6 +30,7 @@ internal static class FindingMessage
         },
         FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
+        FindingKind.ReleasedBySecondDisposal => [Copy(finding) + " is"],
         FindingKind.CounterMismatch => [Quoted(finding.Subject), Reason(finding)],
         FindingKind.Undecided => [Copy(finding), Reason(finding)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],

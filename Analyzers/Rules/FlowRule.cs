@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Verdicts;
 using MemTrace.Analyzers.Options;
 
@@ -15,6 +16,9 @@ public abstract class FlowRule : MemTraceAnalyzer
         _kind = kind;
     }
 
+    /// <summary>The severity where the user has configured none.</summary>
+    private protected virtual DiagnosticSeverity SeverityIn(AnalyzerOptions options) => Descriptor.DefaultSeverity;
+
     private protected sealed override void Register(RuleContext context)
     {
         if (context.Contracts is null)
@@ -29,7 +33,7 @@ public abstract class FlowRule : MemTraceAnalyzer
             foreach (var finding in analysis.Findings(file.SemanticModel, options, file.CancellationToken))
             {
                 if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree && shown.Add(finding.Location))
-                    file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding));
+                    file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding, SeverityIn(file.Options)));
             }
         });
     }

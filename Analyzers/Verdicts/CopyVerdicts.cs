@@ -60,7 +60,10 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             report?.Kind == FindingKind.WrongAmount
                 ? null
                 : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported]),
-            options.AllExceptions ? Judge(FindingKind.NotReleasedOnException, unreleased[false]) : null
+            Judge(
+                FindingKind.NotReleasedOnException,
+                unreleased[false].Where(loss => options.AllExceptions || loss.Exception!.IsFromOtherCode)
+            )
         );
         var twice = Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]);
         Verdict?[] verdicts =

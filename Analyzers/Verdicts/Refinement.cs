@@ -51,7 +51,11 @@ internal sealed class Refinement
 
     private Outcome Refine()
     {
-        if (Effort.Took(Shortcuts.Sliced) && _outcome.Verdicts.Count > 0)
+        // An exception can skip a release whatever the numbers are, so that suggestion is not worth a second exploration.
+        var needsDetail = _outcome.Verdicts.Exists(verdict =>
+            verdict.Kind != FindingKind.NotReleasedOnException || _options.AllExceptions
+        );
+        if (Effort.Took(Shortcuts.Sliced) && needsDetail)
         {
             // Exact values can keep a short function from paths that unknown ones have opened, so it gets a budget of its own.
             var length = _outcome

@@ -82,6 +82,7 @@ internal enum FindingKind
     ReleasedTwice,
     ReleasedUnreported,
     UsedAfterRelease,
+    ReleasedBySecondDisposal,
     CounterMismatch,
     UnmarkedHandOut,
     ContractNotKept,

@@ -1,0 +1,49 @@
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>Checks that a second disposal of an object does not release its content again (MT2007).</summary>
+/// <remarks>The copies of a struct share no flag, so its users must dispose it only once.</remarks>
+internal sealed class SecondDisposal(INamedTypeSymbol type, MemberChecks members)
+{
+    private readonly LoweringContext _context = members.Context;
+    private readonly OwnerDisposal _owner = new(type, members, []);
+
+    public IEnumerable<Verdict> Check() =>
+        _owner
+            .Disposals.Where(disposal => type.IsReferenceType && _context.Callees.Lower(disposal) is not null)
+            .SelectMany(Check);
+
+    private IEnumerable<Verdict> Check(IMethodSymbol disposal)
+    {
+        // What one call releases twice is MT2003.
+        var repeats = RepeatsIn(disposal, calls: 2);
+        return repeats.Count == 0 || RepeatsIn(disposal, calls: 1).Count > 0
+            ? []
+            : repeats.Select(repeat => repeat with { Kind = FindingKind.ReleasedBySecondDisposal, Cause = null });
+    }
+
+    /// <summary>The certain second releases of a field's content.</summary>
+    private List<Verdict> RepeatsIn(IMethodSymbol disposal, int calls)
+    {
+        var code = new EntryBuilder(_context) { Site = EntryBuilder.SiteOf(disposal) };
+        var self = _owner.Undisposed(code);
+        for (var i = 0; i < calls; i++)
+            code.Try(() => code.Call(disposal, self), _ => code.Do(OpCode.Stop, []));
+        var options = members.OptionsFor(type) with { AllExceptions = false, Reach = Reach.Unlimited };
+        return Refinement
+            .Explore(code.Build(), EntryBuilder.SiteOf(disposal), options)
+            .Verdicts.FindAll(verdict =>
+                verdict
+                    is {
+                        Kind: FindingKind.ReleasedTwice,
+                        Doubt: null,
+                        Example: { IsRepeatedDisposal: false, Copy.IsContent: true }
+                    }
+            );
+    }
+}
