@@ -44,6 +44,7 @@ internal static class TestCompilation
             References(),
             new CSharpCompilationOptions(
                 OutputKind.DynamicallyLinkedLibrary,
+                allowUnsafe: true,
                 concurrentBuild: false,
                 nullableContextOptions: NullableContextOptions.Enable
             )

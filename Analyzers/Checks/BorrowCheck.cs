@@ -151,14 +151,20 @@ internal sealed class BorrowCheck : Check
             return;
         }
 
-        var place = field is null ? "a collection that outlives the call" : field.Words;
         state.Update(lender, copy =>
             copy with
             {
-                Kept = holder is null ? null : copy.Kept ?? KeptHere(path, copy, "stored in " + place),
+                Kept = holder is null ? null : copy.Kept ?? KeptIn(path, lender, field),
             }
         );
     }
+
+    public static Doubt KeptIn(PathRun path, Symbol lender, Field? field) =>
+        KeptHere(
+            path,
+            path.State[lender].Obligation!,
+            "stored in " + (field?.Words ?? "a collection that outlives the call")
+        );
 
     private static Doubt KeptHere(PathRun path, Obligation lender, string how) =>
         path.InCallee(lender) is { } inner ? new(path.SiteFor(lender), how) { InCallee = inner } : new(path.Site, how);
@@ -207,7 +213,8 @@ internal sealed class BorrowCheck : Check
             && Borrows.LendersIn(state, value).Contains(lender);
     }
 
-    private static void Fail(PathRun path, Symbol lender, Doubt kept)
+    /// <summary>Records the fault, and flags the lender so that it is not found again.</summary>
+    public static void Fail(PathRun path, Symbol lender, Doubt kept, CopyFlags? done = null)
     {
         var obligation = path.State[lender].Obligation!;
         kept = obligation.Kept ?? kept;
@@ -218,6 +225,6 @@ internal sealed class BorrowCheck : Check
                 InCallee = kept.InCallee,
             }
         );
-        path.State.Flag(lender, obligation.IsBorrow ? CopyFlags.Exempt : CopyFlags.BorrowsCounted);
+        path.State.Flag(lender, done ?? (obligation.IsBorrow ? CopyFlags.Exempt : CopyFlags.BorrowsCounted));
     }
 }

@@ -22,6 +22,7 @@ internal sealed class CheckSet
             new ForeignValueCheck(),
             new PlainNumberCheck(),
             new BorrowCheck(),
+            new ViewCheck(),
             new ResizeCheck(),
             new ReleaseCheck(),
             new ReportCheck(),

@@ -45,7 +45,12 @@ internal sealed class OwnerCheck : Check
         if (store.New is null || store.Holder is { Source: SymbolSource.Created, Type: null })
             return;
 
-        foreach (var copy in state.CopiesIn(store.New).Union(state.CarriedBy(store.New)))
+        foreach (
+            var copy in state
+                .CopiesIn(store.New)
+                .Union(state.CarriedBy(store.New))
+                .Union(Views.ShownBy(state, store.New))
+        )
             state.Update(copy, obligation => Stored(obligation, store) with { LastEvent = path.SiteFor(obligation) });
     }
 

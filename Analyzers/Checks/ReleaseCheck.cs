@@ -98,7 +98,7 @@ internal sealed class ReleaseCheck : Check
         var state = path.State;
         var pending = path.Instruction.Op == OpCode.Await ? state.CopiesIn(path.Argument(0)) : [];
         var held = state.Copies.Except(pending).Where(copy => IsHeldOnlyHere(state, copy)).ToList();
-        foreach (var copy in held.Count == 0 ? [] : held.Except(SeenByHandlers(state)))
+        foreach (var copy in held.Count == 0 ? [] : held.Except(state.CopiesBehind(SeenAfterException(state))))
         {
             var obligation = state[copy].Obligation!;
             path.Record(
@@ -111,23 +111,29 @@ internal sealed class ReleaseCheck : Check
         }
     }
 
-    /// <summary>The copies that a <c>using</c> around the current instruction may still release.</summary>
-    private static List<Symbol> SeenByHandlers(State state) =>
-        state.CopiesBehind(
+    /// <summary>The objects of the caller, and the variables that a <c>using</c> around the current instruction may still release.</summary>
+    private static IEnumerable<Value> SeenAfterException(State state)
+    {
+        var ofHandlers =
             from frame in state.Frame.Stack
             where frame.Instruction.Region.Handler is not null
             from register in frame.Function.Liveness.At(frame.Instruction.Region.Handler!.Position)
             where frame.Registers.ContainsKey(register)
-            select frame.Registers[register]
-        );
+            select frame.Registers[register];
+        return ofHandlers.Concat(state.Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true }));
+    }
 
     private static bool IsHeldOnlyHere(State state, Symbol copy)
     {
-        var isLocal =
-            state.ObligationOf(copy)
-                is { Origin.Source.Kind: AcquisitionKind.Call, IsKept: false, StoredIn: null } local
-            && !local.Has(CopyFlags.Stored | CopyFlags.Unreachable);
-        return isLocal && !state.IsNull(copy) && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy);
+        if (
+            state.ObligationOf(copy) is not { IsKept: false, StoredIn: null, IsContent: false } held
+            || held.Has(CopyFlags.Stored | CopyFlags.Unreachable)
+        )
+            return false;
+
+        // A member may reject a parameter by throwing, as long as it has not used it.
+        var isAccepted = held.Origin.Source.Kind == AcquisitionKind.Call || held.Has(CopyFlags.Used);
+        return isAccepted && !state.IsNull(copy) && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy);
     }
 
     /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
@@ -151,7 +157,7 @@ internal sealed class ReleaseCheck : Check
             path.Record(repeat with { IsSelfContained = true, IsRepeatedDisposal = isDisposal });
     }
 
-    private static void UsedAfterRelease(PathRun path, Symbol part)
+    public static void UsedAfterRelease(PathRun path, Symbol part)
     {
         if (path.ViolationAtEvent(ViolationKind.UsedAfterRelease, part) is { } use)
             path.Record(use with { IsSelfContained = use.Copy.IsSingleContent });

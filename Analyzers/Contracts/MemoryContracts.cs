@@ -32,8 +32,10 @@ internal sealed class MemoryContracts
         AnnotationTable annotations,
         SourceMarks source,
         ImmutableArray<ISymbol> inReferences,
-        ImmutableArray<ISymbol> annotatedMembers)
+        ImmutableArray<ISymbol> annotatedMembers,
+        bool checksPools)
     {
+        ChecksPools = checksPools;
         _annotations = annotations;
         _reader = new ContractReader(annotations);
         var markedMembers = source.Sites.Select(static site => site.Member)
@@ -62,7 +64,7 @@ internal sealed class MemoryContracts
         AmountNames = MarkedMembers.AmountNames(marked);
         _returned = MarkedMembers.Returned(marked);
         _rented = MarkedMembers.Rented(marked);
-        _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names, IsOfCache));
+        _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names, IsOfCache) is var names && checksPools ? MemoryOwners.AddNames(names, compilation) : names);
     }
 
     /// <summary>Where the compilation's own source applies the attributes.</summary>
@@ -73,6 +75,9 @@ internal sealed class MemoryContracts
 
     /// <summary>Some member reports, or takes over a report. Not so where only buffer pools are annotated.</summary>
     public bool HasReports { get; }
+
+    /// <inheritdoc cref="ProjectAnnotations.ChecksPools"/>
+    public bool ChecksPools { get; }
 
     /// <summary>Some member returns a borrow.</summary>
     public bool HasLenders { get; }
@@ -99,7 +104,7 @@ internal sealed class MemoryContracts
         if (annotated.IsEmpty && inReferences.IsEmpty && source.Sites.IsEmpty)
             return null;
 
-        return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated);
+        return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated, annotations.ChecksPools);
     }
 
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>

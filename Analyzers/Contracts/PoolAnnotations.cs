@@ -37,6 +37,6 @@ internal static class PoolAnnotations
                 )
             from member in DocumentationCommentId.GetSymbolsForDeclarationId(annotation.Member, compilation)
             select new AnnotationTarget(member, annotation);
-        return project with { Targets = project.Targets.AddRange(targets) };
+        return project with { Targets = project.Targets.AddRange(targets), ChecksPools = true };
     }
 }

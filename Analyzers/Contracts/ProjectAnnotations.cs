@@ -17,6 +17,9 @@ internal sealed record ProjectAnnotations(
     CancellableLazy<ILookup<string, (AnnotationLine Line, AnnotationProblem Problem)>> Problems
 )
 {
+    /// <summary>The project has set <c>MemTracePools</c>.</summary>
+    public bool ChecksPools { get; init; }
+
     public static ProjectAnnotations Resolve(
         Compilation compilation,
         ImmutableArray<AdditionalText> additionalFiles,

@@ -111,6 +111,8 @@ internal static class Balance
             || obligation.Has(CopyFlags.Transferred)
         )
             return false;
+        if (obligation.Layout.IsOnlyCounted && state.Totals.HasFlag(TotalFlags.SwitchedOff))
+            return false;
         var whole = state.Whole(copy);
         var due = Subtracted((Portion)(state.Partly(copy) & Progress.Reported));
         if (

@@ -68,7 +68,11 @@ internal sealed record HeapObject
         var at = 0;
         while (at < Fields.Length && Fields[at].Field.Id < field.Id)
             at++;
-        var others = at < Fields.Length && Fields[at].Field.Id == field.Id ? Fields.RemoveAt(at) : Fields;
+        var isKnown = at < Fields.Length && Fields[at].Field.Id == field.Id;
+        var others = isKnown ? Fields.RemoveAt(at) : Fields;
+
+        // A callee writes a ref argument as it writes any variable. The cell keeps its kind and type.
+        field = isKnown && IsReferenceCell ? Fields[at].Field : field;
         return this with { Fields = value is null ? others : others.Insert(at, (field, value)) };
     }
 

@@ -140,6 +140,9 @@ internal enum CopyFlags
 
     /// <summary>It was returned, or left in an object that outlives the call.</summary>
     OutlivesCall = 65536,
+
+    /// <summary>It is an owner, and the path has read one of its flags. That may have said that there is nothing to release.</summary>
+    MayBeEmpty = 131072,
 }
 
 /// <summary>What has happened to some bytes.</summary>

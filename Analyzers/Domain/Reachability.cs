@@ -107,6 +107,6 @@ internal static class Reachability
         symbol.Copy is not null
         && (
             symbol.Source is SymbolSource.Copy or SymbolSource.Size
-            || symbol.Type?.Has(TypeTraits.HoldsCopies) != false && symbol.Field != Field.Count
+            || (symbol.MayHave(TypeTraits.HoldsCopies) && symbol.Field != Field.Count && symbol.Field != Field.Viewed)
         );
 }

@@ -110,7 +110,7 @@ internal sealed class GroupCheck
         if (Failures.Catch(site, () => verdicts.AddRange(decide())) is { } failure)
             verdicts.Add(failure);
 
-        foreach (var verdict in verdicts)
+        foreach (var verdict in verdicts.Select(DoubtContentOfScratchField))
         {
             // A history calls members, so it cannot clear a function that runs by itself.
             var settled = verdict;
@@ -129,6 +129,22 @@ internal sealed class GroupCheck
     /// <summary>The copies that the members leave in an owned field.</summary>
     private IEnumerable<Obligation> CopiesKeptBy(Acquisition field) =>
         Checks.SelectMany(check => check.Outcome.Ends).Select(end => end.Copy).Where(copy => copy.KeptBy == field);
+
+    /// <summary>A field without an attribute may be empty between calls. If no member leaves a copy there, only a history can lose one.</summary>
+    private Verdict DoubtContentOfScratchField(Verdict verdict) =>
+        verdict
+            is {
+                Doubt: null,
+                Example: { Kind: ViolationKind.Unreleased, Copy.IsSingleContent: true },
+                Origin.Source: { IsInferred: true } field
+            }
+        && CopiesKeptBy(field).All(copy => copy.IsContent || copy.Has(CopyFlags.Transferred))
+            ? verdict with
+            {
+                Doubt = new(verdict.Site, "it depends on the state of its owner"),
+                NeedsHistory = true,
+            }
+            : verdict;
 
     /// <summary>
     /// Disposing a field's copy is enough, unless its size was reported as a number. A missing subtraction is therefore

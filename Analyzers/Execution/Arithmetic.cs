@@ -41,6 +41,10 @@ internal static class Arithmetic
                 && operands[0].Terms.Any(term => term.Symbol.Source == SymbolSource.Size)
                 ? Compute(path, function, operands, type, range)
                 : operands[0];
+        // What is left of a pointer in the difference must not pass for a view.
+        if (function == Views.Distance && !operands[0].Terms.Any(term => term.Symbol.Field == Field.Viewed))
+            return operands[0];
+
         // A limit above the bound stands for any limit. Otherwise it would never take effect.
         if (function == "limit")
             return operands[0] is { IsConstant: true, Offset: > Sampling.Bound }

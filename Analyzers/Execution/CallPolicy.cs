@@ -66,6 +66,13 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
                 ? Treatment.Run
                 : Treatment.Unknown;
 
+        // The call is the release of this copy. What its body does to the object is no use after that.
+        if (
+            callee.Has(CalleeTraits.Disposal)
+            && _receiver is { Source: SymbolSource.Copy }
+            && _state.IsReleased(_receiver)
+        )
+            return Treatment.Borrow;
         if (MustRun())
             return Treatment.Run;
 
@@ -99,11 +106,17 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             return Treatment.Borrow;
 
         var yield = _options.YieldOf(callee);
-        return yield == Yield.Nothing ? Treatment.Borrow
+        return yield == Yield.Nothing || IsOutOfFocus(flows.Of(body, FlowStart.NewCopies)) ? Treatment.Borrow
             : Fits(flows.Of(body, FlowStart.NewCopies)) ? Treatment.Run
             : yield is Yield.Copy ? Treatment.Acquire
             : Treatment.LoseResult;
     }
+
+    /// <summary>The exploration follows one source, and that is the result of a call which is not among these functions.</summary>
+    private bool IsOutOfFocus(Flow made) =>
+        _options.Focus is { Kind: AcquisitionKind.Call } focus
+        && focus.Site != path.Instruction.Site
+        && !made.Functions.Any(function => function.Code.Any(instruction => instruction.Site == focus.Site));
 
     private Treatment ForArgument(int index)
     {
@@ -128,11 +141,21 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>Any value may be released twice, or be a parameter that must not be reported.</summary>
     private Treatment ForOtherValue(int index)
     {
+        if (IsViewThatIsPassedOn(index))
+            return Treatment.Run;
+
         if (!callee.Has(CalleeTraits.SettlesArguments))
             return Treatment.Borrow;
         var contract = ContractOf(index);
         return contract.Has(Effect.Reports | Effect.Releases) && Fits(contract) ? Treatment.Run : Treatment.Borrow;
     }
+
+    /// <summary>A view cannot release its buffer, so a callee that is too large to run leaves the buffer checked.</summary>
+    private bool IsViewThatIsPassedOn(int index) =>
+        Views.ShownIn(_state, arguments[index]) is [_, ..] buffers
+        && ContractOf(index) is var contract
+        && (contract.Has(Effect.Keeps | Effect.Returns) || buffers.Exists(buffer => _state.IsReleased(buffer)))
+        && contract.Weight <= NearWeight;
 
     /// <summary>The checks of an owner's members make sure that each leaves the owner in order. So a large one need not run.</summary>
     private Treatment ForOwner(Symbol owner, int index)

@@ -200,6 +200,8 @@ internal static class Calls
             return;
         }
 
+        foreach (var check in frame.Function.Kind == FunctionKind.Synthetic ? [] : path.Checks)
+            check.OnReturn(path, result);
         Leave(path, result);
         if (!frame.Function.IsAsync && frame.Enumerator is null)
             NoteAnswer(path, result);

@@ -65,8 +65,11 @@ internal static class Exceptions
 
     /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>
     private static bool WaitsForOtherCode(PathRun path) =>
-        path.Instruction.Op is OpCode.Await or OpCode.Invoke
-        || (path.State.Frame.Function.IsAsync && path.Instruction.Type?.Has(TypeTraits.Task) == true);
+        path.SourceFrame is var frame
+        && (
+            frame.Instruction.Op is OpCode.Await or OpCode.Invoke
+            || (frame.Function.IsAsync && frame.Instruction.Type?.Has(TypeTraits.Task) == true)
+        );
 
     /// <summary>The few calls between a change to a collection and the one to its counter are presumed not to throw.</summary>
     private static bool IsBetweenChanges(Tally tally) =>

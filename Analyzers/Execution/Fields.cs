@@ -223,6 +223,8 @@ internal static class Fields
             && path.State[root].Unread == Unread.Full
         )
             return Acquiring.Content(path, source, parent, field);
+        if (field.Type?.Has(TypeTraits.Boolean) == true && parent.Copy is { } owner && parent.Has(TypeTraits.Owner))
+            path.State.Flag(owner, CopyFlags.MayBeEmpty);
         var describesCopies =
             field.Type?.Has(TypeTraits.Boolean | TypeTraits.HoldsCopies) == true
             && parent.Copy is null

@@ -107,10 +107,13 @@ internal static class Interpreter
             OpCode.Closure => Calls.Closure(path, instruction.Get<Callee>()),
             OpCode.Enumerate => Enumerators.Start(path, first),
             OpCode.Catch => Exceptions.Catch(state),
+            OpCode.Acquire when instruction.Args is [_] && first is not Symbol { Role: InputRole.Result, Copy: null } =>
+                first,
             OpCode.Acquire => Acquiring.Acquire(path, instruction.Get<Acquisition>()),
             OpCode.Measure => Sizes.Measure(path, first, instruction.Get<Portion>()),
             OpCode.Share => Fields.Share(path, first),
             OpCode.Lend => Borrows.Lend(path, first),
+            OpCode.Point => Views.Point(path, first),
             OpCode.CopyPayload => PayloadCopies.Copy(path, first, path.Arguments(1)),
             OpCode.Adopt => Owners.Adopt(path, first, path.Arguments(1)),
             OpCode.Tally => CountedCollections.Run(path, instruction.Get<string>(), path.Arguments()),
@@ -168,6 +171,9 @@ internal static class Interpreter
                 break;
             case OpCode.Leave:
                 path.Note(TrailStep.Leave, path.Site);
+                break;
+            case OpCode.Matched:
+                path.Note(instruction.Get<bool>() ? TrailStep.True : TrailStep.False, path.Site);
                 break;
             case OpCode.Answer:
                 path.NoteResult(instruction.Get<bool>());

@@ -126,7 +126,8 @@ internal static class Ledger
 
     private static void Apply(PathRun path, Symbol part, Accounting how, bool isArgument)
     {
-        var disposal = path.State[part].Obligation?.Layout.Disposal;
+        // Where an owner is followed as one copy, the content of its owned fields is a part of it.
+        var disposal = (path.State[part].Obligation?.Layout ?? part.Field?.Owned?.Layout as CopyLayout)?.Disposal;
         var isInUnownedField =
             !isArgument && path.State[part].Obligation?.StoredIn is { IsInDisposable: true, Owned: null };
         switch (path.Instruction.Op)

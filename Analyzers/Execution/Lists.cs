@@ -132,12 +132,11 @@ internal static class Lists
     public static void Append(PathRun path, Value target, Value value)
     {
         var state = path.State;
-        if (
-            target is Symbol list
-            && state[list].Items is null
-            && state.CopiesBehind([value]).Count == 0
+        var isPlain =
+            state.CopiesBehind([value]).Count == 0
             && state[value].Behavior is null
-        )
+            && Views.ShownIn(state, value).Count == 0;
+        if (target is Symbol list && state[list].Items is null && isPlain)
         {
             // Nothing needs the elements yet.
             var length = Length(path, list).Plus(1);

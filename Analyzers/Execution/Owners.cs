@@ -178,7 +178,11 @@ internal static class Owners
     private static IEnumerable<Symbol> NewOwnersIn(State state, Value value) =>
         state
             .Contents(value)
-            .Where(holder => IsNewOwner(holder) || state.ObligationOf(holder) is { Origin.Source.IsNewOwner: true });
+            .Where(holder =>
+                IsNewOwner(holder)
+                || state.ObligationOf(holder) is { Origin.Source.IsNewOwner: true }
+                || (state.ObligationOf(holder) is not null && holder.Has(TypeTraits.MemoryOwner))
+            );
 
     private static bool MayKeepOrEmpty(PathRun path, UnknownCall call, int argument)
     {

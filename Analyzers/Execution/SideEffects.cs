@@ -144,7 +144,7 @@ internal static class SideEffects
             || (
                 callee.Kind is CalleeKind.Source or CalleeKind.External && cell.Type?.Has(TypeTraits.Nullable) == false
             );
-        var mayReplaceCopy = held is Symbol { Source: SymbolSource.Copy } && !isOnlyRead;
+        var mayReplaceCopy = held is Symbol { Source: SymbolSource.Copy } && !isOnlyRead && MayAssign(call, variable);
         if (
             mayReplaceCopy
             || state[held].Items is not null
@@ -176,6 +176,13 @@ internal static class SideEffects
             }
         );
     }
+
+    /// <summary>False if the body of the callee is known, and only loads from the variable.</summary>
+    private static bool MayAssign(UnknownCall call, Symbol variable) =>
+        !call.OnlyBorrows
+        || call.Callee.Body is not { } body
+        || body.Registers.Readers[Array.IndexOf(call.Arguments, variable)]
+            .Any(reader => body.Code[reader.Position].Op != OpCode.Load);
 
     private static void ChangeObject(PathRun path, UnknownCall call, Symbol target, Doubt doubt)
     {

@@ -132,6 +132,7 @@ internal static class Slicing
             .Exists(symbol =>
                 path.Explorer.Options.Counter?.CollectionOf(path.State, symbol) is not null
                 || symbol.LeadsToCopy()
+                || Views.ShownBy(path.State, symbol).Count > 0
                 || symbol.Root.Role == InputRole.Borrowed
                 || symbol.OwnerField?.Owned is not null
                 || path.State[symbol].Behavior switch

@@ -82,8 +82,11 @@ internal sealed class UnknownCall
 
         Owners.Lend(path, this);
         var result = CallResults.Of(path, this, doubt);
+        var cursor = Views.CursorOf(path.State, this);
         SideEffects.Apply(path, this);
-        return Callee.Has(CalleeTraits.Wraps) ? Borrows.Wrap(path, this, result) : result;
+        result = Callee.Has(CalleeTraits.Wraps) ? Borrows.Wrap(path, this, result) : result;
+        Views.Pass(path.State, this, result, cursor);
+        return result;
     }
 
     /// <summary>Gives the arguments to the callee. Returns why its result may depend on copies in a way that is not known.</summary>

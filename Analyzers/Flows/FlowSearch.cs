@@ -220,7 +220,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 Note(Effect.Changes, relation);
                 Alias(instruction.Result, relation);
                 break;
-            case OpCode.Measure or OpCode.Lend:
+            case OpCode.Measure or OpCode.Lend or OpCode.Point:
                 Note(instruction.Op == OpCode.Measure ? Effect.Measures : Effect.None, relation);
                 Alias(instruction.Result, Relation.Part);
                 break;

@@ -15,6 +15,9 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>The source of a borrow that a method returned.</summary>
     public static readonly Field Lent = new("<lent>") { Lends = true };
 
+    /// <summary>Leads from a buffer to a view of its bytes, and from a library object that keeps such a view to that view.</summary>
+    public static readonly Field Viewed = new("<viewed>") { Kind = FieldKind.ReadOnly };
+
     public string Name { get; } = name;
 
     /// <summary>The field in a message. Those of the engine and the models have names that the user's code does not contain.</summary>
@@ -50,6 +53,9 @@ internal sealed class Field(string name, IrType? type = null)
 
     /// <summary>What the field holds if it has <c>[OwnsMemory]</c>.</summary>
     public Acquisition? Owned { get; init; }
+
+    /// <summary>The content of a <c>ref</c> or <c>out</c> argument.</summary>
+    public static Field Variable(IrType? type) => new(Value.Name, type) { Kind = FieldKind.Reference };
 
     public override string ToString() => Name;
 }

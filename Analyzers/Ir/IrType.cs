@@ -51,7 +51,7 @@ internal enum TypeTraits
     /// <summary>It has an owned field.</summary>
     Owner = 512,
 
-    /// <summary>A span or memory, which shows the bytes of another object.</summary>
+    /// <summary>A span, memory or pointer, which shows the bytes of another object.</summary>
     View = 1024,
     Boolean = 2048,
 
@@ -85,4 +85,8 @@ internal enum TypeTraits
 
     /// <summary>It keeps what is written to it in memory, and grows to fit.</summary>
     Growing = 16777216,
+    Pointer = 33554432,
+
+    /// <summary>An <c>IMemoryOwner&lt;T&gt;</c> in a project that checks pools. By convention, a callee may take it over.</summary>
+    MemoryOwner = 67108864,
 }

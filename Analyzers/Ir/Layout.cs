@@ -13,7 +13,11 @@ internal abstract record Layout(IrType? Type)
 /// <param name="NeedsRelease">It must be released once it is reported.</param>
 /// <param name="Disposal">What an unannotated <c>Dispose</c> does to it.</param>
 /// <param name="IsWrapper">No report accepts it, so the real copy may be inside, or absent.</param>
-internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Disposal, bool IsWrapper) : Layout(Type);
+internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Disposal, bool IsWrapper) : Layout(Type)
+{
+    /// <summary>It has a size and no release of its own. Without a trace, nothing is owed for it.</summary>
+    public bool IsOnlyCounted { get; init; }
+}
 
 /// <summary>A collection. A lazy one makes new copies each time it is enumerated.</summary>
 internal sealed record ListLayout(IrType Type, Layout Element, bool IsLazy) : Layout(Type);

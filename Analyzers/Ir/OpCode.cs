@@ -118,11 +118,14 @@ internal enum OpCode
     /// <summary>The method is suspended by <c>await</c> or <c>yield</c>.</summary>
     Suspend,
 
-    /// <summary>Data: <see cref="Acquisition"/>.</summary>
+    /// <summary>(result). Gives a new copy, or the optional result of a call whose body has run. Data: <see cref="Acquisition"/>.</summary>
     Acquire,
 
     /// <summary>(lender). Gives a borrow, if the lender is a copy or a borrow.</summary>
     Lend,
+
+    /// <summary>(array or span). Gives a pointer into it.</summary>
+    Point,
 
     /// <summary>(result, sources...) A new copy if a source has borrowed payload, and otherwise the result.</summary>
     CopyPayload,
@@ -183,6 +186,9 @@ internal enum OpCode
 
     /// <summary>Records the result of a call that may refuse a copy, for the path of a finding. Data: <see cref="bool"/>.</summary>
     Answer,
+
+    /// <summary>Records whether a pattern has matched, for the path of a finding. Data: <see cref="bool"/>.</summary>
+    Matched,
 
     Jump,
 

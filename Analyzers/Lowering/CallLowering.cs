@@ -91,8 +91,7 @@ internal sealed class CallLowering(BodyBuilder code)
     }
 
     /// <summary>The cell that stands for a <c>ref</c> or <c>out</c> argument during the call.</summary>
-    public int Cell(ITypeSymbol? type, int value) =>
-        code.Box(new(Field.Value.Name, code.TypeOf(type)) { Kind = FieldKind.Reference }, value);
+    public int Cell(ITypeSymbol? type, int value) => code.Box(Field.Variable(code.TypeOf(type)), value);
 
     /// <summary>A lazy sequence of copies as a list, because its new owner will enumerate it once.</summary>
     public int Enumerated(int value, ITypeSymbol? type) => ContractLowering.Enumerated(code, code.Context, value, type);
@@ -161,7 +160,22 @@ internal sealed class CallLowering(BodyBuilder code)
             : method.MethodKind == MethodKind.DelegateInvoke ? code.Emit(OpCode.Invoke, call.Operands, type: type)
             : Direct(call, isAnnotated: false);
         LibraryCalls.LowerExit(code, call);
-        return result;
+        return context.Contracts.ChecksPools && MemoryOwners.IsAllocator(method, context.Project.HasSource(method))
+            ? Allocated(method, result)
+            : result;
+    }
+
+    /// <summary>The result of an allocator is a copy, unless its target is known after all and has run.</summary>
+    private int Allocated(IMethodSymbol allocator, int result)
+    {
+        var layout = code.Context.Layouts.OfValue(
+            allocator.ReturnType,
+            Portion.None,
+            isLazy: false,
+            ResultTypes.Of(allocator)
+        )!;
+        var source = new Acquisition(AcquisitionKind.Call, code.Site!, MemberWords.Of(allocator), Portion.None, layout);
+        return code.Emit(OpCode.Acquire, [result], source);
     }
 
     public int Direct(CallSite call, bool isAnnotated)

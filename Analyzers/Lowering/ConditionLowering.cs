@@ -27,7 +27,7 @@ internal sealed class ConditionLowering(BodyBuilder code)
                     code.If(pass => Require(not.Operand, pass), () => code.Jump(fail));
                     break;
                 case IIsPatternOperation test:
-                    code.Unless(Matches(test.Pattern, code.Value(test.Value)), fail, code.Site);
+                    RequirePattern(test.Pattern, code.Value(test.Value), fail);
                     break;
                 case IIsTypeOperation test:
                     code.Unless(
@@ -56,17 +56,23 @@ internal sealed class ConditionLowering(BodyBuilder code)
 
     public void RequireMatch(IPatternOperation pattern, IOperation? guard, int value, Label fail)
     {
-        code.Unless(
-            Matches(pattern, value),
-            fail,
-            pattern is IDiscardPatternOperation ? null : SourceSite.Of(pattern.Syntax)
-        );
+        if (pattern is not IDiscardPatternOperation)
+            code.At(pattern.Syntax, () => RequirePattern(pattern, value, fail));
         if (guard is not null)
             Require(guard, fail);
     }
 
-    private int Matches(IPatternOperation pattern, int value) =>
-        code.Choose(fail => Match(pattern, value, fail), () => code.Const(1), () => code.Const(0));
+    /// <summary>A finding names the pattern as a whole, and not the tests that it is made of.</summary>
+    private void RequirePattern(IPatternOperation pattern, int value, Label fail) =>
+        code.If(
+            miss => Match(pattern, value, miss),
+            () => code.Do(OpCode.Matched, [], true),
+            () =>
+            {
+                code.Do(OpCode.Matched, [], false);
+                code.Jump(fail);
+            }
+        );
 
     private int HasType(int value, ITypeSymbol? declared, ITypeSymbol? tested) =>
         tested is null || code.TypeOf(declared)?.IsSubtypeOf(code.TypeOf(tested)!) == true

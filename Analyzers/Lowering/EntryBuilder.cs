@@ -145,7 +145,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         var arguments = method
             .Parameters.Select(parameter =>
                 parameter.RefKind is RefKind.Ref or RefKind.Out
-                    ? Box(Field.Value, values[parameter.Ordinal])
+                    ? Box(Field.Variable(context.TypeOf(parameter.Type)), values[parameter.Ordinal])
                     : values[parameter.Ordinal]
             )
             .ToList();
@@ -218,7 +218,13 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             Do(OpCode.Check, visible, Boundary.Visible);
         return result;
 
-        void DeliverResult() => Deliver(result, ResultTypes.Of(method), contract.Tracks, BoundaryOf(contract.Lends));
+        void DeliverResult() =>
+            Deliver(
+                result,
+                ResultTypes.Of(method),
+                contract.Tracks,
+                IsAllocator(method) ? Boundary.Returned : BoundaryOf(contract.Lends)
+            );
 
         Boundary BoundaryOf(bool lends) => lends && !isInSight ? Boundary.Lent : exit;
 
@@ -230,6 +236,10 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 check
             );
     }
+
+    /// <summary>Its callers know by convention that the result is theirs, so it needs no attribute.</summary>
+    private bool IsAllocator(IMethodSymbol method) =>
+        context.Contracts.ChecksPools && MemoryOwners.IsAllocator(method, hasSource: false);
 
     private int Parameter(IParameterSymbol parameter, ParameterContract part, bool isTrusted)
     {

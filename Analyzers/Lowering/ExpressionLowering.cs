@@ -234,22 +234,36 @@ internal sealed class ExpressionLowering(BodyBuilder code)
 
     private int Other(IOperation operation)
     {
+        if (PointedAt(operation) is { } bytes)
+            return code.Emit(OpCode.Point, [Used(bytes)], type: code.TypeOf(operation.Type as IPointerTypeSymbol));
+
         int[] operands = [.. operation.ChildOperations.Select(child => Used(child))];
+        if (
+            operation.Syntax is StackAllocArrayCreationExpressionSyntax stack
+            && (stack.Initializer is null || operation.Type is IPointerTypeSymbol)
+        )
+            return code.Emit(OpCode.NewArray, operands, type: code.TypeOf(operation.Type));
 
         // Pointers only borrow the memory that they point to.
-        return
-            operation.Syntax is StackAllocArrayCreationExpressionSyntax { Initializer: null }
-            || operation.Type is IPointerTypeSymbol
-            || operation.Parent is IVariableInitializerOperation
-                && operation.Syntax.Parent?.Parent?.Parent?.Parent is FixedStatementSyntax
-            || operation.ChildOperations.Any(child => child.Type is IPointerTypeSymbol)
-            ? code.Emit(
-                operation.Syntax is StackAllocArrayCreationExpressionSyntax ? OpCode.NewArray : OpCode.Input,
-                operands,
-                type: code.TypeOf(operation.Type)
-            )
+        var hasPointer = operation.ChildOperations.Prepend(operation).Any(part => part.Type is IPointerTypeSymbol);
+        return hasPointer
+            ? code.Emit(OpCode.Input, operands, type: code.TypeOf(operation.Type))
             : code.Unsupported("this kind of expression", operands, operation.Type);
     }
+
+    /// <summary>The array, span or pointer that the initializer of a <c>fixed</c> statement, or an <c>&amp;</c>, points into.</summary>
+    private static IOperation? PointedAt(IOperation operation) =>
+        operation switch
+        {
+            IAddressOfOperation { Reference: IArrayElementReferenceOperation element } => element.ArrayReference,
+            IAddressOfOperation { Reference: IPropertyReferenceOperation { Property.IsIndexer: true } element } =>
+                element.Instance,
+            IAddressOfOperation { Reference: IInvocationOperation { Arguments: [var bytes] } call }
+                when call.TargetMethod.IsLibrary() => bytes.Value,
+            { Parent: IVariableInitializerOperation, Syntax.Parent.Parent.Parent.Parent: FixedStatementSyntax }
+            and not IAddressOfOperation => operation.ChildOperations.FirstOrDefault(),
+            _ => null,
+        };
 }
 
 internal static class OperationFacts

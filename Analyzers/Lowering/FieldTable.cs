@@ -38,6 +38,15 @@ internal sealed class FieldTable(LoweringContext context)
             .. OwnedBy(type.BaseType),
         ];
 
+    /// <summary>Where the copies are in an owned field.</summary>
+    public Layout ContentOf(ISymbol member) =>
+        context.Layouts.OfField(
+            member.HeldType(),
+            (Portion)context.OwnershipOf(member)!.Value.Portion,
+            isMutable: KindOf(member, member.HeldType()) == FieldKind.Mutable,
+            isInferred: context.Contracts.For(member).Owns is null
+        );
+
     private Field Create(ISymbol member, Site? use)
     {
         var name = member is IFieldSymbol { AssociatedSymbol: { } declared }
@@ -65,18 +74,7 @@ internal sealed class FieldTable(LoweringContext context)
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
             Owned =
                 context.OwnershipOf(member) is { } owns && kind != FieldKind.Computed && site is not null
-                    ? new(
-                        AcquisitionKind.Field,
-                        site,
-                        name,
-                        (Portion)owns.Portion,
-                        context.Layouts.OfField(
-                            type,
-                            (Portion)owns.Portion,
-                            kind == FieldKind.Mutable,
-                            isInferred: context.Contracts.For(member).Owns is null
-                        )
-                    )
+                    ? new(AcquisitionKind.Field, site, name, (Portion)owns.Portion, ContentOf(member))
                     {
                         IsInferred = context.Contracts.For(member).Owns is null,
                         HoldsOwner = context.Inferred.ObjectFields.Contains(member.StorageDefinition()),

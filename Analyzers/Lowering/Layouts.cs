@@ -56,9 +56,11 @@ internal sealed class Layouts(LoweringContext context)
         {
             ShapeKind.Copy when IsCarrier(irType) => new ObjectLayout(irType, [.. OwnedParts(type)]),
             ShapeKind.Copy => Copy(shape.Type, irType, portion),
-            ShapeKind.Holder
-                when irType.Has(TypeTraits.Owner) && irType.Has(TypeTraits.Disposable) && portion == Portion.None =>
-                Copy(shape.Type, irType, portion),
+            ShapeKind.Holder when portion == Portion.None && IsReleasedByDisposal(shape, irType) => Copy(
+                shape.Type,
+                irType,
+                portion
+            ),
             ShapeKind.Task => new ObjectLayout(irType, [(Field.Result, Inner(HeldIn(type)))]),
             ShapeKind.Collection or ShapeKind.Sequence when !TypeShapes.HoldsOne(type) => new ListLayout(
                 irType,
@@ -112,6 +114,17 @@ internal sealed class Layouts(LoweringContext context)
         }
     }
 
+    /// <summary>A disposable owner. Where arrays are rented, any array field could hold a copy, so only one that gets a copy counts.</summary>
+    private bool IsReleasedByDisposal(Shape holder, SourceType type) =>
+        type.Has(TypeTraits.Disposable)
+        && (
+            type.Has(TypeTraits.Owner)
+            || (
+                holder.Parts.All(part => part.Shape is { Kind: ShapeKind.Copy, Type: IArrayTypeSymbol })
+                && WithKnownParts(holder).Parts.IsEmpty
+            )
+        );
+
     /// <summary>An owner that has no disposal and is no copy itself. Those who use it meet the obligations of its fields.</summary>
     private bool IsCarrier(SourceType type) =>
         type.Has(TypeTraits.Owner)
@@ -123,14 +136,13 @@ internal sealed class Layouts(LoweringContext context)
     private List<(Field, Layout)> OwnedParts(ITypeSymbol carrier)
     {
         _carriers.Add(context.TypeOf(carrier));
-        var fields = context.Fields.OwnedBy(carrier).ConvertAll(field => context.Fields.Of(field));
+        var parts = context
+            .Fields.OwnedBy(carrier)
+            .ConvertAll(field =>
+                (new Field(context.Fields.Of(field).Name, context.TypeOf(field.Type)), context.Fields.ContentOf(field))
+            );
         _carriers.Remove(context.TypeOf(carrier));
-        return
-        [
-            .. fields
-                .Where(field => field.Owned is not null)
-                .Select(field => (new Field(field.Name, field.Type), field.Owned!.Layout)),
-        ];
+        return parts;
     }
 
     private CopyLayout Copy(ITypeSymbol copy, SourceType declared, Portion portion)
@@ -153,6 +165,9 @@ internal sealed class Layouts(LoweringContext context)
             hasRelease || disposal == Disposal.Releases || (disposal == Disposal.Completes && portion == Portion.None),
             disposal,
             IsWrapper: !SymbolFacts.Same(copy, declared.Symbol) || (!isKnown && disposal == Disposal.None)
-        );
+        )
+        {
+            IsOnlyCounted = isKnown && !hasRelease && disposal != Disposal.Completes,
+        };
     }
 }

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -32,7 +33,15 @@ internal sealed class OperatorLowering(BodyBuilder code)
         return Lifted(
             binary.IsLifted,
             [left, right],
-            () => Compute(kind, left, right, binary.OperatorMethod, binary.Type),
+            () =>
+                Compute(
+                    kind,
+                    left,
+                    right,
+                    binary.OperatorMethod,
+                    binary.Type,
+                    isDistance: binary.RightOperand.Type is IPointerTypeSymbol
+                ),
             code.Null
         );
 
@@ -169,7 +178,14 @@ internal sealed class OperatorLowering(BodyBuilder code)
             )
             : compute();
 
-    private int Compute(BinaryOperatorKind kind, int left, int right, IMethodSymbol? method, ITypeSymbol? type)
+    private int Compute(
+        BinaryOperatorKind kind,
+        int left,
+        int right,
+        IMethodSymbol? method,
+        ITypeSymbol? type,
+        bool isDistance = false
+    )
     {
         if (type?.TypeKind is TypeKind.Delegate or TypeKind.Dynamic)
             return code.Unsupported("combining delegates", [left, right], type);
@@ -186,6 +202,12 @@ internal sealed class OperatorLowering(BodyBuilder code)
                 () => right
             ),
             (BinaryOperatorKind.Add, _) => code.Emit(OpCode.Add, [left, right]),
+            (BinaryOperatorKind.Subtract, _) when isDistance => code.Emit(
+                OpCode.Apply,
+                [code.Emit(OpCode.Subtract, [left, right])],
+                Views.Distance,
+                code.TypeOf(type)
+            ),
             (BinaryOperatorKind.Subtract, _) => code.Emit(OpCode.Subtract, [left, right]),
             _ when IsFractional(type) => Apply(kind.ToString()),
             (BinaryOperatorKind.Multiply, _) => code.Emit(OpCode.Multiply, [left, right], type: code.TypeOf(type)),

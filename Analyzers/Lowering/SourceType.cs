@@ -73,7 +73,9 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Abstract => Symbol.IsAbstract,
             TypeTraits.Library => IsSystem(Symbol),
             TypeTraits.Generic => AcceptedTypes.MentionsTypeParameter(Symbol),
-            TypeTraits.View => IsSpanOrMemory(Symbol),
+            TypeTraits.View => IsSpanOrMemory(Symbol) || Symbol is IPointerTypeSymbol,
+            TypeTraits.Pointer => Symbol is IPointerTypeSymbol,
+            TypeTraits.MemoryOwner => context.Contracts.ChecksPools && MemoryOwners.IsOne(Symbol),
             TypeTraits.Boolean => Symbol.SpecialType == SpecialType.System_Boolean,
             TypeTraits.NotNull => symbol.NullableAnnotation == NullableAnnotation.NotAnnotated,
             TypeTraits.Callback => Symbol is INamedTypeSymbol { IsRecord: false }

@@ -42,7 +42,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
         "MT1007", RuleCategory.Reporting, "Cached bytes are kept without being reported",
-        "{0} kept without being reported{1}. {2}.",
+        "{0}{1}. {2}.",
         "A borrowed entry keeps its payload alive after the cache drops it or its copy is released. The trace then shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT1008PayloadCopied = Create(

@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The words that complete a rule's message: the copy, its portion, where it came from, and why.</summary>
 internal static class FindingMessage
 {
+    private const string IsKept = " is kept without being reported";
+
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
@@ -24,9 +26,10 @@ internal static class FindingMessage
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), Noun(finding)],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {
-            SubjectKind.Borrow => [Copy(finding) + " is", Reason(finding), "Take a copy and report it, or keep only the numbers that you need"],
-            SubjectKind.Payload => [Copy(finding) + " is", Reason(finding), "Report its length, and release it after its last use"],
-            _ => ["A borrow from " + Copy(finding, inSentence: true) + " is", Reason(finding) + ", and the copy is released", "Keep the copy itself for as long as its entries are used"],
+            SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), "Take a copy and report it, or keep only the numbers that you need"],
+            SubjectKind.Payload => [Copy(finding) + IsKept, Reason(finding), "Report its length, and release it after its last use"],
+            SubjectKind.Buffer => ["A view of " + Copy(finding, inSentence: true) + " outlives the release of that buffer", Reason(finding), "Copy the bytes, or hand on the buffer with the view"],
+            _ => ["A borrow from " + Copy(finding, inSentence: true) + IsKept, Reason(finding) + ", and the copy is released", "Keep the copy itself for as long as its entries are used"],
         },
         FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],

@@ -19,6 +19,9 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
             return verdict;
 
+        if (violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty)))
+            return verdict with { Doubt = new(example.Site, "one of its flags may say that it holds nothing") };
+
         var acquisitions = AcquisitionsOf(example);
         if (Certainty.Obstacle(NodesOf(violations), acquisitions, node => node.Doubt is not null) is { } inexact)
             return verdict with { Doubt = inexact.Doubt, NeedsHistory = example.Copy.IsContent };
@@ -100,22 +103,17 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     /// <summary>A path that skips the work proves little if the paths that do the work are not understood.</summary>
     private Doubt? DoubtAboutOtherPaths(Origin origin, HashSet<PathNode> acquisitions)
     {
-        if (
-            run
-                .Copies.Abandoned.Find(lost =>
-                    lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason
-                )
-                .Doubt is
-            { } doubt
-        )
-            return doubt;
         HashSet<PathNode> correct =
         [
             .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
         ];
-        return correct.Count == 0
-            ? null
-            : Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason })?.Doubt;
+        var abandoned = run
+            .Copies.Abandoned.Find(lost => lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason)
+            .Doubt;
+        if (correct.Count == 0)
+            return abandoned;
+        var inexact = Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason });
+        return inexact is null ? null : abandoned ?? inexact.Doubt;
     }
 
     /// <summary>Whether the fault needs a state of the owner that its other members may never leave behind.</summary>

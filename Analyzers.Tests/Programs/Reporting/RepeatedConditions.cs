@@ -216,7 +216,7 @@ namespace TupleOfFlagsCompared.Faulty
         {
             Batch? batch = null;
             if ((first, last) is (true, false))
-                batch = cache.Take(); // MT1002
+                batch = cache.Take(); // MT1001
             Sink.Use(first);
             if ((first, last) is (true, true))
                 trace.Report(batch!);
