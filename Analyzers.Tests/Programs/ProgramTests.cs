@@ -13,13 +13,8 @@ public sealed class ProgramTests
     {
         StoredProgram program = StoredProgram.Named(name);
 
-        var findings = await program.AnalyzeAsync();
-        // To stay short, many programs report a byte count, await without a 'finally', or leave 'Dispose' unguarded. So these
-        // rules are compared only where a program expects one of their findings.
-        findings = findings.RemoveAll(finding =>
-            finding.Id is "MT1009" or "MT2002" or "MT2007"
-            && !program.Source.Contains(finding.Id, StringComparison.Ordinal)
-        );
+        var probe = new CompilationProbe();
+        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(program.Ignores);
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
         Assert.All(findings, finding => MessageWords.AssertKnownToTheReader(finding, program));
@@ -27,5 +22,6 @@ public sealed class ProgramTests
             Assert.NotEmpty(findings);
         else
             Assert.All(findings, finding => Assert.Equal("MT5001", finding.Id));
+        ProgramCoverage.AssertOneVerdictForEachPlace(program, probe.Compilation, probe.Options);
     }
 }

@@ -45,13 +45,21 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
 
     public static StoredProgram Named(string name) => ByName[name];
 
-    public Task<ImmutableArray<Diagnostic>> AnalyzeAsync() =>
+    /// <summary>
+    /// To stay short, many programs report a byte count, await without a <c>finally</c>, or leave <c>Dispose</c> unguarded. So these
+    /// rules are compared only where a program expects one of their findings.
+    /// </summary>
+    public bool Ignores(Diagnostic finding) =>
+        finding.Id is "MT1009" or "MT2002" or "MT2007" && !Source.Contains(finding.Id, StringComparison.Ordinal);
+
+    public Task<ImmutableArray<Diagnostic>> AnalyzeAsync(params DiagnosticAnalyzer[] others) =>
         AllAnalyzers.RunAsync(
             TestCompilation.Create(PaddedSource, Path).Compilation,
             new AnalyzerOptions(
                 Annotations is [] ? [] : [new TextFile("/MemTrace.Annotations.txt", string.Join('\n', Annotations))],
                 new TestOptions(Options)
-            )
+            ),
+            others
         );
 
     private static IEnumerable<StoredProgram> Read(string path)

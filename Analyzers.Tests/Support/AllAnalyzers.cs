@@ -29,11 +29,15 @@ internal static class AllAnalyzers
     /// <summary>
     /// The findings of all rules, in source order. Fails the test if the code does not compile or an analyzer throws.
     /// </summary>
-    public static async Task<ImmutableArray<Diagnostic>> RunAsync(Compilation compilation, AnalyzerOptions options)
+    public static async Task<ImmutableArray<Diagnostic>> RunAsync(
+        Compilation compilation,
+        AnalyzerOptions options,
+        params DiagnosticAnalyzer[] others
+    )
     {
         ImmutableArray<Diagnostic> diagnostics = await compilation
             .WithOptions(compilation.Options.WithSpecificDiagnosticOptions(Severities))
-            .WithAnalyzers(Instances, options)
+            .WithAnalyzers(Instances.AddRange(others), options)
             .GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
 
         string[] errors =

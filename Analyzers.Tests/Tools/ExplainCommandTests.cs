@@ -27,9 +27,9 @@ public sealed class ExplainCommandTests : IDisposable
     public void Dispose() => File.Delete(_path);
 
     [Fact]
-    public void Prints_the_IR_the_paths_and_the_verdicts()
+    public async Task Prints_the_IR_the_paths_and_the_verdicts()
     {
-        var text = Explain(Source, "Read", exitCode: 0);
+        var text = await Explain(Source, "Read", exitCode: 0);
         Assert.Contains("= Acquire", text);
         Assert.Contains("(line 5) ends clean: line 6 False", text);
         Assert.Contains("(line 5) ends open: line 6 True, line 7 Leave", text);
@@ -39,41 +39,71 @@ public sealed class ExplainCommandTests : IDisposable
     }
 
     [Fact]
-    public void Prints_each_overload_and_no_findings_of_other_methods()
+    public async Task Prints_each_overload_and_no_findings_of_other_methods()
     {
-        var text = Explain(Source, "Count", exitCode: 0);
+        var text = await Explain(Source, "Count", exitCode: 0);
         Assert.Contains("List<int>), line 11", text);
         Assert.Contains("(int[]), line 12", text);
         Assert.DoesNotContain("NotReported", text);
     }
 
     [Fact]
-    public void Accepts_top_level_statements_and_a_file_without_attributes() =>
-        Assert.Contains("has no copies", Explain("Console.WriteLine(); class C { void M() { } }", "M", exitCode: 0));
+    public async Task Accepts_top_level_statements_and_a_file_without_attributes() =>
+        Assert.Contains(
+            "has no copies",
+            await Explain("Console.WriteLine(); class C { void M() { } }", "M", exitCode: 0)
+        );
+
+    [Theory]
+    [InlineData("M", "N.A.M(), N.B<T>.M()")]
+    [InlineData("B.M", "N.B<T>.M()")]
+    [InlineData("N.A.M", "N.A.M()")]
+    [InlineData("A.A", "N.A.A()")]
+    [InlineData("P", "N.A.P.get")]
+    public async Task Finds_a_member_by_the_end_of_its_full_name(string name, string members)
+    {
+        var text = await Explain(
+            "namespace N; class A { A() { } void M() { } int P => 1; } class B<T> { void M() { } }",
+            name,
+            exitCode: 0
+        );
+        var headings = text.Split('\n').Where(line => line.Contains(_path)).Select(line => line.Split(',')[0]);
+        Assert.Equal(members, string.Join(", ", headings));
+    }
+
+    [Fact]
+    public async Task Follows_pooled_buffers_only_with_the_option()
+    {
+        const string source = "class C { void M() => System.Buffers.ArrayPool<byte>.Shared.Rent(1); }";
+        Assert.Contains("has no copies", await Explain(source, "M", exitCode: 0));
+        Assert.Contains("NotReleasedOnEveryPath", await Explain(source, "M", exitCode: 0, "--pools"));
+    }
+
+    [Fact]
+    public async Task Suggests_only_similar_methods_if_there_are_many()
+    {
+        var methods = string.Concat(Enumerable.Range(0, 30).Select(i => $"void Step{i}() {{ }}"));
+        var text = await Explain($"class C {{ {methods} void ReadAsync() {{ }} }}", "read", exitCode: 1);
+        Assert.EndsWith("Similar methods: C.ReadAsync.", text.TrimEnd());
+    }
 
     [Theory]
     [InlineData(null, "Cannot read")]
     [InlineData("class C { void A() { } void B() { } }", "no method 'M' with a body. Its methods: A, B.")]
     [InlineData("class C { int M() => x; }", "(1,22): error CS0103")]
-    public void Says_what_is_wrong_with_the_file(string? source, string message) =>
-        Assert.Contains(message, Explain(source, "M", exitCode: 1));
+    public async Task Says_what_is_wrong_with_the_file(string? source, string message) =>
+        Assert.Contains(message, await Explain(source, "M", exitCode: 1));
 
     [Fact]
-    public void Prints_the_usage_without_arguments() => Assert.StartsWith("Usage:", Run([], exitCode: 1));
+    public async Task Prints_the_usage_without_arguments() => Assert.StartsWith("Usage:", await Run([], exitCode: 1));
 
-    private string Explain(string? source, string method, int exitCode)
+    private Task<string> Explain(string? source, string method, int exitCode, params string[] options)
     {
         if (source is not null)
             File.WriteAllText(_path, source);
-        return Run([_path, method], exitCode);
+        return Run([_path, method, .. options], exitCode);
     }
 
-    private static string Run(string[] args, int exitCode)
-    {
-        using var output = new StringWriter();
-        using var error = new StringWriter();
-        Assert.Equal(exitCode, ExplainCommand.Run(args, output, error));
-        Assert.Empty((exitCode == 0 ? error : output).ToString());
-        return $"{output}{error}";
-    }
+    private static Task<string> Run(string[] args, int exitCode) =>
+        ToolRun.OutputAsync(ExplainCommand.RunAsync, args, exitCode);
 }

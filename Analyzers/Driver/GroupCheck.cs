@@ -63,6 +63,8 @@ internal sealed class GroupCheck
 
     public LoweringContext Context => _members.Context;
 
+    public MemberChecks Members => _members;
+
     public List<MemberCheck> Checks { get; }
 
     /// <summary>The verdicts, of which some may say the same.</summary>

@@ -16,6 +16,8 @@ public abstract class FlowRule : MemTraceAnalyzer
         _kind = kind;
     }
 
+    internal FindingKind Kind => _kind;
+
     /// <summary>The severity where the user has configured none.</summary>
     private protected virtual DiagnosticSeverity SeverityIn(AnalyzerOptions options) => Descriptor.DefaultSeverity;
 

@@ -66,6 +66,9 @@ internal sealed class SharedAnalysis
     /// <summary>The contracts; null where nothing is marked.</summary>
     public MemoryContracts? Contracts(CancellationToken cancellationToken) => _contracts.Get(cancellationToken);
 
+    /// <summary>The flow analysis itself, for tools that need more than its findings. Null where nothing is annotated.</summary>
+    public ProjectAnalysis? Project(CancellationToken cancellationToken) => _project.Get(cancellationToken);
+
     /// <summary>What the flow analysis finds in a file and in the others of its group.</summary>
     public ImmutableArray<Finding> Findings(SemanticModel model, FlowOptions options, CancellationToken cancellationToken) =>
         OfGroup(model, options, cancellationToken).Findings;

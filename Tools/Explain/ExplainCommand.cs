@@ -1,84 +1,70 @@
+using System.CommandLine;
+using MemTrace.Projects;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Explain;
 
-/// <summary>Compiles one file, and explains each method in it that has the given name.</summary>
+/// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 public static class ExplainCommand
 {
-    private const string ImplicitUsings = """
-        global using System;
-        global using System.Collections.Generic;
-        global using System.IO;
-        global using System.Linq;
-        global using System.Net.Http;
-        global using System.Threading;
-        global using System.Threading.Tasks;
-        global using MemTrace;
-        """;
+    private const int MaxSuggestions = 20;
 
     /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
-    public static int Run(string[] args, TextWriter output, TextWriter error)
+    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
     {
-        if (args is not [{ Length: > 0 } path, var name])
-            return Fail("Usage: dotnet run --project Tools/Explain -- File.cs MethodName");
-        string source;
-        try
-        {
-            source = File.ReadAllText(path);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            return Fail($"Cannot read '{path}'. {failure.Message}");
-        }
-
-        var model = Compile(source, path);
-        var errors = model.GetDiagnostics().Where(problem => problem.Severity == DiagnosticSeverity.Error).ToList();
-        if (errors.Count > 0)
-            return Fail($"'{path}' does not compile:\n{string.Join('\n', errors)}");
-        var methods = model
-            .SyntaxTree.GetRoot()
-            .DescendantNodes()
-            .OfType<BaseMethodDeclarationSyntax>()
-            .Where(method => method.Body is not null || method.ExpressionBody is not null)
-            .ToLookup(method => model.GetDeclaredSymbol(method)!.Name);
-        if (!methods.Contains(name))
-        {
-            var names = string.Join(", ", methods.Select(overloads => overloads.Key).DefaultIfEmpty("none"));
-            return Fail($"'{path}' has no method '{name}' with a body. Its methods: {names}.");
-        }
-
-        foreach (var method in methods[name])
-            Explanation.Write(model, method, output);
-        return 0;
-
-        int Fail(string message)
-        {
-            error.WriteLine(message);
-            return 1;
-        }
+        var member = new Argument<string>("member") { Description = "Method or Type.Method" };
+        return new ToolCommand(
+            "Prints the IR, the paths and the verdicts of a method.",
+            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method>",
+            member
+        ).RunAsync(args, output, error, (path, settings, parsed) =>
+            ExplainAsync(path, settings, parsed.GetRequiredValue(member), output)
+        );
     }
 
-    private static int Main(string[] args) => Run(args, Console.Out, Console.Error);
+    private static Task<int> Main(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
-    private static SemanticModel Compile(string source, string path)
+    private static async Task ExplainAsync(string path, AddedSettings settings, string name, TextWriter output)
     {
-        var tree = CSharpSyntaxTree.ParseText(source, path: path);
-        var references = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
-            .Split(Path.PathSeparator)
-            .Where(file => Path.GetDirectoryName(file) == Path.GetDirectoryName(typeof(object).Assembly.Location))
-            .Append(typeof(TracksMemoryAttribute).Assembly.Location)
-            .Select(file => MetadataReference.CreateFromFile(file));
-        var options = new CSharpCompilationOptions(
-            tree.GetCompilationUnitRoot().Members.Any(SyntaxKind.GlobalStatement)
-                ? OutputKind.ConsoleApplication
-                : OutputKind.DynamicallyLinkedLibrary,
-            allowUnsafe: true,
-            nullableContextOptions: NullableContextOptions.Enable
-        );
-        return CSharpCompilation
-            .Create("Program", [tree, CSharpSyntaxTree.ParseText(ImplicitUsings)], references, options)
-            .GetSemanticModel(tree);
+        var others = new List<IMethodSymbol>();
+
+        // A member is explained for the first target framework that has it.
+        var explained = new HashSet<(string Project, string File, int Position)>();
+        await foreach (var project in LoadAsync(path, settings))
+        {
+            foreach (var (declaration, method) in NamedMembers.In(project.Compilation))
+            {
+                if (!NamedMembers.Matches(method, name))
+                    others.Add(method);
+                else if (explained.Add((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart)))
+                    Explanation.Write(project, declaration, method, output);
+            }
+        }
+
+        if (explained.Count == 0)
+            throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
+    }
+
+    private static IAsyncEnumerable<LoadedProject> LoadAsync(string path, AddedSettings settings) =>
+        Directory.Exists(path) || InputFile.IsProject(path) || InputFile.IsSolution(path)
+            ? ProjectLoader.LoadAsync(path, settings)
+            : new[] { SingleFile.Load(path, settings) }.ToAsyncEnumerable();
+
+    /// <summary>All methods if they are few. Otherwise those with a similar name, or those of the named type.</summary>
+    private static string Suggestions(List<IMethodSymbol> methods, string name)
+    {
+        var names = methods.Select(NamedMembers.NameOf).Distinct().ToList();
+        if (names.Count <= MaxSuggestions)
+            return $" Its methods: {string.Join(", ", names.DefaultIfEmpty("none"))}.";
+
+        var parts = name.Split('.');
+        var similar = methods
+            .Where(method => method.Name.Contains(parts[^1], StringComparison.OrdinalIgnoreCase))
+            .Concat(methods.Where(method => parts.Contains(method.ContainingType.Name)))
+            .Select(method => $"{method.ContainingType.Name}.{NamedMembers.NameOf(method)}")
+            .Distinct()
+            .Take(MaxSuggestions)
+            .ToList();
+        return similar.Count == 0 ? "" : $" Similar methods: {string.Join(", ", similar)}.";
     }
 }

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Execution;
@@ -7,6 +6,7 @@ using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Verdicts;
+using MemTrace.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Explain;
@@ -14,13 +14,29 @@ namespace MemTrace.Explain;
 /// <summary>Prints the IR, the paths and the verdicts of one method.</summary>
 internal static class Explanation
 {
-    public static void Write(SemanticModel model, SyntaxNode declaration, TextWriter output)
+    public static void Write(LoadedProject loaded, SyntaxNode declaration, IMethodSymbol method, TextWriter output)
     {
-        var contracts = MemoryContracts.TryCreate(model.Compilation, [], default)!;
-        var project = new ProjectAnalysis(model.Compilation, contracts);
+        output.WriteLine($"{method}, {SourceSite.Of(method)} of {declaration.SyntaxTree.FilePath}\n");
+        if (SharedAnalysis.Of(loaded.Compilation, loaded.Options).Project(default) is not { } project)
+        {
+            output.WriteLine(
+                $"Nothing is annotated in {loaded.Name}. Use --pools to check pooled buffers, or --annotations FILE.\n"
+            );
+            return;
+        }
+
+        var model = loaded.Compilation.GetSemanticModel(declaration.SyntaxTree);
+        var errors = model
+            .GetDiagnostics(declaration.Span)
+            .Where(problem => problem.DefaultSeverity == DiagnosticSeverity.Error)
+            .ToList();
+        if (errors.Count > 0)
+        {
+            Section("The method is skipped, because it does not compile", errors.Select(error => error.ToString()));
+            return;
+        }
+
         var context = project.Context(default);
-        var method = (IMethodSymbol)model.GetDeclaredSymbol(declaration)!;
-        output.WriteLine($"{method}, {SourceSite.Of(method)}\n");
         if (context.Callees.Lower(method) is { } member)
         {
             output.WriteLine(IrText.Of(member.Body));
@@ -30,9 +46,10 @@ internal static class Explanation
                 output.WriteLine(IrText.Of(member.Nested[i].Callee.Body!));
         }
 
-        var group = project.Check(FileGroup.Of(model, default), FlowOptions.Default, default);
+        var options = AnalysisOptions.For(loaded.Options.AnalyzerConfigOptionsProvider, model.SyntaxTree);
+        var group = project.Check(FileGroup.Of(model, default), options, default);
         var outcomes = group
-            .Checks.Where(check => SymbolFacts.Same(check.Method, method))
+            .Checks.Where(check => SymbolFacts.Same(check.Method, method.Definition()))
             .Select(check => check.Outcome)
             .ToList();
         if (outcomes.Count > 0)
@@ -49,7 +66,12 @@ internal static class Explanation
         var findings = GroupFindings.Of(group).Findings;
         Section(
             "Findings, after callers and owners are checked",
-            findings.Where(finding => declaration.Span.Contains(finding.Location.SourceSpan)).Select(Describe)
+            findings
+                .Where(finding =>
+                    finding.Location.SourceTree == model.SyntaxTree
+                    && declaration.Span.Contains(finding.Location.SourceSpan)
+                )
+                .Select(Describe)
         );
 
         void Section(string title, IEnumerable<string> lines) =>

@@ -1,0 +1,93 @@
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Coverage;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Programs;
+
+/// <summary>Compares the verdicts of <c>Tools/Coverage</c> with the source and the comments of a stored program.</summary>
+internal static class ProgramCoverage
+{
+    /// <summary>The rules whose findings are always about a copy from some place, or about the content of an owned field.</summary>
+    private static readonly string[] s_copyRules =
+    [
+        "MT1001",
+        "MT1002",
+        "MT1003",
+        "MT1004",
+        "MT1005",
+        "MT1006",
+        "MT1008",
+        "MT2001",
+        "MT2002",
+        "MT2004",
+        "MT2006",
+        "MT2007",
+        "MT3001",
+    ];
+
+    /// <summary>The programs with a place that the analysis neither judges nor warns about.</summary>
+    private static readonly string[] s_withUnjudgedPlace = ["Ownership/NewOwners/OverloadLeavesABufferInAField.Faulty"];
+
+    /// <summary>The programs with a doubt about an owned field, whose places all dispose the owner themselves.</summary>
+    private static readonly string[] s_withDoubtAboutNoPlace =
+    [
+        "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
+    ];
+
+    /// <param name="program">The program.</param>
+    /// <param name="compilation">Its compilation, which has no errors.</param>
+    /// <param name="options">Its settings.</param>
+    public static void AssertOneVerdictForEachPlace(
+        StoredProgram program,
+        Compilation compilation,
+        AnalyzerOptions options
+    )
+    {
+        var coverage = ProjectCoverage.Of(compilation, options, errors: [])!;
+        var tree = compilation.SyntaxTrees.Single(file => file.FilePath == program.Path);
+
+        // The model of the analysis has bound the bodies already.
+        var token = TestContext.Current.CancellationToken;
+        var model = SharedAnalysis.Of(compilation, options).Project(token)!.Context(token).ModelOf(tree);
+        Assert.All(TrackedUses.In(model), use => Assert.Single(coverage.Copies, place => place.Site.Span == use.Span));
+        Assert.Equal(
+            s_withUnjudgedPlace.Contains(program.Name),
+            coverage.Copies.Any(place => place is { Gap: not null, Findings: [] })
+        );
+        AssertAgreesWithComments(program, coverage);
+    }
+
+    private static void AssertAgreesWithComments(StoredProgram program, ProjectCoverage coverage)
+    {
+        var setupRules = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
+        var expected = ExpectedFindings
+            .In(program.PaddedSource)
+            .Where(comment => !setupRules.Any(comment.StartsWith))
+            .ToHashSet();
+        List<Place> places = [.. coverage.Copies, .. coverage.Counters];
+        var listed = places.SelectMany(place => place.Reasons);
+        Assert.Subset(listed.Concat(coverage.OtherFindings).Select(Describe).ToHashSet(), expected);
+
+        var verdicts = coverage.Copies.Select(place => VerdictOf(place, program)).ToList();
+        if (expected.Count == 0)
+            Assert.All(verdicts, verdict => Assert.Equal(PlaceVerdict.Clean, verdict));
+        if (expected.All(comment => comment.StartsWith("MT5001", StringComparison.Ordinal)))
+            Assert.DoesNotContain(PlaceVerdict.Faulty, verdicts);
+        if (verdicts.Count > 0 && expected.Any(comment => s_copyRules.Any(comment.StartsWith)))
+            Assert.Contains(PlaceVerdict.Faulty, verdicts);
+        if (verdicts.Count > 0 && expected.Any(comment => comment.StartsWith("MT5001", StringComparison.Ordinal)))
+            Assert.Equal(
+                s_withDoubtAboutNoPlace.Contains(program.Name),
+                places.TrueForAll(place => VerdictOf(place, program) == PlaceVerdict.Clean)
+            );
+    }
+
+    /// <summary>The verdict without the findings that the program has no comments for.</summary>
+    private static PlaceVerdict VerdictOf(Place place, StoredProgram program) =>
+        (place with { Findings = [.. place.Findings.Where(finding => !program.Ignores(finding))] }).Verdict;
+
+    private static string Describe(Diagnostic finding) =>
+        $"{finding.Id} in line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}";
+}

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Coverage;
+
+/// <summary>The rules of the analyzer, which give a finding the id and the message that it has in a build.</summary>
+internal static class AnalyzerRules
+{
+    private static readonly ImmutableArray<MemTraceAnalyzer> s_all =
+    [
+        .. typeof(MemTraceAnalyzer)
+            .Assembly.GetExportedTypes()
+            .Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(MemTraceAnalyzer)))
+            .Select(type => (MemTraceAnalyzer)Activator.CreateInstance(type)!),
+    ];
+
+    private static readonly Dictionary<FindingKind, DiagnosticDescriptor> s_descriptors = s_all
+        .OfType<FlowRule>()
+        .ToDictionary(rule => rule.Kind, rule => rule.SupportedDiagnostics[0]);
+
+    /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
+    public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
+    [.. s_all.Where(rule => rule is not FlowRule)];
+
+    public static bool IsFault(Diagnostic finding) => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id;
+
+    public static Diagnostic DiagnosticOf(Finding finding) =>
+        FindingDiagnostic.Create(s_descriptors[finding.Kind], finding);
+
+    /// <summary>Also for a verdict that a build leaves out because another one has the same cause.</summary>
+    public static Diagnostic DiagnosticOf(FoundVerdict found, GroupCheck group) =>
+        DiagnosticOf(
+            FindingBuilder.Create(
+                Keepers.Explain(found.Verdict, found.Check, group.Context),
+                found.Check?.Nested?.Symbol ?? found.Check?.Method
+            )
+        );
+}

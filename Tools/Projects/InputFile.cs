@@ -1,0 +1,48 @@
+namespace MemTrace.Projects;
+
+/// <summary>Finds and reads the files that a command line names.</summary>
+public static class InputFile
+{
+    /// <exception cref="BadInputException">The file cannot be read.</exception>
+    public static string Read(string path)
+    {
+        try
+        {
+            return File.ReadAllText(path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"Cannot read '{path}'. {failure.Message}");
+        }
+    }
+
+    public static bool IsProject(string path) => Path.GetExtension(path).ToLowerInvariant() is ".csproj";
+
+    public static bool IsSolution(string path) =>
+        Path.GetExtension(path).ToLowerInvariant() is ".sln" or ".slnx" or ".slnf";
+
+    /// <summary>The full path of a solution or project. A folder stands for its only solution, or else its only project.</summary>
+    /// <exception cref="BadInputException">There is none, or more than one.</exception>
+    public static string FindSolutionOrProject(string path)
+    {
+        if (File.Exists(path))
+        {
+            return IsSolution(path) || IsProject(path)
+                ? Path.GetFullPath(path)
+                : throw new BadInputException($"'{path}' is not a solution or a C# project.");
+        }
+
+        if (!Directory.Exists(path))
+            throw new BadInputException($"'{path}' does not exist.");
+
+        var files = Directory.GetFiles(path).Order(StringComparer.Ordinal).ToList();
+        return files.FindAll(files.Exists(IsSolution) ? IsSolution : IsProject) switch
+        {
+            [] => throw new BadInputException($"The folder '{path}' has no solution and no C# project."),
+            [var only] => Path.GetFullPath(only),
+            var several => throw new BadInputException(
+                $"The folder '{path}' has {string.Join(", ", several.Select(Path.GetFileName))}. Name one of them."
+            ),
+        };
+    }
+}

@@ -1,0 +1,15 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Projects;
+
+/// <summary>A C# project for one target framework, as an analyzer sees it.</summary>
+/// <param name="Name">Includes the target framework if the project has several.</param>
+/// <param name="Path">The project file.</param>
+/// <param name="Compilation">Includes generated sources.</param>
+/// <param name="Options">The project's own settings, and those of the command line.</param>
+public sealed record LoadedProject(string Name, string Path, Compilation Compilation, AnalyzerOptions Options)
+{
+    /// <summary>The warnings and errors of MSBuild. They may explain compiler errors.</summary>
+    public IReadOnlyList<string> BuildMessages { get; init; } = [];
+}
