@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Docs;
@@ -34,6 +35,24 @@ public sealed class ConfigurationExampleTests
         var options = new TestOptions(new Dictionary<string, string> { [option[0]] = option[1] });
         var findings = await AllAnalyzers.RunAsync(CodeBlock.Compile(""), new AnalyzerOptions([], options));
         Assert.Equal(expected, findings.Select(finding => finding.Id));
+    }
+
+    /// <summary>A mode sets each rule by its id, and only a setting for the same id wins over that.</summary>
+    [Fact]
+    public void RecipeForOldFolders_TurnsOffEveryRuleOfASourceFile()
+    {
+        var recipe = AnalyzerConfig.Parse(Block("docs/ci.md", "Exempt old folders"), "/repository/.editorconfig");
+
+        var severities = AnalyzerConfigSet
+            .Create<AnalyzerConfig[]>([recipe])
+            .GetOptionsForSourcePath("/repository/src/Legacy/Storage/Log.cs")
+            .TreeOptions;
+
+        Assert.Equal(
+            AnalyzerRules.All.Where(rule => rule.Category != "MemTrace.Configuration").Select(rule => rule.Id),
+            severities.Keys.Select(id => id.ToUpperInvariant()).Order(StringComparer.Ordinal)
+        );
+        Assert.All(severities.Values, severity => Assert.Equal(ReportDiagnostic.Suppress, severity));
     }
 
     [Fact]
