@@ -114,9 +114,10 @@ public sealed partial class MT3002Tests
         """);
 
     [Fact]
-    public Task Override_OfAnnotatedForeignMember_Reports() => RuleTest<MT3002ContractChanged>.VerifyAsync(
+    public Task Override_OfAnnotatedForeignMember_ReportsOnlyAChange() => RuleTest<MT3002ContractChanged>.VerifyAsync(
         """
-        class Reader : System.IO.StringReader { public Reader() : base("") { } public override string {|MT3002:ReadToEnd|}() => ""; }
+        class Reader : System.IO.StringReader { public Reader() : base("") { } public override string ReadToEnd() => ""; }
+        class Other : System.IO.StringReader { public Other() : base("") { } [TracksMemory(MemoryPortion.Dangling)] public override string {|MT3002:ReadToEnd|}() => ""; }
         """,
         ("MemTrace.Annotations.txt", "TracksMemory ; M:System.IO.StringReader.ReadToEnd"));
 

@@ -96,6 +96,11 @@ namespace Vocabulary
         public Task ReportAsync([ReportsMemory] Batch batch) => Task.CompletedTask;
     }
 
+    public class Pool
+    {
+        public System.Buffers.IMemoryOwner<byte> Allocate(int size) => null!;
+    }
+
     public class Sink
     {
         public void Own([OwnsMemory] Batch batch) { }

@@ -35,7 +35,12 @@ internal sealed class ViewCheck : Check
             {
                 // A view of the caller's buffer is judged where the caller uses it.
                 if (state[buffer].Obligation!.Origin.Depth >= frame.Depth || frame.Caller!.Caller is null)
-                    BorrowCheck.Fail(path, buffer, new(path.LastJump ?? path.Site, how), CopyFlags.Exempt);
+                    BorrowCheck.Fail(
+                        path,
+                        buffer,
+                        new(LastJumpIn(path, frame.Function) ?? path.Site, how),
+                        CopyFlags.Exempt
+                    );
             }
         }
     }
@@ -56,6 +61,13 @@ internal sealed class ViewCheck : Check
         // A buffer that is stored itself may go to an owner.
         IEnumerable<Symbol> ViewedIn(Value value) => Views.ShownIn(state, value).Where(buffer => buffer != value);
     }
+
+    /// <summary>The <c>return</c> statement. A disposal that has run since then may have had jumps of its own.</summary>
+    private static Site? LastJumpIn(PathRun path, Function function) =>
+        Trail
+            .Between(null, path.Trail)
+            .FindLast(step => step.Step == TrailStep.Leave && function.Code.Any(jump => jump.Site == step.Site))
+            ?.Site;
 
     private static bool OutlivesCall(Symbol holder) => holder is { Copy: null, Root.IsArgument: true };
 

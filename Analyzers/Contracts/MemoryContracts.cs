@@ -173,6 +173,10 @@ internal sealed class MemoryContracts
     /// <summary>Whether the member has a contract because the project's own annotation files say so.</summary>
     public bool IsAnnotated(ISymbol definition) => _annotatedMembers.Contains(definition);
 
+    /// <summary>Whether annotation files alone give the member its own contract.</summary>
+    public bool IsOnlyAnnotated(ISymbol definition) =>
+        IsAnnotated(definition) && ReferenceEquals(new ContractReader(AnnotationTable.Of([])).ReadOwn(definition), MemberContract.None);
+
     /// <summary>Whether somebody who knows the attributes wrote the assembly: this compilation's own, and those with marked members.</summary>
     public bool TakesPart(IAssemblySymbol? assembly) => assembly is not null && _markedAssemblies.Contains(assembly);
 

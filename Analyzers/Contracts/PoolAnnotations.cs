@@ -23,9 +23,6 @@ internal static class PoolAnnotations
         new(Rents, "M:MemTrace.TracedMemoryPool`1.Rent(System.Int32,System.String,System.Int32)"),
     ];
 
-    public static bool IsPoolMember(ISymbol definition) =>
-        definition.GetDocumentationCommentId() is var id && All.Any(annotation => annotation.Member == id);
-
     /// <summary>Annotates the pool members that the compilation has and that the project does not annotate itself.</summary>
     public static ProjectAnnotations AddTo(ProjectAnnotations project, Compilation compilation)
     {

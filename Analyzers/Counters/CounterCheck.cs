@@ -21,7 +21,7 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
 
     private readonly List<Mismatch> _mismatches = [];
 
-    /// <summary>The changes that some path has made up for.</summary>
+    /// <summary>The changes that some path has made up for, or may have.</summary>
     private readonly HashSet<(Site Site, ChangeKind Kind)> _counted = [];
 
     /// <summary>Some path removes elements, calls code that may, or computes a new value for the counter.</summary>
@@ -158,6 +158,7 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
     private void EndStep(PathRun path)
     {
         var tally = path.State.Tally;
+        NoteCounted(tally.Changes.Where(change => MayBeCountedBy(tally.Counted, change)));
         var ignoresConstants = tally.Has(TallyFlags.HasOverhead) || role == MemberRole.Constructor;
         ImmutableArray<Value> drifts =
         [
@@ -180,6 +181,10 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
         else
             path.State.Tally = (tally with { Drifts = drifts, OpenSteps = tally.OpenSteps + 1 }).AsEarlier();
     }
+
+    /// <summary>An amount in the right direction may be the size of this element, even if the path cannot show it.</summary>
+    private static bool MayBeCountedBy(Value amount, ElementChange change) =>
+        amount.Terms.Any(term => change.Kind == (term.Factor > 0 ? ChangeKind.Inserted : ChangeKind.Removed));
 
     private Tally Balance(Tally tally)
     {

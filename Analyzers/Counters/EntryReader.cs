@@ -142,7 +142,7 @@ internal sealed class EntryReader
         if (operands.Count < formula.Operands.Length)
             return null;
         return new(
-            $"{formula.Function}({string.Join(", ", operands.Select(operand => operand.Text).Where(text => text.Length > 0))})",
+            TextOf($"{formula.Function}", [.. operands.Select(operand => operand.Text).Where(text => text.Length > 0)]),
             operands.Exists(operand => operand.DependsOnEntry),
             (path, entry) =>
                 Arithmetic.Compute(
@@ -154,6 +154,11 @@ internal sealed class EntryReader
                 )
         );
     }
+
+    private static string TextOf(string function, List<string> operands) =>
+        operands is [var left, var right] && !function.Any(char.IsLetter)
+            ? $"({left} {function} {right})"
+            : $"{function}({string.Join(", ", operands)})";
 
     private SizeTerm? Setting(Symbol value)
     {

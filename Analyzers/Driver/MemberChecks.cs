@@ -184,7 +184,10 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
         && (
             callee.Has(CalleeTraits.Virtual | CalleeTraits.Disposal)
             || context.Fields.OwnedBy(method.ContainingType).Exists(field => callee.MayAccess(context.Fields.Of(field)))
+            || method.Parameters.Any(parameter => IsDisposableOwner(context.TypeOf(parameter.Type)))
         );
+
+    private static bool IsDisposableOwner(IrType type) => type.Has(TypeTraits.Disposable) && type.Has(TypeTraits.Owner);
 }
 
 /// <summary>The result for one member, or for a function inside it.</summary>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -85,6 +86,16 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
     private bool Counts(IMethodSymbol method) =>
         context.Callees.Lower(method) is { } member
         && CallTree.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
+
+    /// <summary>A member that returns the content of a field, and sets a flag, may have made its caller responsible for it.</summary>
+    private bool MayDetach(IMethodSymbol method, Field field) =>
+        context.Callees.Lower(method)!.Body is var body
+        && body.Code.Any(store =>
+            store is { Op: OpCode.Store, Data: Field { Member: not null, Type: { } flag } }
+            && flag.Has(TypeTraits.Boolean)
+        )
+        && !context.TypeOf(method.ReturnType).Has(TypeTraits.View)
+        && context.Flows.Of(body, new FlowStart.Content(field.Member!)).Has(Effect.Returns);
 
     /// <summary>Whether a member names a field that can change. Any other member cannot matter to a history.</summary>
     private bool MayChangeState(IMethodSymbol method)
@@ -201,6 +212,8 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
                         fields.Count > 0 && !fields.Exists(context.Callees.Of(method, method).MayAccess);
                     if (isOptional && skipsOwnedFields && Counts(method))
                         code.Do(OpCode.Doubt, [], "the member may need a matching call");
+                    if (isOptional && fields.Exists(field => MayDetach(method, field)))
+                        code.Do(OpCode.Doubt, [], "the member may give the buffer to its caller");
                     code.Call(method, self);
                     code.Do(OpCode.Check, [self], isOptional ? Boundary.Idle : Boundary.Constructed);
                     code.Jump(done);

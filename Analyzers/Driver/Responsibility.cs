@@ -136,7 +136,12 @@ internal sealed class Responsibility(MemberChecks members)
             select (Verdict: heard, IsShown: hasOwnCheck)
         ).ToList();
         if (!isContent || verdict.Example?.IsSelfContained == true)
-            return confirmations.Exists(found => IsAsCertain(found.Verdict, verdict)) ? verdict : null;
+        {
+            var isOutOfView = isContent && witnesses.Exists(witness => OwnsWhole(witness, check.Method.ContainingType));
+            return confirmations.Exists(found => IsAsCertain(found.Verdict, verdict)) ? verdict
+                : isOutOfView ? Doubted(verdict, "it depends on what the field holds at each call")
+                : null;
+        }
 
         // The callers know more about the state of the owner.
         return confirmations
@@ -145,6 +150,12 @@ internal sealed class Responsibility(MemberChecks members)
             .OrderBy(found => found.Doubt is not null)
             .FirstOrDefault();
     }
+
+    /// <summary>A caller that owns an object of the type follows it as one copy, so it cannot rule out a fault in its fields.</summary>
+    private bool OwnsWhole(MemberCheck caller, INamedTypeSymbol type) =>
+        members
+            .Context.Fields.OwnedBy(caller.Method.ContainingType)
+            .Exists(field => SymbolFacts.Same(field.Type.OriginalDefinition, type));
 
     /// <summary>The checks whose verdicts are shown for a member. It has none unless inference has found it.</summary>
     private List<MemberCheck> OwnChecksOf(IMethodSymbol method) =>

@@ -32,24 +32,34 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     public static bool MayRunForResult(PathRun path, Callee callee) =>
         callee.Kind == CalleeKind.Helper && (IsResultOutsideSlice(path) || callee.IsSmall);
 
-    /// <summary>The owners that go to the code of another type, each with what that code may do to it.</summary>
+    /// <summary>The owners that go to another type, or to a helper that is too large to run, each with what may happen to it there.</summary>
     public IEnumerable<(Symbol Owner, Flow Contract)> OwnersByContract()
     {
         var isJudgedByContract =
-            callee.Kind == CalleeKind.Source
+            callee.Kind is CalleeKind.Source or CalleeKind.Helper
             && !callee.Has(CalleeTraits.Annotated | CalleeTraits.Constructor)
             && HasKnownTarget
             && _options.Counter is null;
         for (var i = 0; isJudgedByContract && i < arguments.Length; i++)
         {
             var isOwner = arguments[i] is Symbol { Role: not InputRole.This } && arguments[i].Has(TypeTraits.Owner);
-            if (isOwner && !Owners.IsDisposalOfOther(callee, _receiver))
+            if (!isOwner || Owners.IsDisposalOfOther(callee, _receiver))
+                continue;
+            if (callee.Kind == CalleeKind.Source || !Fits(ContractOf(i)))
                 yield return ((Symbol)arguments[i], ContractOf(i));
         }
     }
 
     /// <summary>Whether an argument other than this one leads to copies.</summary>
     public bool HasCopiesBesides(Value argument) => arguments.Any(other => other != argument && LeadsToCopies(other));
+
+    /// <summary>All arguments but the copies that the callee only borrows. Those stay checked if it is too large to run.</summary>
+    public Value[] ArgumentsAtRisk() =>
+        [
+            .. arguments.Where(
+                (argument, index) => _state.ObligationOf(argument as Symbol) is null || !ContractOf(index).OnlyBorrows
+            ),
+        ];
 
     public Treatment Decide()
     {

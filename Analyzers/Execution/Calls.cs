@@ -68,7 +68,7 @@ internal static class Calls
             ForkIntoImplementations(path, callee, arguments);
         else if (treatment is Treatment.Run or Treatment.RunForResult && TryEnter(path, callee, arguments, treatment))
             return;
-        Skip(path, callee, arguments, treatment);
+        Skip(path, callee, arguments, treatment, policy);
     }
 
     /// <summary>The declared type of the receiver is the best guess for a virtual call, unless it is abstract.</summary>
@@ -80,10 +80,10 @@ internal static class Calls
             : callee;
 
     /// <summary>Makes a call without its body.</summary>
-    private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment)
+    private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment, CallPolicy policy)
     {
         if (treatment is Treatment.TooLarge or Treatment.LoseResult)
-            GiveUp(path, callee, arguments, $"{callee.Words} is too large to follow");
+            GiveUp(path, callee, policy.ArgumentsAtRisk(), $"{callee.Words} is too large to follow");
         else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
             GiveUp(
                 path,

@@ -38,15 +38,7 @@ internal static class Exceptions
         path.Fork(other =>
         {
             prepare?.Invoke(other.State);
-            if (
-                callee?.Has(CalleeTraits.CallsBack) == true
-                || (
-                    !other.Explorer.Options.AllExceptions
-                    && other.State.Frame.Stack.SkipWhile(frame => !frame.Instruction.Region.IsInTry).First()
-                        is { Instruction.Op: OpCode.Invoke } guard
-                    && guard != other.State.Frame
-                )
-            )
+            if (callee?.Has(CalleeTraits.CallsBack) == true || MayBeUnexpected(other))
                 other.Doubt("it is not known whether this call can throw");
             var exception = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
             other.State.Heap[exception] = new()
@@ -61,6 +53,22 @@ internal static class Exceptions
             other.IsAtJoin = true;
             Unwind(other, exception);
         });
+    }
+
+    /// <summary>
+    /// A <c>try</c> in a caller says that the call fails as a whole. It does not say that of each delegate which the call may run,
+    /// nor that the call still fails once it has released a copy.
+    /// </summary>
+    private static bool MayBeUnexpected(PathRun path)
+    {
+        var state = path.State;
+        if (path.Explorer.Options.AllExceptions)
+            return false;
+
+        var guard = state.Frame.Stack.First(frame => frame.Instruction.Region.IsInTry);
+        var isInDelegate = guard != state.Frame && guard.Instruction.Op == OpCode.Invoke;
+        var isInCallee = guard.Depth < path.SourceFrame.Depth;
+        return isInDelegate || (isInCallee && state.Copies.Any(copy => state.IsReleased(copy)));
     }
 
     /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>

@@ -48,7 +48,7 @@ internal sealed record ExecutionOptions
     /// <summary>Comparisons with a limit that an earlier exploration never reached. Now a count of two reaches it.</summary>
     public Dictionary<Site, double> Limits { get; init; } = [];
 
-    /// <summary>Whether a callee may use an owned field of its object, or is a suspect.</summary>
+    /// <summary>Whether a callee may use an owned field of its object or of an argument, or is a suspect.</summary>
     public Func<Callee, bool> MayChangeOwner { get; init; } = _ => true;
 
     /// <summary>Bodies that run at every call, because this exploration is to confirm a fault in them.</summary>

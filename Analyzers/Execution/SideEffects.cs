@@ -204,7 +204,8 @@ internal static class SideEffects
         {
             // An empty list that goes to the program's code is there to be filled, with any elements.
             var isForResults = isNew && items.IsEmpty && !call.Callee.IsLibrary;
-            var canChange = isNew || target == call.Receiver || target.Has(TypeTraits.Resizable);
+            var hasRoom = !(items.IsEmpty && target.Has(TypeTraits.Array));
+            var canChange = hasRoom && (isNew || target == call.Receiver || target.Has(TypeTraits.Resizable));
             if (canChange && state.CopiesBehind(items).Count == 0)
                 state.Heap[target] = content.WithoutItems(isForResults ? null : doubt);
         }

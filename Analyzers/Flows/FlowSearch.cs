@@ -163,10 +163,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             or OpCode.Multiply
             or OpCode.Recount:
             case OpCode.Apply when instruction.Data is not "format":
-            case OpCode.Share
-            or OpCode.Await
-            or OpCode.Enumerate
-            or OpCode.Item when argument == 0 && !IsScalar(instruction):
+            case OpCode.Share or OpCode.Await or OpCode.Enumerate when argument == 0 && !IsScalar(instruction):
+            case OpCode.Item when argument == 0 && instruction.Type?.Has(TypeTraits.PlainData) != true:
                 Alias(instruction.Result, relation);
                 break;
             case OpCode.Call or OpCode.Closure:
@@ -207,7 +205,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             case OpCode.Store when Facts.MayHoldCopies(instruction.Get<Field>()):
                 Overwrite(instruction.Get<Field>(), instruction.Args[1], relation);
                 break;
-            case OpCode.SetItem when instruction.Data is IrType element && element.Has(TypeTraits.Scalar):
+            case OpCode.SetItem when instruction.Data is IrType element && element.Has(TypeTraits.PlainData):
                 break;
             case OpCode.Append or OpCode.Insert or OpCode.SetItem when argument == instruction.Args.Length - 1:
                 Hold(instruction.Args[0], relation);

@@ -118,6 +118,7 @@ internal sealed class Slice
                 is OpCode.Add
                     or OpCode.Subtract
                     or OpCode.Multiply
+                    or OpCode.Recount
                     or OpCode.Apply
                     or OpCode.Item
                     or OpCode.RemoveAt

@@ -23,6 +23,9 @@ internal sealed class FieldInference(
 {
     private readonly Dictionary<ISymbol, FieldFacts> _fields = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The owners whose creators have been added.</summary>
+    private readonly HashSet<ISymbol> _createdTypes = new(SymbolEqualityComparer.Default);
+
     /// <summary>It grows whenever the facts do.</summary>
     public int Extent =>
         found.HoldingFields.Count
@@ -216,7 +219,9 @@ internal sealed class FieldInference(
 
         if (!found.ObjectFields.Contains(field))
             found.FillingTypes.Add(type);
-        foreach (var constructor in type.InstanceConstructors)
+        if (!_createdTypes.Add(type))
+            return;
+        foreach (var constructor in context.Index.SelfAndDerived(type).SelectMany(made => made.InstanceConstructors))
             addMembers(context.Index.CallersOf(constructor).Members);
     }
 }

@@ -89,4 +89,8 @@ internal enum TypeTraits
 
     /// <summary>An <c>IMemoryOwner&lt;T&gt;</c> in a project that checks pools. By convention, a callee may take it over.</summary>
     MemoryOwner = 67108864,
+    Array = 134217728,
+
+    /// <summary>A scalar, or a struct without references that has nothing to do with copies, such as a vector or a pixel.</summary>
+    PlainData = 268435456,
 }

@@ -16,6 +16,16 @@ internal sealed class CallLowering(BodyBuilder code)
             ? code.Null()
             : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false, IsAwaited(call));
 
+    /// <summary>A function pointer is called like a delegate whose target is not known.</summary>
+    public int ThroughPointer(IFunctionPointerInvocationOperation call)
+    {
+        var copyBack = new List<Action>();
+        int[] operands = [code.Value(call.Target), .. Operands(null, call.Arguments, null, copyBack)];
+        var result = code.Emit(OpCode.Invoke, operands, type: code.TypeOf(call.Type));
+        copyBack.ForEach(write => write());
+        return result;
+    }
+
     public int Creation(IMethodSymbol constructor, ImmutableArray<IArgumentOperation> arguments) =>
         constructor is { IsImplicitlyDeclared: true, ContainingType.IsValueType: true }
             ? code.Default(constructor.ContainingType)

@@ -53,6 +53,7 @@ internal sealed class ExpressionLowering(BodyBuilder code)
             IConditionalAccessInstanceOperation => _conditionalReceiver,
             IDefaultValueOperation => code.Default(operation.Type),
             IInvocationOperation call => code.Calls.Invocation(call),
+            IFunctionPointerInvocationOperation call => code.Calls.ThroughPointer(call),
             IConversionOperation conversion => code.Operators.Convert(conversion),
             IIsPatternOperation
             or IIsTypeOperation

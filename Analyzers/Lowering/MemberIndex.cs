@@ -123,6 +123,19 @@ internal sealed class MemberIndex(LoweringContext context)
         bool Implements(ISymbol member) => SymbolFacts.Same(member, method) || BaseMembers.Of(member).Any(Implements);
     }
 
+    /// <summary>A class and the classes of this project that derive from it. Only declarations that name their base are bound.</summary>
+    public IEnumerable<INamedTypeSymbol> SelfAndDerived(INamedTypeSymbol type)
+    {
+        var children =
+            from tree in type.IsSealed ? [] : FilesThatName(type)
+            from declaration in Declarations.TypesIn(tree.GetRoot(context.Cancellation))
+            where declaration.BaseList?.DescendantTokens().Any(token => token.ValueText == type.Name) == true
+            let child = context.ModelOf(tree).GetDeclaredSymbol(declaration, context.Cancellation)
+            where SymbolFacts.Same(child?.BaseType?.OriginalDefinition, type.OriginalDefinition)
+            select child;
+        return children.SelectMany(SelfAndDerived).Prepend(type);
+    }
+
     private static bool Calls(Instruction instruction, IMethodSymbol method) =>
         instruction.Data is MethodCallee callee && SymbolFacts.Same(callee.Method.Definition(), method);
 

@@ -74,6 +74,9 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Library => IsSystem(Symbol),
             TypeTraits.Generic => AcceptedTypes.MentionsTypeParameter(Symbol),
             TypeTraits.View => IsSpanOrMemory(Symbol) || Symbol is IPointerTypeSymbol,
+            TypeTraits.PlainData => Has(TypeTraits.Scalar)
+                || (Symbol.IsUnmanagedType && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
+            TypeTraits.Array => Symbol is IArrayTypeSymbol,
             TypeTraits.Pointer => Symbol is IPointerTypeSymbol,
             TypeTraits.MemoryOwner => context.Contracts.ChecksPools && MemoryOwners.IsOne(Symbol),
             TypeTraits.Boolean => Symbol.SpecialType == SpecialType.System_Boolean,

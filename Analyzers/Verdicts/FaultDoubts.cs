@@ -103,17 +103,22 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     /// <summary>A path that skips the work proves little if the paths that do the work are not understood.</summary>
     private Doubt? DoubtAboutOtherPaths(Origin origin, HashSet<PathNode> acquisitions)
     {
+        var abandoned = run
+            .Copies.Abandoned.Where(lost => lost.Origin?.Source == origin.Source)
+            .Select(lost => lost.Doubt)
+            .Where(doubt => doubt.Reason != Widening.Reason)
+            .ToList();
         HashSet<PathNode> correct =
         [
             .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
         ];
-        var abandoned = run
-            .Copies.Abandoned.Find(lost => lost.Origin?.Source == origin.Source && lost.Doubt.Reason != Widening.Reason)
-            .Doubt;
-        if (correct.Count == 0)
-            return abandoned;
+
+        // A call that has only borrowed the copy puts nothing in doubt but the rest of its own path.
+        var onlyLent = abandoned.TrueForAll(doubt => run.Copies.Loans.ContainsValue(doubt));
+        if (correct.Count == 0 || !onlyLent)
+            return abandoned.FirstOrDefault();
         var inexact = Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason });
-        return inexact is null ? null : abandoned ?? inexact.Doubt;
+        return inexact is null ? null : abandoned.FirstOrDefault() ?? inexact.Doubt;
     }
 
     /// <summary>Whether the fault needs a state of the owner that its other members may never leave behind.</summary>

@@ -68,7 +68,7 @@ internal sealed class Refinement
         }
 
         var hasLaterUse = _outcome.Verdicts.Exists(verdict =>
-            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease
+            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept
         );
         if (hasLaterUse && Effort.Took(Shortcuts.PresumedDisposal))
             TryWith(_options with { RunsDisposals = true });

@@ -41,7 +41,9 @@ internal sealed class MemberReach
     private static IEnumerable<Site?> CallsOf(Run run) =>
         run.Coverage.Entered.SelectMany(entered =>
             entered
-                .Key.Code.Where((instruction, position) => entered.Value[position] && instruction.Op == OpCode.Call)
+                .Key.Code.Where(
+                    (instruction, position) => entered.Value[position] && instruction.Op is OpCode.Call or OpCode.Invoke
+                )
                 .Select(call => call.Site)
         );
 }

@@ -137,3 +137,66 @@ namespace PlainNumberInSeveralPlaces.Correct
         }
     }
 }
+
+namespace CountedBeforeTheyAreInserted.Correct
+{
+    public sealed class Prefetcher
+    {
+        private readonly Channel<byte[][]> _ready = Channel.CreateUnbounded<byte[][]>();
+        private readonly ConcurrentDictionary<int, List<byte[][]>> _staged = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public async Task FetchAsync(int broker, byte[][][][] topics)
+        {
+            var staged = _staged.GetOrAdd(broker, static _ => []);
+            staged.Clear();
+            foreach (var topic in topics)
+            {
+                foreach (var partition in topic)
+                {
+                    _bytes += partition.Length;
+                    staged.Add(partition);
+                }
+            }
+
+            Prepare(staged);
+            for (var i = 0; i < staged.Count; i++)
+                await _ready.Writer.WriteAsync(staged[i]); // MT5001
+        }
+
+        public void Drain()
+        {
+            while (_ready.Reader.TryRead(out var partition))
+                _bytes -= partition.Length;
+        }
+
+        private static void Prepare(List<byte[][]> staged) => staged.Reverse();
+    }
+}
+
+namespace ConstructorCreatesTheCollectionLate.Correct
+{
+    public sealed class Window
+    {
+        private readonly Queue<byte[]> _packets;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public Window(Action<Window> register)
+        {
+            register(this);
+            _packets = new();
+        }
+
+        public void Add(byte[] packet)
+        {
+            _packets.Enqueue(packet);
+            _bytes += packet.Length;
+        }
+
+        public void Acknowledge() => _bytes -= _packets.Dequeue().Length;
+    }
+}

@@ -228,3 +228,22 @@ namespace AnnotatedGetter_ParameterOfIndexer.Faulty
         }
     }
 }
+
+namespace LineAppliesToImplementations.Faulty
+{
+    // annotation: OwnsMemory(None) ; LineAppliesToImplementations.Faulty.ISink.Take ; #lease
+    public interface ISink
+    {
+        void Take(Lease lease);
+    }
+
+    public sealed class Disposing : ISink
+    {
+        public void Take(Lease lease) => lease.Dispose();
+    }
+
+    public sealed class Dropping : ISink
+    {
+        public void Take(Lease lease) { } // MT2001
+    }
+}

@@ -200,3 +200,96 @@ namespace CarrierGoesIntoOneOfSeveralQueues.Correct
         public void Work(int shard) => _queues[shard].Dequeue().Return();
     }
 }
+
+namespace OwnerRentsOutOfSight.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public class Buffer : IDisposable
+    {
+        private byte[]? _array;
+
+        public Buffer() { }
+
+        public Buffer(int size)
+            : this(size, ArrayPool<byte>.Shared) { }
+
+        public Buffer(int size, ArrayPool<byte> pool) => _array = pool.Rent(size);
+
+        public int Size => _array?.Length ?? 0;
+
+        public void Reserve(int size) => _array ??= ArrayPool<byte>.Shared.Rent(size);
+
+        public void Dispose()
+        {
+            if (_array is not null)
+                ArrayPool<byte>.Shared.Return(_array);
+            _array = null;
+        }
+    }
+
+    public sealed class Frame : Buffer
+    {
+        public void Start() => Reserve(16);
+    }
+
+    public static class Factory
+    {
+        public static Buffer Create()
+        {
+            var buffer = new Buffer();
+            Fill(buffer);
+            return buffer;
+        }
+
+        private static void Fill(Buffer buffer) => buffer.Reserve(16);
+    }
+
+    public sealed class User
+    {
+        public int InChainedConstructor() => new Buffer(16).Size; // MT2001
+
+        public int InHelperOfFactory() => Factory.Create().Size; // MT2001
+
+        public int InBaseClass()
+        {
+            var frame = new Frame();
+            frame.Start(); // MT2001
+            return frame.Size;
+        }
+    }
+}
+
+namespace PrivateOwnerOverwritesItsBuffer.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Encoder : IDisposable
+    {
+        private readonly Table _table = new();
+
+        public void Encode(int size) => _table.Reserve(size);
+
+        public void Dispose() => _table.Dispose();
+
+        private sealed class Table : IDisposable
+        {
+            private int[]? _rows;
+
+            public void Reserve(int size)
+            {
+                if (_rows is null || _rows.Length < size)
+                    _rows = ArrayPool<int>.Shared.Rent(size); // MT5001
+            }
+
+            public void Dispose()
+            {
+                if (_rows is not null)
+                    ArrayPool<int>.Shared.Return(_rows);
+                _rows = null;
+            }
+        }
+    }
+}

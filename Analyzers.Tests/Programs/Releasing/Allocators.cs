@@ -86,3 +86,40 @@ namespace ConventionNeedsTheOption.Correct
         public static int Peek(Func<int, System.Buffers.IMemoryOwner<byte>> allocate) => allocate(1).Memory.Length;
     }
 }
+
+namespace OwnerFromAnotherAssembly.Faulty
+{
+    // option: build_property.MemTracePools = true
+    public sealed class Reader(Pool pool)
+    {
+        public int Dropped() => pool.Allocate(1).Memory.Length; // MT2001
+
+        public int Disposed()
+        {
+            using var owner = pool.Allocate(1);
+            return owner.Memory.Length;
+        }
+    }
+}
+
+namespace CallOnAnotherPathOnlyBorrows.Faulty
+{
+    public interface IUpdater
+    {
+        Lease Update(Lease lease);
+    }
+
+    public sealed class Store(Cache cache, IUpdater updater)
+    {
+        public void Update(int kind)
+        {
+            var lease = cache.RentReported(); // MT2001
+            if (kind == 0)
+                return;
+            if (kind == 1)
+                lease.Dispose();
+            else
+                updater.Update(lease).Dispose();
+        }
+    }
+}

@@ -335,3 +335,77 @@ namespace SpanOfOutParameter.Correct
         }
     }
 }
+
+namespace FunctionPointerBorrows.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static unsafe class Parser
+    {
+        public static bool Returned(delegate* <byte[], out int, bool> parse, out int value)
+        {
+            var buffer = ArrayPool<byte>.Shared.Rent(16);
+            var isParsed = parse(buffer, out value);
+            ArrayPool<byte>.Shared.Return(buffer);
+            return isParsed;
+        }
+
+        public static bool Dropped(delegate* <byte[], out int, bool> parse, out int value)
+        {
+            var buffer = ArrayPool<byte>.Shared.Rent(16); // MT2001
+            return parse(buffer, out value);
+        }
+    }
+}
+
+namespace EmptyArrayStandsForNoBuffer.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Reader
+    {
+        public static void Read(Stream input, Stream output)
+        {
+            byte[] buffer = [];
+            output.Write(buffer, 0, 0);
+            ArrayPool<byte>.Shared.Return(buffer);
+            if (buffer.Length == 0)
+                buffer = ArrayPool<byte>.Shared.Rent(16);
+            input.ReadExactly(buffer);
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+}
+
+namespace HelperMayThrowAfterItsRelease.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Queue(Stream log)
+    {
+        public void Add(bool isClosed)
+        {
+            var buffer = ArrayPool<byte>.Shared.Rent(16);
+            try
+            {
+                Send(buffer, isClosed);
+            }
+            catch
+            {
+                ArrayPool<byte>.Shared.Return(buffer);
+                throw;
+            }
+        }
+
+        private void Send(byte[] buffer, bool isClosed)
+        {
+            log.Write(buffer);
+            ArrayPool<byte>.Shared.Return(buffer);
+            if (isClosed)
+                log.Flush(); // MT5001
+        }
+    }
+}

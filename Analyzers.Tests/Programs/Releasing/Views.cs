@@ -169,3 +169,72 @@ namespace ScratchFieldIsEmptied.Correct
         }
     }
 }
+
+namespace BufferIsDetachedBeforeTheDisposal.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Writer(int size) : IDisposable
+    {
+        private readonly byte[] _buffer = ArrayPool<byte>.Shared.Rent(size);
+        private bool _isDetached;
+
+        internal byte[] Detach()
+        {
+            _isDetached = true;
+            return _buffer;
+        }
+
+        public void Dispose() // MT5001
+        {
+            if (!_isDetached)
+                ArrayPool<byte>.Shared.Return(_buffer);
+            _isDetached = true;
+        }
+    }
+
+    public sealed class Sender
+    {
+        public void Send(Stream output)
+        {
+            var (buffer, length) = Serialize();
+            output.Write(buffer, 0, length);
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+
+        private static (byte[], int) Serialize()
+        {
+            using var writer = new Writer(16);
+            return (writer.Detach(), 16);
+        }
+    }
+}
+
+namespace ParserGivesOutPointers.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public unsafe interface IParser
+    {
+        void Next(ref byte* cursor, ref byte* token);
+    }
+
+    public sealed unsafe class Reader(IParser parser)
+    {
+        public byte First()
+        {
+            var owner = MemoryPool<byte>.Shared.Rent(16);
+            byte* token = null;
+            fixed (byte* start = owner.Memory.Span)
+            {
+                var cursor = start;
+                parser.Next(ref cursor, ref token);
+            }
+
+            owner.Dispose();
+            return new Span<byte>(token, 1)[0]; // MT2005
+        }
+    }
+}

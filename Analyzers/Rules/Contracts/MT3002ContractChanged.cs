@@ -93,14 +93,10 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             words);
     }
 
-    /// <summary>Whether the whole contract comes from annotations on the .NET pools or on the receivers of foreign members, directly or through members without attributes.</summary>
-    private static bool IsImplied(MemoryContracts contracts, ISymbol member) => contracts.TakesPart(member.ContainingAssembly)
-        ? ReferenceEquals(contracts.OwnContract(member), MemberContract.None) && BaseMembers.Of(member).All(inherited => IsImplied(contracts, inherited))
-        : IsOfReceiver(contracts.For(member)) || PoolAnnotations.IsPoolMember(member);
-
-    /// <summary>An annotation that says of every <c>IDisposable.Dispose</c> that it releases is meant for copies, and not for all else that is disposed.</summary>
-    private static bool IsOfReceiver(MemberContract contract) =>
-        contract is { Tracks: null, Owns: null, Bytes: null } && contract.Parameters.All(static parameter => ReferenceEquals(parameter, ParameterContract.None));
+    /// <summary>Whether the whole contract comes from annotation files, whose lines apply to the implementations too.</summary>
+    private static bool IsImplied(MemoryContracts contracts, ISymbol member) =>
+        (ReferenceEquals(contracts.OwnContract(member), MemberContract.None) || contracts.IsOnlyAnnotated(member))
+        && BaseMembers.Of(member).All(inherited => IsImplied(contracts, inherited));
 
     private static bool IsExplicit(ISymbol member, ISymbol inherited)
     {

@@ -1,0 +1,62 @@
+using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Analyzers.Verdicts;
+
+namespace MemTrace.Analyzers.Tests.Driver;
+
+/// <summary>A callee that is too large to run puts only those copies in doubt that it does more than borrow.</summary>
+public class LargeCalleeTests
+{
+    private static readonly string s_filler = string.Concat(Enumerable.Repeat("Console.WriteLine(1);", 1_000));
+
+    [Fact]
+    public void A_copy_that_it_only_borrows_stays_checked() =>
+        Assert.Equal(
+            [FindingKind.NotReleasedOnEveryPath, FindingKind.Undecided],
+            KindsIn(
+                $$"""
+                class C(Cache cache)
+                {
+                    public void M() => Large(cache.RentReported(), cache.RentReported());
+
+                    static void Large(Lease borrowed, Lease released)
+                    {
+                        Console.WriteLine(borrowed.Count);
+                        {{s_filler}}
+                        released.Dispose();
+                    }
+                }
+                """
+            )
+        );
+
+    [Fact]
+    public void Writing_plain_structs_into_an_array_only_borrows_it() =>
+        Assert.Equal(
+            [FindingKind.NotReleasedOnEveryPath],
+            KindsIn(
+                $$"""
+                record struct Point(int X, int Y);
+
+                interface IPool
+                {
+                    [TracksMemory(MemoryPortion.None)] Point[] Rent();
+                    void Return([ReleasesMemory] Point[] points);
+                }
+
+                class C(IPool pool)
+                {
+                    public void M() => Large(pool.Rent());
+
+                    static void Large(Point[] points)
+                    {
+                        {{s_filler}}
+                        points[0] = points[1];
+                    }
+                }
+                """
+            )
+        );
+
+    private static IEnumerable<FindingKind> KindsIn(string source) =>
+        Engine.Analyze(source).Select(finding => finding.Kind).Order();
+}
