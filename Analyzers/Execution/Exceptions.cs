@@ -68,7 +68,8 @@ internal static class Exceptions
         var guard = state.Frame.Stack.First(frame => frame.Instruction.Region.IsInTry);
         var isInDelegate = guard != state.Frame && guard.Instruction.Op == OpCode.Invoke;
         var isInCallee = guard.Depth < path.SourceFrame.Depth;
-        return isInDelegate || (isInCallee && state.Copies.Any(copy => state.IsReleased(copy)));
+        return isInDelegate
+            || (isInCallee && state.Heap.Values.Any(value => value.Progress.HasFlag(Progress.Released)));
     }
 
     /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>

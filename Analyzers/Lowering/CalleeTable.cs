@@ -123,14 +123,15 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             isLazy: false
         );
 
-    /// <summary>Names do not show what the initializers and the chained constructors do, nor what a base class does with its fields.</summary>
-    public override bool MayAccess(Field field) =>
-        Has(CalleeTraits.Constructor) || IsInheritedAndOwned(field) || Reaches(MemberNames.LastPart(field.Name));
+    public override bool MayAccess(Field field) => Reaches(MemberNames.LastPart(field.Name)) || MayUseUnnamed(field);
 
-    private bool IsInheritedAndOwned(Field field) =>
+    /// <summary>Names do not show what initializers, chained constructors and base classes do with an owned field.</summary>
+    private bool MayUseUnnamed(Field field) =>
         field is { Owned: not null, Member: ISymbol { ContainingType: var declarer } }
-        && method.ContainingType.BaseType is { } parent
-        && parent.SelfAndBases().Any(part => SymbolFacts.Same(part.OriginalDefinition, declarer));
+        && method
+            .ContainingType.SelfAndBases()
+            .Skip(Has(CalleeTraits.Constructor) ? 0 : 1)
+            .Any(part => SymbolFacts.Same(part.OriginalDefinition, declarer));
 
     private bool Reaches(string name) =>
         Declaration is { } declaration && context.NamesAround(method).Reaches(declaration, name);

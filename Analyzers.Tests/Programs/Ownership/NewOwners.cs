@@ -293,3 +293,28 @@ namespace PrivateOwnerOverwritesItsBuffer.Faulty
         }
     }
 }
+
+namespace ConstructorThrowsAfterItsInitializer.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Reader : StringReader
+    {
+        private byte[]? _cache = ArrayPool<byte>.Shared.Rent(16); // MT2001
+
+        public Reader(Stream? input)
+            : base("")
+        {
+            if (input is null)
+                throw new ArgumentNullException(nameof(input));
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            if (_cache is not null)
+                ArrayPool<byte>.Shared.Return(_cache);
+            _cache = null;
+        }
+    }
+}
