@@ -160,6 +160,16 @@ internal sealed class OwnerHistory(LoweringContext context, INamedTypeSymbol typ
                     parameter.Type.SpecialType == SpecialType.System_Boolean
                     || (IsSystem(parameter.Type) && owner.Disposals.Exists(Counts))
                 ),
+
+            // A disposal often clears a field that the constructor has set, and tests it to see whether it has run before.
+            IsRequired = parameter =>
+                parameter
+                    is {
+                        Type.IsReferenceType: true,
+                        NullableAnnotation: not NullableAnnotation.Annotated,
+                        IsOptional: false,
+                        ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor }
+                    },
         };
         var fields = context.Fields.OwnedBy(type).ConvertAll(field => context.Fields.Of(field));
         var self = code.Owner(type, InputRole.NewThis);

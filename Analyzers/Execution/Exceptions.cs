@@ -11,7 +11,7 @@ internal static class Exceptions
     {
         var isInOptionalCode = path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry;
         var isBetweenChanges = callee is not null && IsBetweenChanges(path.State.Tally);
-        if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true)
+        if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true || IsInRelease(path.State))
             return;
 
         var isOtherCode = WaitsForOtherCode(path);
@@ -78,6 +78,16 @@ internal static class Exceptions
         && (
             frame.Instruction.Op is OpCode.Await or OpCode.Invoke
             || (frame.Function.IsAsync && frame.Instruction.Type?.Has(TypeTraits.Task) == true)
+        );
+
+    /// <summary>The disposal of another owner is a release, and those never throw, also where their body runs.</summary>
+    private static bool IsInRelease(State state) =>
+        state.Frame.Stack.Any(frame =>
+            frame.Instruction is { Data: Callee callee, Args: [var receiver, ..] }
+            && callee.Has(CalleeTraits.Disposal)
+            && frame.Registers.TryGetValue(receiver, out var owner)
+            && owner is Symbol { Role: not InputRole.This }
+            && owner.Has(TypeTraits.Owner)
         );
 
     /// <summary>The few calls between a change to a collection and the one to its counter are presumed not to throw.</summary>

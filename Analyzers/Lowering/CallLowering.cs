@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class CallLowering(BodyBuilder code)
 {
     public int Invocation(IInvocationOperation call) =>
-        CompiledOut.Is(call)
+        CompiledOut.Is(call) || IsConstructorOfObject(call.TargetMethod)
             ? code.Null()
             : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false, IsAwaited(call));
 
@@ -123,6 +123,10 @@ internal sealed class CallLowering(BodyBuilder code)
             code.Do(OpCode.Change, [changed]);
         return payload.LowerEnd(result);
     }
+
+    /// <summary>It does nothing. As an unknown call, it could change the fields that the initializers have just set.</summary>
+    private static bool IsConstructorOfObject(IMethodSymbol method) =>
+        method is { MethodKind: MethodKind.Constructor, ContainingType.SpecialType: SpecialType.System_Object };
 
     private int Dispatch(CallSite call, MemberContract contract)
     {

@@ -74,6 +74,9 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     /// <summary>Picks the parameters that configure an owner. They may be meant to take only some values.</summary>
     public Func<IParameterSymbol, bool> IsSetting { get; init; } = _ => false;
 
+    /// <summary>Picks the parameters that are presumed not to be null.</summary>
+    public Func<IParameterSymbol, bool> IsRequired { get; init; } = _ => false;
+
     public static SourceSite SiteOf(IMethodSymbol method) =>
         SourceSite.Of(method.AssociatedSymbol ?? method) ?? SourceSite.Of(method.ContainingType)!;
 
@@ -267,12 +270,11 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             && context.Contracts.HasReports
             && part is { Reports: null, Owns: null, Releases: false }
             && context.Shapes.MayBeReported(parameter);
-        return Emit(
-            OpCode.Input,
-            [],
-            isBorrowed ? InputRole.Borrowed : InputRole.Plain,
-            context.TypeOf(parameter.Type)
-        );
+        var role = isBorrowed ? InputRole.Borrowed : InputRole.Plain;
+        var value = Emit(OpCode.Input, [], role, context.TypeOf(parameter.Type));
+        if (IsRequired(parameter))
+            If(IsNull(value, isGuard: true), () => Do(OpCode.Stop, []));
+        return value;
     }
 
     /// <summary>Gives a result to the caller. A lazy sequence is enumerated, as the caller will do.</summary>

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -78,11 +79,11 @@ internal static class LibraryCalls
         return result;
     }
 
-    /// <summary>Lowers the exception of a <c>[DoesNotReturn]</c> or <c>ThrowIf</c> method.</summary>
+    /// <summary>Lowers the exception of a method that does not return, or of a <c>ThrowIf</c> method.</summary>
     public static void LowerExit(BodyBuilder code, CallSite call)
     {
         var method = call.Method;
-        if (method.HasAttribute("DoesNotReturnAttribute"))
+        if (method.HasAttribute("DoesNotReturnAttribute") || IsThrowHelper(code, method))
         {
             Throw(code, method);
             return;
@@ -119,6 +120,24 @@ internal static class LibraryCalls
     }
 
     public static bool IsGuard(IMethodSymbol method) => method.Name.StartsWith("ThrowIf", StringComparison.Ordinal);
+
+    /// <summary>
+    /// A static method of another type that can only throw. One with a result may be a placeholder, and a helper of the same type
+    /// runs anyway.
+    /// </summary>
+    private static bool IsThrowHelper(BodyBuilder code, IMethodSymbol method) =>
+        method is { IsStatic: true, ReturnsVoid: true, IsAsync: false }
+        && code.Context.Callees.DeclarationOf(method) is MethodDeclarationSyntax declaration
+        && NeverReturns(declaration, code.Context)
+        && code.Context.Callees.Of(method, code.Member.Method).Kind == CalleeKind.Source;
+
+    /// <summary>Only a body whose last statement has a <c>throw</c> is bound.</summary>
+    private static bool NeverReturns(MethodDeclarationSyntax method, LoweringContext context) =>
+        method.Body is { Statements: [.., var last] } body
+            ? last.DescendantNodesAndSelf().Any(node => node is ThrowStatementSyntax)
+                && context.ModelOf(body.SyntaxTree).AnalyzeControlFlow(body)
+                    is { Succeeded: true, EndPointIsReachable: false, ReturnStatements.IsEmpty: true }
+            : method.ExpressionBody?.Expression is ThrowExpressionSyntax;
 
     private static void Throw(BodyBuilder code, IMethodSymbol method)
     {

@@ -496,3 +496,41 @@ namespace IdentityGenericDropped.Faulty
         public int M(Cache cache, Trace trace) => Guard.NotNull(cache.TakeOrNull()).Count; // MT1001
     }
 }
+
+namespace ThrowHelperWithoutAttribute.Faulty
+{
+    public static class Fail
+    {
+        public static void Empty(string? message)
+        {
+            if (message is null)
+                throw new InvalidOperationException();
+            else
+                throw new InvalidOperationException(message);
+        }
+    }
+
+    public sealed class Reader(Cache cache)
+    {
+        public void Released()
+        {
+            var lease = cache.RentReported();
+            if (lease.IsEmpty)
+            {
+                lease.Dispose();
+                Fail.Empty(null);
+            }
+
+            Sink.Use(lease.Count);
+            lease.Dispose();
+        }
+
+        public void Leaked(bool isClosed)
+        {
+            var lease = cache.RentReported(); // MT2001
+            if (isClosed)
+                Fail.Empty("closed");
+            lease.Dispose();
+        }
+    }
+}

@@ -587,3 +587,58 @@ namespace FlagThatAnotherMemberSets.Faulty
         }
     }
 }
+
+namespace ClearedFieldIsTheDisposedFlag.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Decoder(TextReader input) : IDisposable
+    {
+        private readonly byte[] _buffer = ArrayPool<byte>.Shared.Rent(16);
+        private TextReader? _input = input;
+
+        public void Dispose()
+        {
+            if (_input == null)
+                return;
+            _input = null;
+            ArrayPool<byte>.Shared.Return(_buffer);
+        }
+    }
+}
+
+namespace DisposalOfAnOwnerNeverThrows.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Reader
+    {
+        public static void Read(Stream input)
+        {
+            try
+            {
+                using var scratch = new Scratch(input);
+                input.ReadExactly(scratch.Bytes);
+            }
+            catch (IOException) { }
+        }
+
+        private sealed class Scratch(Stream input) : IDisposable
+        {
+            private byte[]? _bytes = ArrayPool<byte>.Shared.Rent(16);
+            private bool _isDisposed = false;
+
+            public Span<byte> Bytes => _isDisposed ? throw new ObjectDisposedException("") : _bytes;
+
+            public void Dispose()
+            {
+                input.Flush();
+                if (_bytes is not null)
+                    ArrayPool<byte>.Shared.Return(_bytes);
+                (_bytes, _isDisposed) = (null, true);
+            }
+        }
+    }
+}
