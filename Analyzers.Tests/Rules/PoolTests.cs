@@ -34,6 +34,20 @@ public sealed class PoolTests
         );
 
     [Fact]
+    public Task CompilerErrorInDispose_GivesNoWarningInTheConstructor() =>
+        RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+            """
+            class C(System.Buffers.ArrayPool<byte> pool) : IDisposable
+            {
+                readonly byte[] _array = pool.Rent(1);
+
+                public void Dispose() => pool.Return(_array, {|CS0103:typo|});
+            }
+            """,
+            []
+        );
+
+    [Fact]
     public Task SecondReturn_NamesTheCallThatThrows() =>
         RuleTest<MT2003ReleasedTwice>.VerifyMessagesAsync(
             """

@@ -35,8 +35,9 @@ internal sealed class OwnerCheck : Check
             );
 
         var isPlainNewObject = store.Holder.Source == SymbolSource.Created && !store.Holder.Has(TypeTraits.Disposable);
-        if (store.New is not null && store.DeclaredField?.Owned is null && !isPlainNewObject)
-            LeaveNewOwners(path, store.New, store);
+        var field = isPlainNewObject ? FieldOfNewCollection(state, store) : store.DeclaredField;
+        if (store.New is not null && field?.Owned is null && (!isPlainNewObject || field is not null))
+            LeaveNewOwners(path, store.New, store, field);
 
         foreach (var copy in store.Old is null ? [] : state.CopiesIn(store.Old).Union(state.CarriedBy(store.Old)))
             state.Update(copy, obligation => Removed(obligation, store, path));
@@ -98,25 +99,29 @@ internal sealed class OwnerCheck : Check
     }
 
     /// <summary>A new owner goes into an existing or disposable object, by a field that is not owned.</summary>
-    private static void LeaveNewOwners(PathRun path, Value value, Store store)
+    private static void LeaveNewOwners(PathRun path, Value value, Store store, Field? field)
     {
         var state = path.State;
         var isForCaller =
-            store.DeclaredField is null
-            && store.Field is null
-            && store.Holder.Root is { IsArgument: true, Role: not InputRole.This };
-        if (isForCaller || store.DeclaredField?.Custody == Custody.Released)
+            field is null && store.Field is null && store.Holder.Root is { IsArgument: true, Role: not InputRole.This };
+        if (isForCaller || field?.Custody == Custody.Released)
         {
             Owners.Transfer(state, value);
         }
-        else if (store.DeclaredField?.Custody != Custody.Lost)
+        else if (field?.Custody != Custody.Lost)
         {
             var doubt = path.DoubtHere(
-                $"its owner is stored in {store.DeclaredField?.Words ?? "an object"}, where other code may take it"
+                $"its owner is stored in {field?.Words ?? "an object"}, where other code may take it"
             );
             Owners.MayHaveLeft(state, value, doubt);
         }
     }
+
+    /// <summary>The field of the analyzed object that has the collection, if the path has created it and fills it only now.</summary>
+    private static Field? FieldOfNewCollection(State state, Store store) =>
+        store.Field is null && state.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) is { } self
+            ? state[self].Fields.FirstOrDefault(entry => entry.Value == store.Holder).Field
+            : null;
 
     /// <summary>Where arrays are rented, an owned array is one copy, and what its elements hold is not known.</summary>
     private static bool IsElementOfOwnedArray(Symbol holder) =>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -9,7 +10,9 @@ namespace MemTrace.Analyzers.Driver;
 internal static class DisposalFlags
 {
     public static IEnumerable<IFieldSymbol> Of(INamedTypeSymbol type, LoweringContext context) =>
-        type.GetMembers()
+        type.SelfAndBases()
+            .Where(part => context.Project.HasSource(part))
+            .SelectMany(part => part.OriginalDefinition.GetMembers())
             .OfType<IFieldSymbol>()
             .Where(flag =>
                 flag

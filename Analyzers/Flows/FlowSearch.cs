@@ -283,7 +283,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
     /// <summary>Handles a store into a field of a related object that may hold copies.</summary>
     private void Overwrite(Field field, int value, Relation relation)
     {
-        var isFilled = !IsEmpty(value);
+        var onlyShowsBuffer = field.Type?.Has(TypeTraits.View) == true && !Facts.IsOwned(field);
+        var isFilled = !IsEmpty(value) && !onlyShowsBuffer;
         Note(isFilled ? Effect.Changes | Effect.Fills : Effect.Changes, relation);
         var acquires = function.Code.Any(instruction =>
             instruction.Op == OpCode.Acquire

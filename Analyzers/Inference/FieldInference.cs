@@ -151,12 +151,16 @@ internal sealed class FieldInference(
 
         facts.HasUsers = true;
         var onlyOwnType = !HoldsCopies(field) || IsSpanOrMemory(field.HeldType());
+        var users = context.Index.Mentioning(field, onlyOwnType).ToList();
         addMembers(
-            context
-                .Index.Mentioning(field, onlyOwnType)
-                .Where(user =>
-                    context.Callees.TryLower(user) is { } code && new MemberCode(code).Fields.Contains(field)
-                )
+            users.Where(user =>
+                context.Callees.TryLower(user) is { } code && new MemberCode(code).Fields.Contains(field)
+            )
+        );
+
+        // A disposal with a compiler error is presumed to release the field, so that a typo there gives no warning elsewhere.
+        facts.IsSettled |= users.Exists(user =>
+            user.IsDisposal() && IsInOwnType(user, field) && context.Callees.TryLower(user) is null
         );
     }
 
@@ -196,11 +200,20 @@ internal sealed class FieldInference(
         }
     }
 
+    /// <summary>A pool can give out an array of any type. But disposing the objects in one does not show that it was rented.</summary>
+    private bool IsArrayOfObjects(ITypeSymbol type) =>
+        type is IArrayTypeSymbol { ElementType: var element }
+        && (
+            element is IArrayTypeSymbol
+                ? IsArrayOfObjects(element)
+                : element.TypeKind == TypeKind.Class && !context.Shapes.Of(element).HasCopies
+        );
+
     private bool CanOwn(ISymbol field, FieldFacts facts)
     {
         if (IsLink(field) || context.Fields.Of(field).Kind == FieldKind.Computed)
             return false;
-        if (HoldsCopies(field) || facts.IsSettledAsCopy)
+        if ((HoldsCopies(field) && !IsArrayOfObjects(field.HeldType())) || facts.IsSettledAsCopy)
             return true;
 
         var isOneObject = !field.IsStatic && context.Fields.Of(field).Type?.Element is null;

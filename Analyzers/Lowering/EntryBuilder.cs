@@ -85,7 +85,21 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         method.IsDisposal()
         || method.IsCloseOverride()
         || method.MethodKind == MethodKind.Destructor
-        || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true };
+        || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }
+        || IsHookOfDisposal(context, method);
+
+    /// <summary>A virtual member that users cannot call, and that only a disposal and its own overrides do call.</summary>
+    private static bool IsHookOfDisposal(LoweringContext context, IMethodSymbol method)
+    {
+        if (method.OverriddenMethod is { } overridden)
+            return IsHookOfDisposal(context, overridden.OriginalDefinition);
+        var isHook =
+            method is { DeclaredAccessibility: not Accessibility.Public, ContainingType.TypeKind: TypeKind.Class }
+            && (method.IsVirtual || method.IsAbstract);
+        var callers = isHook ? context.Index.CallersOf(method).Members : [];
+        return callers.Exists(caller => caller.IsDisposal())
+            && callers.TrueForAll(caller => caller.IsDisposal() || (caller.IsOverride && caller.Name == method.Name));
+    }
 
     public int Owner(ITypeSymbol type, InputRole role) => Emit(OpCode.Input, [], role, context.TypeOf(type));
 

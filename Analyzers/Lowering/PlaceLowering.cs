@@ -26,8 +26,14 @@ internal sealed class PlaceLowering(BodyBuilder code)
                 {
                     if (code.Context.Contracts.IsReportable(type))
                         code.Unsupported("assigning a copy to 'this'", [value]);
+
+                    // A flow knows that a constant empties a field, and does not look into the struct that has it.
+                    var isCleared =
+                        (operation.Parent as IAssignmentOperation)?.Value.WithoutConversions()
+                        is IDefaultValueOperation;
                     foreach (var field in type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic))
-                        Member(field, code.This).Write(Member(field, value).Read());
+                        Member(field, code.This)
+                            .Write(isCleared ? code.Default(field.Type) : Member(field, value).Read());
                 }
             ),
             IDiscardOperation => new(code.Null, _ => { }),

@@ -642,3 +642,30 @@ namespace DisposalOfAnOwnerNeverThrows.Correct
         }
     }
 }
+
+namespace BaseClassCallsAHook.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public abstract class Resource : IDisposable
+    {
+        private bool _isDisposed;
+
+        public void Dispose()
+        {
+            if (!_isDisposed)
+                Free();
+            _isDisposed = true;
+        }
+
+        internal abstract void Free();
+    }
+
+    public sealed class Reader : Resource
+    {
+        private readonly char[] _text = ArrayPool<char>.Shared.Rent(16);
+
+        internal override void Free() => ArrayPool<char>.Shared.Return(_text);
+    }
+}

@@ -318,3 +318,41 @@ namespace ConstructorThrowsAfterItsInitializer.Faulty
         }
     }
 }
+
+namespace BuilderClearsItselfWhenItEnds.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    internal ref struct Builder
+    {
+        private char[]? _rented;
+        private Span<char> _letters;
+
+        public void Append(char letter)
+        {
+            if (_rented is null)
+                _letters = _rented = ArrayPool<char>.Shared.Rent(16);
+            _letters[0] = letter;
+        }
+
+        public string Finish()
+        {
+            var rented = _rented;
+            this = default;
+            if (rented is not null)
+                ArrayPool<char>.Shared.Return(rented);
+            return "";
+        }
+    }
+
+    public static class Text
+    {
+        public static string Of(char letter)
+        {
+            var builder = new Builder();
+            builder.Append(letter);
+            return builder.Finish();
+        }
+    }
+}

@@ -723,3 +723,43 @@ namespace OwnerIsEmptyByItsLength.Correct
         }
     }
 }
+
+namespace ArrayOfOwnersIsNoBuffer.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Column : IDisposable
+    {
+        private int[]? _rows = ArrayPool<int>.Shared.Rent(16);
+
+        public void Dispose()
+        {
+            if (_rows is not null)
+                ArrayPool<int>.Shared.Return(_rows);
+            _rows = null;
+        }
+    }
+
+    public sealed class Table : IDisposable
+    {
+        private readonly Column[] _columns;
+        private readonly List<Column> _spares = [];
+
+        public Table(int count)
+        {
+            _spares.Add(new());
+            _columns = new Column[count];
+            for (var i = 0; i < count; i++)
+                _columns[i] = new();
+        }
+
+        public void Dispose()
+        {
+            foreach (var column in _columns)
+                column.Dispose();
+            foreach (var spare in _spares)
+                spare.Dispose();
+        }
+    }
+}
