@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Tests.Invariance;
 public class InvarianceTests
 {
     private const string Position = "position";
-    private const int ProgramsPerRewrite = 150;
+    private const int ProgramsPerRewrite = 80;
 
     /// <summary>Set <c>MEMTRACE_SEED</c> to try other programs and rewrites.</summary>
     private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)

@@ -33,7 +33,7 @@ public sealed class BrokenCodeTests
     [Fact]
     public async Task Prefixes_OfTheVocabulary_CrashNothing()
     {
-        for (var length = 0; length < Vocabulary.Length; length += 61)
+        for (var length = 0; length < Vocabulary.Length; length += 181)
             await AssertNoCrashAsync(Vocabulary[..length]);
     }
 

@@ -166,8 +166,11 @@ internal sealed class CounterChecks
         : _counter.IsCounter && EntryBuilder.EndsOwner(_context, method) ? MemberRole.Disposal
         : MemberRole.Ordinary;
 
+    /// <summary>A member that changes the counter and no collection may do one half of its caller's work, even if it is virtual.</summary>
     private bool IsPartial(Callee callee) =>
-        callee is MethodCallee { Method: var method } && ResultOf(method.Definition()).IsLeftToCallers;
+        callee is MethodCallee { Method: var method }
+        && ResultOf(method.Definition()) is var result
+        && (result.IsLeftToCallers || result.Shown.Exists(mismatch => mismatch.Kind == MismatchKind.OtherAmount));
 
     /// <summary>Slices come first, because they are cheap. They may leave out a number that a size needs.</summary>
     private List<Mismatch> Check(IMethodSymbol method, bool hasFreeKeys)

@@ -200,3 +200,27 @@ namespace ConstructorCreatesTheCollectionLate.Correct
         public void Acknowledge() => _bytes -= _packets.Dequeue().Length;
     }
 }
+
+namespace VirtualMemberCountsForItsCaller.Correct
+{
+    public class Window(int capacity)
+    {
+        private readonly Queue<byte[]> _packets = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(byte[] packet)
+        {
+            MakeRoom(packet);
+            _packets.Enqueue(packet);
+        }
+
+        protected virtual void MakeRoom(byte[] packet)
+        {
+            _bytes += packet.Length; // MT5001
+            while (_bytes > capacity && _packets.Count > 0)
+                _bytes -= _packets.Dequeue().Length;
+        }
+    }
+}
