@@ -42,6 +42,10 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
     {
         var state = path.State;
         _mayExplainZero |= change.Kind is ChangeKind.Cleared or ChangeKind.Removed;
+
+        // A constructor that assigns a collection replaces none.
+        if (change.Kind == ChangeKind.Cleared && role == MemberRole.Constructor)
+            return;
         if (change.Kind == ChangeKind.Cleared)
         {
             // The total of the elements is not known, so any amount beside the clearing is presumed to be that total.

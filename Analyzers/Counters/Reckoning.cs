@@ -18,7 +18,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         if (role == MemberRole.Disposal)
             return null;
         if (_tally.Clearing is { } clearing)
-            return _tally.Has(TallyFlags.Recounted) || role == MemberRole.Constructor
+            return _tally.Has(TallyFlags.Recounted)
                 ? null
                 : Fault(clearing.Site, $"{clearing.Collection.Words} is emptied, and nothing is subtracted") with
                 {

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Counters;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Inference;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -136,17 +137,46 @@ internal sealed class CounterChecks
         // A recursive call is presumed to be right.
         _results[method] = new([], IsLeftToCallers: false);
         var found = Check(method, hasFreeKeys: true);
-        if (
-            found.Count == 0
-            || found.Exists(mismatch => mismatch.Reason == Gaps.OutOfBudget)
-            || CallersInSight(method).Count == 0
-        )
+        var isSettled = found.Count == 0 || found.Exists(mismatch => mismatch.Reason == Gaps.OutOfBudget);
+        var callers = isSettled ? [] : CallersInSight(method);
+        var strangers = callers.FindAll(caller => !IsOwn(caller));
+        if (callers.Count == 0 || strangers.Exists(caller => UsesOnly(method, caller)))
             return _results[method] = new(found, IsLeftToCallers: false);
 
         // What goes wrong for any key, and what no caller can make up for, is this helper's own. That spares the check of long callers.
         var own = MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
-        return _results[method] = new(own, IsLeftToCallers: own.Count == 0);
+        var shown = own.Count == 0 && strangers.Count > 0 ? found.ConvertAll(LeftToStranger) : own;
+        return _results[method] = new(shown, IsLeftToCallers: own.Count == 0);
     }
+
+    /// <summary>Callers in other types are not explored for this counter.</summary>
+    private static Mismatch LeftToStranger(Mismatch mismatch) =>
+        mismatch with
+        {
+            Kind = MismatchKind.Unclear,
+            Reason = "it depends on a caller in another type",
+        };
+
+    /// <summary>A caller that uses no other member of the type can neither know its keys nor make up for a fault.</summary>
+    private bool UsesOnly(IMethodSymbol method, IMethodSymbol caller)
+    {
+        var code = new MemberCode(_context.Callees.Lower(caller)!);
+        var others = code.Callees.Where(callee =>
+            callee.MethodKind != MethodKind.Constructor && !SymbolFacts.Same(callee, method)
+        );
+        return !others
+            .Concat(code.Fields)
+            .Any(member => SymbolFacts.Same(member.ContainingType.OriginalDefinition, _type));
+    }
+
+    /// <summary>Whether other types can change the counter without a change to a collection.</summary>
+    private bool IsOpenToStrangers() =>
+        _users
+            .Updaters()
+            .Any(member => !member.IsPrivateCode() && _users.OnlyUpdates(_context.Callees.Of(member, member)))
+        || (_counter.Member as IPropertySymbol)?.SetMethod is { DeclaredAccessibility: not Accessibility.Private }
+        || _counter.Member is IFieldSymbol { DeclaredAccessibility: not Accessibility.Private }
+        || !_counter.IsCounter;
 
     private bool MayCallersComplete(IMethodSymbol helper)
     {
@@ -158,7 +188,7 @@ internal sealed class CounterChecks
                     .ToList()
             );
         return _users.OnlyUpdates(_context.Callees.Of(helper, helper))
-            || callers.Skip(1).Any(caller => !IsOwn(caller) || _users.UpdatesItself(caller));
+            || callers.Skip(1).Any(caller => IsOwn(caller) ? _users.UpdatesItself(caller) : IsOpenToStrangers());
     }
 
     private MemberRole RoleOf(IMethodSymbol method) =>

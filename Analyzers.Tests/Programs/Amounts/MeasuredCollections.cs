@@ -224,3 +224,45 @@ namespace VirtualMemberCountsForItsCaller.Correct
         }
     }
 }
+
+namespace InternalCacheIsUsedByAnotherType.Faulty
+{
+    internal sealed class Blobs
+    {
+        private readonly Dictionary<string, byte[]> _items = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public bool Has(string key) => _items.ContainsKey(key);
+
+        public void Put(string key, byte[] value)
+        {
+            _items[key] = value; // MT2008
+            _bytes += value.Length;
+        }
+
+        public void PutNew(string key, byte[] value)
+        {
+            _items[key] = value; // MT5001
+            _bytes += value.Length;
+        }
+
+        public void Drop(string key) => _items.Remove(key); // MT2008
+    }
+
+    public sealed class Service
+    {
+        private readonly Blobs _blobs = new();
+
+        public void Store(string key, byte[] value) => _blobs.Put(key, value);
+
+        public void Toggle(string key, byte[] value)
+        {
+            if (_blobs.Has(key))
+                _blobs.Drop(key);
+            else
+                _blobs.PutNew(key, value);
+        }
+    }
+}
