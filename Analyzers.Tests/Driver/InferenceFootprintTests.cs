@@ -20,6 +20,8 @@ public class InferenceFootprintTests
 
     [Theory]
     [InlineData("class Other { int Run() => 2; }", true)]
+    [InlineData("class Other { void Run(List<long> sizes, long size) => sizes.Add(size); }", true)]
+    [InlineData("class Other { void Run(Trace trace, long size) => trace.Add(size); }", false)]
     [InlineData("class Other { int Run(Cache cache) => cache.Take().Count; }", false)]
     [InlineData("class Other { int Run() => Leases.Next(null!).Count; }", false)]
     [InlineData("class Other : Middle { public override void Dispose() { } }", false)]
@@ -54,7 +56,7 @@ public class InferenceFootprintTests
 
     private static (Compilation Compilation, SyntaxTree Other) Inferred()
     {
-        var other = Parse("class Other { int Run() => 1; }");
+        var other = Parse("class Other { void Run(List<int> list, int one) => list.Add(one); }");
         var compilation = TestCompilation.Create(Related).Compilation.AddSyntaxTrees(other);
         AnalysisOf(compilation).Context(TestContext.Current.CancellationToken);
         return (compilation, other);

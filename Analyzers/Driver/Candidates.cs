@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -9,7 +11,7 @@ namespace MemTrace.Analyzers.Driver;
 /// <summary>Picks the members and types to check.</summary>
 internal static class Candidates
 {
-    /// <summary>The members of a file that mention an annotated name. Nothing is bound to find them.</summary>
+    /// <summary>The members of a file that may use an annotated member. Names pick them, and only those that they leave open are bound.</summary>
     public static IEnumerable<IMethodSymbol> Seeds(SyntaxTree tree, LoweringContext context)
     {
         var (contracts, root) = (context.Contracts, tree.GetRoot(context.Cancellation));
@@ -25,7 +27,11 @@ internal static class Candidates
             .Take(1)
             .Concat(members)
             .Concat(types.Where(type => HeaderOf(type).Any(contracts.MayMatter)))
-            .SelectMany(context.Index.MethodsOf);
+            .SelectMany(member =>
+                context
+                    .Index.MethodsOf(member)
+                    .Where(method => contracts.MayAcquire(member) || Accounts(method, context))
+            );
     }
 
     /// <summary>The members of a group that a copy may reach, in the order of the source.</summary>
@@ -48,6 +54,18 @@ internal static class Candidates
             )
             .OfType<INamedTypeSymbol>()
             .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+
+    /// <summary>A name such as <c>Add</c> is in nearly every file, and seldom means the member of a trace.</summary>
+    private static bool Accounts(IMethodSymbol method, LoweringContext context) =>
+        context.Contracts.For(method) != MemberContract.None
+        || context.Callees.TryLower(method) is { } member
+            && member
+                .Functions.SelectMany(function => function.Code)
+                .Any(instruction =>
+                    instruction
+                        is { Data: Acquisition or Accounting { IsDisposal: false } }
+                            or { Op: OpCode.Measure or OpCode.Reserve }
+                );
 
     /// <summary>The parts of a type's declaration that belong to its primary constructor.</summary>
     private static IEnumerable<SyntaxNode> HeaderOf(TypeDeclarationSyntax type) =>

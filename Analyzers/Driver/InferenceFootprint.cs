@@ -58,22 +58,22 @@ internal sealed class InferenceFootprint
         var footprint = project
             .Compilation.SyntaxTrees.Select(tree => s_latest.TryGetValue(tree, out var latest) ? latest.Value : null)
             .FirstOrDefault(found => found is not null);
+        var context = new LoweringContext(project, InferredContracts.None, cancellation);
         return footprint is not null
-            && !group.Files.Any(file =>
-                footprint._read.Contains(file.Model.SyntaxTree) || project.Contracts.MayMatter(file.Root)
-            )
-            && footprint.StillHolds(project, settings, cancellation)
-            && !footprint.MayHaveOwner(group, new(project, InferredContracts.None, cancellation));
+            && !group
+                .Files.Select(file => file.Model.SyntaxTree)
+                .Any(tree => footprint._read.Contains(tree) || Candidates.Seeds(tree, context).Any())
+            && footprint.StillHolds(context, settings)
+            && !footprint.MayHaveOwner(group, context);
     }
 
-    private bool StillHolds(Project project, IEnumerable<object> settings, CancellationToken cancellation) =>
+    private bool StillHolds(LoweringContext context, IEnumerable<object> settings) =>
         _settings.Select(setting => setting.Target).SequenceEqual(settings)
-        && _read.All(project.Compilation.ContainsSyntaxTree)
-        && !project
+        && _read.All(context.Compilation.ContainsSyntaxTree)
+        && !context
             .Compilation.SyntaxTrees.Where(tree => !_files.Contains(tree))
             .Any(edited =>
-                project.Contracts.MayMatter(edited.GetRoot(cancellation))
-                || _searched.Any(name => Mentions.MayHave(edited, name))
+                Candidates.Seeds(edited, context).Any() || _searched.Any(name => Mentions.MayHave(edited, name))
             );
 
     /// <summary>A type is checked for the fields that it inherits, even if it names none of them.</summary>

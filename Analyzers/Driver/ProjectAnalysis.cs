@@ -46,9 +46,12 @@ internal sealed class ProjectAnalysis
     private InferredContracts Infer(CancellationToken cancellation)
     {
         var context = new LoweringContext(_project, InferredContracts.None, cancellation);
+
+        // A file that is read only to find that it has no seeds is no part of the footprint.
+        var seeding = new LoweringContext(_project, InferredContracts.None, cancellation);
         var inference = new ProjectInference(
             context,
-            _project.Compilation.SyntaxTrees.SelectMany(tree => Candidates.Seeds(tree, context))
+            _project.Compilation.SyntaxTrees.SelectMany(tree => Candidates.Seeds(tree, seeding))
         );
         var inferred = inference.Run();
         ReportedFields.Decide([.. inference.Fields.Reported], inferred, () =>
