@@ -122,34 +122,60 @@ internal sealed class Responsibility(MemberChecks members)
         if (witnesses.Exists(witness => witness.Outcome.RanOutOfBudget))
             return verdict;
 
-        var confirmations = (
-            from witness in witnesses
-            let hasOwnCheck = OwnChecksOf(witness.Method).Contains(witness)
-            from other in witness.Outcome.Verdicts
-            where other.Example?.Kind == verdict.Example?.Kind
-            // A loss may move to the call. A caller that has a check of its own shows it there.
-            where
-                other.Site == verdict.Site
-                || (!hasOwnCheck && !isContent && other.Origin?.Source == verdict.Origin?.Source)
-            let heard = Hear(witness, other, suspects)
-            where heard is not null
-            select (Verdict: heard, IsShown: hasOwnCheck)
-        ).ToList();
-        if (!isContent || verdict.Example?.IsSelfContained == true)
-        {
-            var isOutOfView = isContent && witnesses.Exists(witness => OwnsWhole(witness, check.Method.ContainingType));
-            return confirmations.Exists(found => IsAsCertain(found.Verdict, verdict)) ? verdict
-                : isOutOfView ? Doubted(verdict, "it depends on what the field holds at each call")
-                : null;
-        }
+        var echoes = witnesses.SelectMany(witness => EchoesOf(verdict, witness, suspects)).ToList();
 
         // The callers know more about the state of the owner.
-        return confirmations
-            .Where(found => !found.IsShown)
-            .Select(found => found.Verdict)
-            .OrderBy(found => found.Doubt is not null)
-            .FirstOrDefault();
+        if (isContent && verdict.Example?.IsSelfContained != true)
+            return echoes
+                .Where(echo => !echo.IsShown)
+                .Select(echo => echo.Verdict)
+                .OrderBy(echo => echo.Doubt is not null)
+                .FirstOrDefault();
+
+        if (echoes.Exists(echo => Confirms(echo.Verdict, verdict)))
+            return verdict;
+        if (isContent && witnesses.Exists(witness => OwnsWhole(witness, check.Method.ContainingType)))
+            return Doubted(verdict, "it depends on what the field holds at each call");
+
+        // A caller without a check of its own shows nothing. What it has left open must not count as an acquittal.
+        var open = echoes
+            .Where(echo => !echo.IsShown)
+            .Select(echo => echo.Verdict)
+            .Concat(
+                witnesses.Where(witness => !IsShown(witness)).SelectMany(witness => OtherVerdicts(witness, verdict))
+            )
+            .ToList();
+        return open.Count == 0 ? null
+            : open.Exists(other => other.Doubt is null) ? verdict
+            : verdict with { Doubt = verdict.Doubt ?? open[0].Doubt };
     }
+
+    /// <summary>The verdicts of a caller that say the same as that of its callee, once that caller's own callers are heard.</summary>
+    private IEnumerable<(Verdict Verdict, bool IsShown)> EchoesOf(
+        Verdict verdict,
+        MemberCheck witness,
+        List<Function> suspects
+    )
+    {
+        // A loss may move to the call. A caller that has a check of its own shows it there.
+        var mayHaveMoved = !IsShown(witness) && verdict.Origin?.Source.Kind != AcquisitionKind.Field;
+        return from other in witness.Outcome.Verdicts
+            where other.Example?.Kind == verdict.Example?.Kind
+            where other.Site == verdict.Site || (mayHaveMoved && other.Origin?.Source == verdict.Origin?.Source)
+            let heard = Hear(witness, other, suspects)
+            where heard is not null
+            select (heard, IsShown(witness));
+    }
+
+    /// <summary>What else a caller has found about the new copies from the same place.</summary>
+    private static IEnumerable<Verdict> OtherVerdicts(MemberCheck witness, Verdict verdict) =>
+        witness.Outcome.Verdicts.Where(other =>
+            other is { IsSuggestion: false, Origin.Source.Kind: AcquisitionKind.Call }
+            && other.Origin.Source == verdict.Origin?.Source
+            && other.Example?.Kind != verdict.Example?.Kind
+        );
+
+    private bool IsShown(MemberCheck check) => OwnChecksOf(check.Method).Contains(check);
 
     /// <summary>A caller that owns an object of the type follows it as one copy, so it cannot rule out a fault in its fields.</summary>
     private bool OwnsWhole(MemberCheck caller, INamedTypeSymbol type) =>
@@ -175,8 +201,10 @@ internal sealed class Responsibility(MemberChecks members)
         && caller.MethodKind == MethodKind.Constructor
         && verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
 
-    private static bool IsAsCertain(Verdict atCaller, Verdict verdict) =>
-        atCaller.Doubt is null or { Reason: Widening.Reason } || verdict.Doubt is not null;
+    /// <summary>A doubt of the caller weakens a verdict only if it is about the way to the fault, and there is another way.</summary>
+    private static bool Confirms(Verdict atCaller, Verdict verdict) =>
+        atCaller.Doubt is null or { Reason: Widening.Reason }
+        || verdict is { Doubt: not null } or { IsOnEveryPath: true };
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>

@@ -23,6 +23,12 @@ internal sealed class CopyLog
     /// <summary>What some path has done to a copy from each source.</summary>
     public Dictionary<Acquisition, Progress> Settled { get; } = [];
 
+    /// <summary>
+    /// The sources of the copies that a disposal was presumed to release, from a field without an attribute. It may do that only for
+    /// some objects.
+    /// </summary>
+    public HashSet<Acquisition> PresumedReleases { get; } = [];
+
     /// <summary>Which <c>finally</c> blocks report or release which copies.</summary>
     public HashSet<(Acquisition Source, Site Finally)> Cleanups { get; } = [];
 

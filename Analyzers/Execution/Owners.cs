@@ -201,7 +201,9 @@ internal static class Owners
         {
             path.State.Set(owner, field, Value.Null);
             if (field.Owned is { IsInferred: true })
-                path.Effort.Take(Shortcuts.PresumedDisposal);
+                path.Copies.PresumedReleases.UnionWith(
+                    content.Select(copy => path.State[copy].Obligation!.Origin.Source)
+                );
         }
     }
 

@@ -87,7 +87,8 @@ internal sealed class ProjectInference
             return;
 
         var made = flows.Of(member.Body, FlowStart.NewCopies);
-        var (givesCopy, isConsumer) = (GivesCopy(made, method), SettlesArgument(member, ofArguments));
+        var givesCopy = GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made));
+        var isConsumer = SettlesArgument(member, ofArguments);
         var needsCaller = !method.IsVisibleOutside() && MayNeedCaller(made, member);
         if (isConsumer)
             _found.Consumers.Add(method);
@@ -126,14 +127,13 @@ internal sealed class ProjectInference
             .Any(type => type is not null && !(mayBeKept && IsSpanOrMemory(type)));
     }
 
+    /// <summary>Whether the result may be an object that has a new copy in a field, and does not own it.</summary>
+    private bool ReturnsHolder(Flow made) =>
+        (made.Parts & Effect.Returns) != 0 && made.Fields.Count > 0 && !made.Fields.Cast<ISymbol>().Any(Fields.IsOwned);
+
     /// <summary>Whether a helper may leave a copy to the other code of its type in a way that no attribute could describe.</summary>
     private bool MayNeedCaller(Flow made, MemberCode member)
     {
-        var returnsHolder =
-            (made.Parts & Effect.Returns) != 0
-            && made.Fields.Count > 0
-            && !made.Fields.Cast<ISymbol>().Any(Fields.IsOwned);
-
         // The caller may report what the helper has stored, or a size that it has computed.
         var mayLeaveReport =
             _context.Contracts.HasReports
@@ -141,7 +141,7 @@ internal sealed class ProjectInference
 
         // The caller decides how far an iterator runs, and what a delegate does.
         var isSteeredByCaller = member.Has(OpCode.Acquire) && (member.Body.IsIterator || made.Has(Effect.Invokes));
-        return returnsHolder || mayLeaveReport || isSteeredByCaller;
+        return mayLeaveReport || isSteeredByCaller;
     }
 
     /// <summary>Any argument may be reported or released, so this flow stays in the members that are known to matter.</summary>

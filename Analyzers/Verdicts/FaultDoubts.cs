@@ -7,6 +7,8 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Decides whether the violations of one copy prove a fault, and otherwise names the doubt that the fault depends on.</summary>
 internal sealed class FaultDoubts(Run run, ExecutionOptions options)
 {
+    public const string PresumedRelease = "the disposal of the object that holds it may not release it";
+
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
 
     private Certainty Certainty => field ??= new(run.Exploration.Start);
@@ -16,8 +18,12 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     public Verdict Weigh(Verdict verdict, List<Violation> violations)
     {
         var example = verdict.Example!;
+        var followsRelease =
+            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept;
+        if (followsRelease && run.Copies.PresumedReleases.Contains(example.Copy.Origin.Source))
+            return verdict with { Doubt = new(example.Site, PresumedRelease) };
         if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
-            return verdict;
+            return verdict with { IsOnEveryPath = true };
 
         if (violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty)))
             return verdict with { Doubt = new(example.Site, "one of its flags may say that it holds nothing") };

@@ -153,3 +153,26 @@ namespace HelperClassKeepsAnEntry.Faulty
         }
     }
 }
+
+namespace ReturnedStructNeverReleases.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    readonly struct Frame(byte[] bytes)
+    {
+        private readonly byte[] _bytes = bytes;
+
+        public int Size => _bytes.Length;
+    }
+
+    static class Framing
+    {
+        public static Frame Heartbeat() => new(ArrayPool<byte>.Shared.Rent(8));
+    }
+
+    public class Connection
+    {
+        public int Beat() => Framing.Heartbeat().Size; // MT2001
+    }
+}

@@ -651,3 +651,49 @@ namespace LeakBehindNestedHelpers.Faulty
         }
     }
 }
+
+namespace CallerDoubtsALeakOnEveryPath.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public interface IDecoder
+    {
+        object Read(byte[] bytes);
+    }
+
+    public class Client(IDecoder decoder)
+    {
+        public void Login()
+        {
+            if (Receive() is byte[] token)
+                ArrayPool<byte>.Shared.Return(token);
+        }
+
+        private object Receive()
+        {
+            var buffer = ArrayPool<byte>.Shared.Rent(64); // MT2001
+            return decoder.Read(buffer);
+        }
+    }
+}
+
+namespace CallerDoubtsALeakOnOnePath.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public class Client
+    {
+        public void Send(Stream stream) => Write(stream, Path.IsPathRooted("spool")); // MT5001
+
+        private static void Write(Stream stream, bool isEmpty)
+        {
+            var buffer = ArrayPool<byte>.Shared.Rent(64);
+            if (isEmpty)
+                return;
+            stream.Write(buffer);
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+}
