@@ -98,7 +98,7 @@ internal sealed class ContractCheck : Check
             .CopiesBehind(outer, entersOwner: boundary == Boundary.Visible)
             .FindAll(copy => IsOfInterestToCaller(state, copy, boundary));
         var mayRunLater =
-            boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].Behavior is not null);
+            boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].IsRunnable);
         if (left.Count == 0 && !mayRunLater)
         {
             if (

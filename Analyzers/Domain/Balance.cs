@@ -10,10 +10,10 @@ internal static class Balance
     {
         var content = state[symbol];
         var progress = content.Progress | state.Needless(symbol);
-        if (content.Items is { Length: > 0 } items)
-            progress |= items.Aggregate(Progress.All, (all, item) =>
-                all & (IsPart(item, symbol) ? state.Whole((Symbol)item) : Progress.None)
-            );
+        var ofItems = content.Items is { Length: > 0 } ? Progress.All : Progress.None;
+        foreach (var item in content.Items ?? [])
+            ofItems &= IsPart(item, symbol) ? state.Whole((Symbol)item) : Progress.None;
+        progress |= ofItems;
         foreach (var (_, value) in content.Fields)
         {
             if (IsPart(value, symbol))

@@ -14,10 +14,13 @@ internal sealed class Fingerprint
     private readonly List<Value> _unvisited = [];
     private State _state = null!;
 
+    /// <summary>How an exception came about and whether a function has awaited matter only to a copy that is being checked.</summary>
+    private bool _hasCheckedCopy;
+
     /// <summary>Starts over with another state. Only the results of one instance are comparable.</summary>
     public void Read(State state)
     {
-        (_state, Essence) = (state, 0);
+        (_state, Essence, _hasCheckedCopy) = (state, 0, state.HasCheckedCopy);
         _symbols.Clear();
         Details.Clear();
         VisitStack(state.Frame);
@@ -63,8 +66,8 @@ internal sealed class Fingerprint
                 Visit(copy, Mix(4, count++));
         }
 
-        if (_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
-            Essence++;
+        if (!_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
+            Details.Add(new(1, DetailKind.UnchangedOwner, _state));
         Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)_state.Totals;
         if (!ReferenceEquals(_state.Tally, Tally.Empty))
             CompleteTally();
@@ -217,7 +220,8 @@ internal sealed class Fingerprint
 
     private void VisitFrame(Frame frame, ulong name, bool isRunning, Symbol? iterator = null)
     {
-        Essence += Mix(Mix(name, Id(frame.Function)), (ulong)frame.Position * 2 + (frame.HasSuspended ? 1u : 0));
+        var runsInBackground = frame.HasSuspended && _hasCheckedCopy;
+        Essence += Mix(Mix(name, Id(frame.Function)), (ulong)frame.Position * 2 + (runsInBackground ? 1u : 0));
         foreach (var register in frame.Function.Liveness.At(frame.Position))
         {
             if (frame.Registers.TryGetValue(register, out var value))
@@ -264,7 +268,8 @@ internal sealed class Fingerprint
             Bits(symbol.Range.Min) + (ulong)symbol.Range.Holes.Length
         );
         var isEssential =
-            symbol.Copy is not null
+            symbol.Copy is { } copy
+            && !_state[copy].IsRetired
             && (
                 symbol.Source is SymbolSource.Copy or SymbolSource.Size
                 || (symbol.Field is null && symbol.Type?.Has(TypeTraits.HoldsCopies) == true)
@@ -272,6 +277,10 @@ internal sealed class Fingerprint
             );
         if (symbol.Source == SymbolSource.Created)
             name = Mix(name, Id(symbol.Type));
+
+        // An object that has escaped is as good as an unknown one, so a merge may replace it with that.
+        _state.Heap.TryGetValue(symbol, out var content);
+        name += content?.Escape is null ? 0u : 1;
         if (symbol.Formula is { } formula)
         {
             name = Id(formula.Function);
@@ -291,7 +300,7 @@ internal sealed class Fingerprint
         if (_symbols.TryGetValue(symbol, out var known))
             return known;
         _symbols[symbol] = (name, isEssential);
-        if (_state.Heap.TryGetValue(symbol, out var content))
+        if (content is not null)
             isEssential |= VisitObject(symbol, content, name);
         return _symbols[symbol] = (name, isEssential);
     }
@@ -345,14 +354,11 @@ internal sealed class Fingerprint
     private ulong Status(Symbol symbol, HeapObject content, ulong name)
     {
         var status =
-            (ulong)content.Progress
-            + (content.Escape is null ? 0u : 32)
-            + (content.IsTransferred ? 64u : 0)
-            + (content.OwnerDoubt is null ? 0u : 128);
+            (ulong)content.Progress + (content.IsTransferred ? 64u : 0) + (content.OwnerDoubt is null ? 0u : 128);
         if (content.Obligation is { } copy)
         {
             if (copy.Has(CopyFlags.Exempt))
-                return 1 + (ulong)(content.Progress & Progress.Released);
+                return (ulong)(content.Progress & Progress.Released);
             status = Mix(
                 Mix(status + ((ulong)_state.Whole(symbol) << 8), Id(copy.Origin)),
                 (ulong)(copy.Flags & ~CopyFlags.Stored)
@@ -375,6 +381,7 @@ internal sealed class Fingerprint
         {
             null => status,
             Iterator => Mix(status, 1),
+            Thrown thrown when !_hasCheckedCopy => Mix(status, thrown.IsExplicit ? 2u : 3),
             Thrown thrown => thrown.Finallies.Aggregate(
                 Mix(
                     status,
@@ -403,4 +410,7 @@ internal enum DetailKind
     /// <summary>Which fields of a new object still have their default values.</summary>
     Shape,
     Fact,
+
+    /// <summary>No flag of the analyzed object was written, so none can tell it to skip a copy.</summary>
+    UnchangedOwner,
 }

@@ -39,8 +39,14 @@ internal sealed record HeapObject
 
     public Obligation? Obligation { get; init; }
 
+    /// <summary>It is a copy that is null, empty or undecided, and was not released. Nothing that happens to it can be a fault.</summary>
+    public bool IsRetired => Obligation?.Has(CopyFlags.Exempt) == true && !Progress.HasFlag(Progress.Released);
+
     /// <summary>It is a collection whose elements are known.</summary>
     public bool IsList => Items is not null && Behavior is null;
+
+    /// <summary>It is a delegate, an iterator or an enumerator, so code that gets it may run or advance it. An exception is only data.</summary>
+    public bool IsRunnable => Behavior is not (null or Thrown);
 
     /// <summary>It computes its elements as it is enumerated.</summary>
     public bool IsLazy => Behavior is Iterator or CopySource { Layout.IsLazy: true };

@@ -8,7 +8,7 @@ internal sealed class State(Frame frame)
 {
     public Frame Frame { get; set; } = frame;
 
-    public Dictionary<Symbol, HeapObject> Heap { get; private set; } = [];
+    public ValueMap<Symbol, HeapObject> Heap { get; private set; } = new();
 
     public PathFacts Facts { get; private set; } = new();
 
@@ -16,6 +16,21 @@ internal sealed class State(Frame frame)
 
     /// <summary>The copies that have no verdict yet, oldest first.</summary>
     public ImmutableArray<Symbol> Copies { get; set; } = [];
+
+    /// <summary>Whether any of them is still checked.</summary>
+    public bool HasCheckedCopy
+    {
+        get
+        {
+            foreach (var copy in Copies)
+            {
+                if (ObligationOf(copy) is not null)
+                    return true;
+            }
+
+            return false;
+        }
+    }
 
     /// <summary>New lists of copies. Their lengths are chosen before the next instruction runs.</summary>
     public ImmutableStack<Symbol> NewLists { get; set; } = [];
@@ -76,7 +91,7 @@ internal sealed class State(Frame frame)
     public State Clone()
     {
         var clone = (State)MemberwiseClone();
-        (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), new(Heap), Facts.Clone());
+        (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), Heap.Clone(), Facts.Clone());
         return clone;
     }
 }

@@ -185,6 +185,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             {
                 AllExceptions = false,
                 Reach = Reach.Unlimited,
+                Focus = field.Owned,
             }
         );
 

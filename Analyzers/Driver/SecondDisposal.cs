@@ -14,9 +14,13 @@ internal sealed class SecondDisposal(INamedTypeSymbol type, MemberChecks members
     private readonly OwnerDisposal _owner = new(type, members, []);
 
     public IEnumerable<Verdict> Check() =>
-        _owner
-            .Disposals.Where(disposal => type.IsReferenceType && _context.Callees.Lower(disposal) is not null)
-            .SelectMany(Check);
+        type.IsReferenceType && OwnsCopyItself
+            ? _owner.Disposals.Where(disposal => _context.Callees.Lower(disposal) is not null).SelectMany(Check)
+            : [];
+
+    /// <summary>An object in a field has its own check for a second disposal.</summary>
+    private bool OwnsCopyItself =>
+        _context.Fields.OwnedBy(type).Exists(owned => _context.Fields.Of(owned).Owned is { HoldsOwner: false });
 
     private IEnumerable<Verdict> Check(IMethodSymbol disposal)
     {
@@ -36,7 +40,7 @@ internal sealed class SecondDisposal(INamedTypeSymbol type, MemberChecks members
             code.Try(() => code.Call(disposal, self), _ => code.Do(OpCode.Stop, []));
         var options = members.OptionsFor(type) with { AllExceptions = false, Reach = Reach.Unlimited };
         return Refinement
-            .Explore(code.Build(), EntryBuilder.SiteOf(disposal), options)
+            .Seek(FindingKind.ReleasedTwice, code.Build(), EntryBuilder.SiteOf(disposal), options)
             .Verdicts.FindAll(verdict =>
                 verdict
                     is {

@@ -218,7 +218,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (field.Owned is { } owned)
             return ShowsFaultWhenRead(content)
                 || _state.CopiesIn(content).Exists(copy => (_state.Unreported(copy) & ~owned.Portion) != 0);
-        return _state[content].Behavior is not null
+        return _state[content].IsRunnable
             || _state.CopiesBehind([content]).Exists(copy => _state.IsReleased(copy) || !IsOwned(copy));
 
         bool IsOwned(Symbol copy) => _state.OwnedCopies(self).Exists(held => held.Copy == copy);
@@ -233,7 +233,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         && _state
             .Reach([value], entersOwner: false)
             .Exists(symbol =>
-                _state[symbol].Behavior is not null
+                _state[symbol].IsRunnable
                 || (symbol.Role == InputRole.Borrowed && callee.Kind == CalleeKind.Helper)
                 || (symbol.LeadsToCopy() && _state.ObligationOf(symbol.Copy) is not null)
             );
@@ -243,7 +243,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         callee.Kind == CalleeKind.Helper
         && _state
             .Reach([value], entersOwner: false)
-            .Exists(symbol => _state.IsReleased(symbol.Copy ?? symbol) || _state[symbol].Behavior is not null);
+            .Exists(symbol => _state.IsReleased(symbol.Copy ?? symbol) || _state[symbol].IsRunnable);
 
     /// <summary>Whether to run a small callee, so that its result, its stores and its <c>throw</c> statements are exact.</summary>
     private bool IsWorthItsResult()

@@ -46,7 +46,4 @@ internal enum Shortcuts
     /// <summary>A path was cut off at a constant index above the elements that are tracked.</summary>
     CutAtIndex = 32,
     OutOfBudget = 64,
-
-    /// <summary>A disposal was presumed to release a field that has no attribute. It may do that only for some objects.</summary>
-    PresumedDisposal = 128,
 }

@@ -7,7 +7,6 @@ namespace MemTrace.Analyzers.Execution;
 internal sealed class Explorer
 {
     private const int StepsPerInstruction = 4;
-    private const int MaxShortLength = 1_000;
 
     private readonly Dictionary<Formula, Symbol> _formulas = [];
     private readonly RemainingWork _work;
@@ -28,10 +27,7 @@ internal sealed class Explorer
 
     public WorkList Pending { get; } = new();
 
-    /// <summary>A long exploration that goes far gives up early, because one that stays near can take its place.</summary>
-    private int Budget =>
-        (Result.Effort.HasGoneFar && _length > MaxShortLength ? Options.Steps / 3 : Options.Steps)
-        + _length * StepsPerInstruction;
+    private int Budget => Options.Steps + _length * StepsPerInstruction;
 
     public static Exploration Explore(Function entry, ExecutionOptions options, Check[] checks)
     {

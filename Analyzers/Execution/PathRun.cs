@@ -76,8 +76,13 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
             : frame.Registers[register] = Slicing.Skipped(this);
     }
 
-    public Value[] Arguments(int first = 0) =>
-        [.. Enumerable.Range(first, Instruction.Args.Length - first).Select(Argument)];
+    public Value[] Arguments(int first = 0)
+    {
+        var values = new Value[Instruction.Args.Length - first];
+        for (var i = 0; i < values.Length; i++)
+            values[i] = Argument(first + i);
+        return values;
+    }
 
     /// <summary>Finishes the current instruction.</summary>
     public void Advance(Value? result = null)

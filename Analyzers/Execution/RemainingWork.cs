@@ -10,7 +10,7 @@ internal sealed class RemainingWork(ExecutionOptions options)
 
     public bool HasWorkLeft(State state)
     {
-        if (!state.Copies.IsEmpty || options.ChecksNumbers || options.Counter is not null)
+        if (state.HasCheckedCopy || options.ChecksNumbers || options.Counter is not null)
             return true;
         for (var frame = state.Frame; frame is not null; frame = frame.Caller)
         {
@@ -25,8 +25,7 @@ internal sealed class RemainingWork(ExecutionOptions options)
         }
 
         return state.Heap.Values.Any(content =>
-            content.Behavior is Closure or Iterator or CopySource
-            || content is { Obligation: null, Progress: Progress.Released }
+            content.Behavior is Closure or Iterator or CopySource || content.Progress.HasFlag(Progress.Released)
         );
     }
 

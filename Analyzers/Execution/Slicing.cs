@@ -138,7 +138,7 @@ internal static class Slicing
                 || path.State[symbol].Behavior switch
                 {
                     Closure closure => CallTree.Contains(closure.Callee.Body!, HasEffect, _ => false),
-                    var behavior => behavior is not null,
+                    _ => path.State[symbol].IsRunnable,
                 }
             );
 

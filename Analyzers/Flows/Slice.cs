@@ -205,9 +205,7 @@ internal sealed class Slice
     {
         var code = _function.Code;
         var positions = Enumerable.Range(0, code.Length).ToList();
-        var goals = positions
-            .Where(at => _events[at] || IsExit(code[at]))
-            .GroupBy(at => _events[at] ? code[at].Site : null);
+        var goals = positions.Where(at => _events[at] || IsExit(code[at])).GroupBy(GoalAt);
 
         // Each position gets the sum of a large number for each goal that can come first.
         var (sums, lastGoal, number) = (new ulong[code.Length], new ulong[code.Length], 0ul);
@@ -237,6 +235,12 @@ internal sealed class Slice
             && (sums[at + 1] != sums[target.Position] || IsConstant(branch.Args[0]))
         );
     }
+
+    /// <summary>The two sides of a conditional expression assign its result at one site, and are different goals all the same.</summary>
+    private object? GoalAt(int position) =>
+        !_events[position] ? null
+        : _function.Code[position] is { Op: OpCode.Move, Region.Finally: null } ? position
+        : _function.Code[position].Site;
 
     private bool IsConstant(int register) =>
         _function.Registers.Sources(register) is [{ Op: OpCode.Const }] && !IsVariable(register);

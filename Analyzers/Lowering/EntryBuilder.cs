@@ -96,7 +96,14 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         var isHook =
             method is { DeclaredAccessibility: not Accessibility.Public, ContainingType.TypeKind: TypeKind.Class }
             && (method.IsVirtual || method.IsAbstract);
-        var callers = isHook ? context.Index.CallersOf(method).Members : [];
+        var isNamedByDisposal =
+            isHook
+            && context
+                .NamesAround(method)
+                .Mentioning(method.Name)
+                .SelectMany(context.Index.MethodsOf)
+                .Any(user => user.IsDisposal());
+        var callers = isNamedByDisposal ? context.Index.CallersOf(method).Members : [];
         return callers.Exists(caller => caller.IsDisposal())
             && callers.TrueForAll(caller => caller.IsDisposal() || (caller.IsOverride && caller.Name == method.Name));
     }

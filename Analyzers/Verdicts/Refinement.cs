@@ -5,13 +5,21 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>
-/// Explores a function cheaply first, and again in more detail only if that may settle what is still open. All these
-/// explorations share one budget.
+/// Explores a function cheaply first, and again in more detail only if that may settle what is still open. A function with too many
+/// paths for the first exploration gets a coarse one. The retries after that share one budget.
 /// </summary>
 internal sealed class Refinement
 {
     /// <summary>An exploration this short may be repeated on the chance that it settles something.</summary>
     public const int CheapSteps = 2_000;
+
+    /// <summary>Most explorations that need more steps than this do not finish within any budget.</summary>
+    private const int FirstSteps = 5_000;
+
+    private const int CoarseSteps = 7_000;
+
+    /// <summary>The budget for retries that can only remove a doubt. Those that may prove a fault get the whole one.</summary>
+    private const int DoubtSteps = 8_000;
 
     private const int ShortLength = 300;
     private const int WideBound = 6;
@@ -20,24 +28,46 @@ internal sealed class Refinement
 
     private readonly Function _entry;
     private readonly Site _member;
+    private readonly ExecutionOptions _wanted;
+
+    /// <summary>The options that gave <see cref="_outcome"/>.</summary>
     private ExecutionOptions _options;
     private Outcome _outcome;
-    private int _steps;
+    private int _stepsOfRetries;
 
     private Refinement(Function entry, Site member, ExecutionOptions options)
     {
-        (_entry, _member, _options) = (entry, member, options);
-        _outcome = Outcome.Of(entry, member, options);
-        if (Effort.HasGoneFar && (Effort.RanOutOfBudget || Gaps.Unfinished(_outcome.Runs[0]) is not null))
-            _outcome = Outcome.Of(
-                entry,
-                member,
-                _options = options with { Reach = Reach.Near, Steps = options.Steps / 2 }
-            );
-        _steps = Effort.Steps;
+        (_entry, _member) = (entry, member);
+        _options = _wanted = options with { IsSliced = true };
+        var isCoarse = options.StatesPerJoin == 0;
+        _outcome = Outcome.Of(entry, member, _options with { Steps = isCoarse ? CoarseSteps : FirstSteps });
+
+        var isStuckInCallee = Effort.HasGoneFar && Gaps.Unfinished(_outcome.Runs[0]) is not null;
+        if (!isStuckInCallee && (isCoarse || !Effort.RanOutOfBudget))
+            return;
+
+        _options = _options with { Reach = Effort.HasGoneFar ? Reach.Near : options.Reach, StatesPerJoin = 0 };
+        _outcome = Outcome.Of(entry, member, _options with { Steps = CoarseSteps });
     }
 
     private Effort Effort => _outcome.Runs[0].Effort;
+
+    /// <summary>An exception can skip a release whatever the numbers are, so that suggestion is not worth a second exploration.</summary>
+    private IEnumerable<Verdict> Open =>
+        _outcome.Verdicts.Where(verdict =>
+            verdict.Kind != FindingKind.NotReleasedOnException || _options.AllExceptions
+        );
+
+    private bool SuspectsFault => Open.Any(verdict => verdict.Example is not null);
+
+    private bool IsShort =>
+        _outcome
+            .Runs[0]
+            .Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic)
+            .Sum(function => function.Code.Length) <= ShortLength;
+
+    /// <summary>Exact values can also keep a short function from so many paths that it runs out of budget.</summary>
+    private bool MayGainFromAllValues => Open.Any() && (IsShort || !Effort.RanOutOfBudget);
 
     private bool MayGainFromMoreStates =>
         Effort.Took(Shortcuts.Widened)
@@ -47,37 +77,33 @@ internal sealed class Refinement
         );
 
     public static Outcome Explore(Function entry, Site member, ExecutionOptions options) =>
-        new Refinement(entry, member, options with { IsSliced = true }).Refine();
+        new Refinement(entry, member, options).Refine();
+
+    /// <summary>The same for a caller that wants only one kind of fault. Nothing is retried unless there is a sign of it.</summary>
+    public static Outcome Seek(FindingKind kind, Function entry, Site member, ExecutionOptions options)
+    {
+        var refinement = new Refinement(entry, member, options);
+        var mayHaveFault =
+            refinement.Effort.RanOutOfBudget || refinement._outcome.Verdicts.Exists(verdict => verdict.Kind == kind);
+        return mayHaveFault ? refinement.Refine() : refinement._outcome;
+    }
 
     private Outcome Refine()
     {
-        // An exception can skip a release whatever the numbers are, so that suggestion is not worth a second exploration.
-        var needsDetail = _outcome.Verdicts.Exists(verdict =>
-            verdict.Kind != FindingKind.NotReleasedOnException || _options.AllExceptions
-        );
-        if (Effort.Took(Shortcuts.Sliced) && needsDetail)
-        {
-            // Exact values can keep a short function from paths that unknown ones have opened, so it gets a budget of its own.
-            var length = _outcome
-                .Runs[0]
-                .Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic)
-                .Sum(function => function.Code.Length);
-            if (length <= ShortLength)
-                _steps = 0;
-            TryWith(_options with { IsSliced = false });
-        }
+        if (Open.Any() && !Effort.RanOutOfBudget)
+            UndoCoarsening();
 
-        var hasLaterUse = _outcome.Verdicts.Exists(verdict =>
-            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept
-        );
-        if (hasLaterUse && Effort.Took(Shortcuts.PresumedDisposal))
-            TryWith(_options with { RunsDisposals = true });
+        if (Effort.Took(Shortcuts.Sliced) && MayGainFromAllValues)
+            TryWith(_options with { IsSliced = false });
         if (Effort.RanOutOfBudget)
             return _options.Focus is null ? OneSourceAtATime() : _outcome;
 
+        if (_outcome.Verdicts.Exists(verdict => verdict.Doubt?.Reason == FaultDoubts.PresumedRelease))
+            TryWith(_options with { RunsDisposals = true });
+
         var hasGrown = true;
         while (hasGrown && MayGainFromMoreStates && _options.StatesPerJoin < MaxStatesPerJoin)
-            hasGrown = TryWith(_options with { StatesPerJoin = _options.StatesPerJoin * 4 });
+            hasGrown = TryWith(_options with { StatesPerJoin = Math.Max(2, _options.StatesPerJoin * 4) });
 
         var isCodeBehindBound = Effort.Took(Shortcuts.Cut) && Gaps.Unreached(_outcome.Runs[0]) is not null;
         if (isCodeBehindBound && UnreachedLimits().Values.All(limit => limit <= WideBound))
@@ -87,24 +113,44 @@ internal sealed class Refinement
         return scaled?.Faults >= _outcome.Faults ? scaled : _outcome;
     }
 
+    /// <summary>More states are kept only if they settle a doubt, because they make every later retry dearer.</summary>
+    private void UndoCoarsening()
+    {
+        if (_options.Reach != _wanted.Reach)
+            TryWith(_options with { Reach = _wanted.Reach });
+
+        var finer = _options with { StatesPerJoin = _wanted.StatesPerJoin };
+        if (finer != _options && MayGainFromMoreStates && Again(finer) is { } next && next.Doubts < _outcome.Doubts)
+            (_outcome, _options) = (next, finer);
+    }
+
     private bool TryWith(ExecutionOptions options)
     {
-        if (Again(options) is not { } refined)
+        if (Again(options) is not { } refined || (!IsShort && refined.Verdicts.Exists(ForgetsProof)))
             return false;
 
         (_outcome, _options) = (refined, options);
         return true;
     }
 
+    /// <summary>More detail makes more states in a long function. If merging them puts a proven fault in doubt, the retry knows less than before.</summary>
+    private bool ForgetsProof(Verdict retried) =>
+        retried.Doubt?.Reason == Widening.Reason
+        && _outcome.Verdicts.Exists(earlier =>
+            earlier.Doubt is null && earlier.Kind == retried.Kind && earlier.Site == retried.Site
+        );
+
     /// <summary>Null if the exploration does not fit into the budget. One that is unlikely to fit is not started.</summary>
     private Outcome? Again(ExecutionOptions options)
     {
-        var left = options.Steps - _steps;
-        if (_steps > 0 && left < Effort.Steps * 3 / 2)
+        var left = (SuspectsFault || IsShort ? options.Steps : DoubtSteps) - _stepsOfRetries;
+        if (left < Effort.Steps * 3 / 2)
             return null;
 
-        var next = Outcome.Of(_entry, _member, options with { Steps = left });
-        _steps += next.Runs[0].Effort.Steps;
+        // A retry that finishes at all seldom takes more than a few times as long as the exploration before it.
+        var steps = IsShort ? left : Math.Min(left, FirstSteps + 3 * Effort.Steps);
+        var next = Outcome.Of(_entry, _member, options with { Steps = steps });
+        _stepsOfRetries += next.Runs[0].Effort.Steps;
         return next.RanOutOfBudget ? null : next;
     }
 
@@ -121,7 +167,7 @@ internal sealed class Refinement
 
         for (var i = 0; i < sources.Count; i++)
         {
-            var alone = _options with { Focus = sources[i], StatesPerJoin = 1 };
+            var alone = _options with { Focus = sources[i], StatesPerJoin = 0 };
             if (
                 sources.Count > MaxSeparateSources
                 || Explore(_entry, _member, alone) is not { RanOutOfBudget: false } one
