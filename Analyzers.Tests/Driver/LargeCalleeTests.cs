@@ -57,6 +57,41 @@ public class LargeCalleeTests
             )
         );
 
+    [Fact]
+    public void A_disposal_that_cannot_run_proves_no_second_release() =>
+        Assert.Equal(
+            [FindingKind.Undecided, FindingKind.Undecided],
+            KindsIn(
+                $$"""
+                interface IPool
+                {
+                    [TracksMemory(MemoryPortion.None)] byte[] Rent();
+                    void Return([ReleasesMemory] byte[] bytes);
+                }
+
+                readonly struct Payload(IPool pool, byte[] bytes, bool isPooled) : IDisposable
+                {
+                    public void Dispose()
+                    {
+                        {{s_filler}}
+                        if (isPooled)
+                            pool.Return(bytes);
+                    }
+                }
+
+                class C(IPool pool)
+                {
+                    public void M()
+                    {
+                        var bytes = pool.Rent();
+                        new Payload(pool, bytes, isPooled: false).Dispose();
+                        pool.Return(bytes);
+                    }
+                }
+                """
+            )
+        );
+
     private static IEnumerable<FindingKind> KindsIn(string source) =>
         Engine.Analyze(source).Select(finding => finding.Kind).Order();
 }

@@ -11,6 +11,9 @@ internal sealed record HeapObject
     /// <summary>What a slice or wrapper stands for.</summary>
     public static readonly Field Target = new("<target>");
 
+    /// <summary>The exception of a task that has failed.</summary>
+    public static readonly Field Failure = new("<exception>");
+
     /// <summary>The fields that were read or written, ordered by id.</summary>
     public ImmutableArray<(Field Field, Value Value)> Fields { get; init; } = [];
 
@@ -45,8 +48,8 @@ internal sealed record HeapObject
     /// <summary>It is a collection whose elements are known.</summary>
     public bool IsList => Items is not null && Behavior is null;
 
-    /// <summary>It is a delegate, an iterator or an enumerator, so code that gets it may run or advance it. An exception is only data.</summary>
-    public bool IsRunnable => Behavior is not (null or Thrown);
+    /// <summary>Code that gets it may run it, advance it, or throw by awaiting it. An exception by itself is only data.</summary>
+    public bool IsRunnable => Behavior is not (null or Thrown) || this[Failure] is not null;
 
     /// <summary>It computes its elements as it is enumerated.</summary>
     public bool IsLazy => Behavior is Iterator or CopySource { Layout.IsLazy: true };

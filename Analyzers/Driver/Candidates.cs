@@ -30,7 +30,7 @@ internal static class Candidates
             .SelectMany(member =>
                 context
                     .Index.MethodsOf(member)
-                    .Where(method => contracts.MayAcquire(member) || Accounts(method, context))
+                    .Where(method => contracts.MayAcquire(member) || UsesAnnotatedMember(method, context))
             );
     }
 
@@ -56,7 +56,7 @@ internal static class Candidates
             .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default);
 
     /// <summary>A name such as <c>Add</c> is in nearly every file, and seldom means the member of a trace.</summary>
-    private static bool Accounts(IMethodSymbol method, LoweringContext context) =>
+    private static bool UsesAnnotatedMember(IMethodSymbol method, LoweringContext context) =>
         context.Contracts.For(method) != MemberContract.None
         || context.Callees.TryLower(method) is { } member
             && member

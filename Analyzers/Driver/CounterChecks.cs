@@ -139,18 +139,18 @@ internal sealed class CounterChecks
         var found = Check(method, hasFreeKeys: true);
         var isSettled = found.Count == 0 || found.Exists(mismatch => mismatch.Reason == Gaps.OutOfBudget);
         var callers = isSettled ? [] : CallersInSight(method);
-        var strangers = callers.FindAll(caller => !IsOwn(caller));
-        if (callers.Count == 0 || strangers.Exists(caller => UsesOnly(method, caller)))
+        var outsideCallers = callers.FindAll(caller => !IsOwn(caller));
+        if (callers.Count == 0 || outsideCallers.Exists(caller => UsesNoOtherMember(method, caller)))
             return _results[method] = new(found, IsLeftToCallers: false);
 
         // What goes wrong for any key, and what no caller can make up for, is this helper's own. That spares the check of long callers.
         var own = MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
-        var shown = own.Count == 0 && strangers.Count > 0 ? found.ConvertAll(LeftToStranger) : own;
+        var shown = own.Count == 0 && outsideCallers.Count > 0 ? found.ConvertAll(LeftToOtherType) : own;
         return _results[method] = new(shown, IsLeftToCallers: own.Count == 0);
     }
 
     /// <summary>Callers in other types are not explored for this counter.</summary>
-    private static Mismatch LeftToStranger(Mismatch mismatch) =>
+    private static Mismatch LeftToOtherType(Mismatch mismatch) =>
         mismatch with
         {
             Kind = MismatchKind.Unclear,
@@ -158,7 +158,7 @@ internal sealed class CounterChecks
         };
 
     /// <summary>A caller that uses no other member of the type can neither know its keys nor make up for a fault.</summary>
-    private bool UsesOnly(IMethodSymbol method, IMethodSymbol caller)
+    private bool UsesNoOtherMember(IMethodSymbol method, IMethodSymbol caller)
     {
         var code = new MemberCode(_context.Callees.Lower(caller)!);
         var others = code.Callees.Where(callee =>
@@ -170,7 +170,7 @@ internal sealed class CounterChecks
     }
 
     /// <summary>Whether other types can change the counter without a change to a collection.</summary>
-    private bool IsOpenToStrangers() =>
+    private bool CanOtherTypesCount() =>
         _users
             .Updaters()
             .Any(member => !member.IsPrivateCode() && _users.OnlyUpdates(_context.Callees.Of(member, member)))
@@ -188,12 +188,13 @@ internal sealed class CounterChecks
                     .ToList()
             );
         return _users.OnlyUpdates(_context.Callees.Of(helper, helper))
-            || callers.Skip(1).Any(caller => IsOwn(caller) ? _users.UpdatesItself(caller) : IsOpenToStrangers());
+            || callers.Skip(1).Where(IsOwn).Any(_users.UpdatesItself)
+            || (!callers.TrueForAll(IsOwn) && CanOtherTypesCount());
     }
 
     private MemberRole RoleOf(IMethodSymbol method) =>
         method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor ? MemberRole.Constructor
-        : _counter.IsCounter && EntryBuilder.EndsOwner(_context, method) ? MemberRole.Disposal
+        : _counter.IsCounter && method.EndsOwner(_context) ? MemberRole.Disposal
         : MemberRole.Ordinary;
 
     /// <summary>A member that changes the counter and no collection may do one half of its caller's work, even if it is virtual.</summary>

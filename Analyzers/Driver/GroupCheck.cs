@@ -126,7 +126,7 @@ internal sealed class GroupCheck
     }
 
     private OwnerHistory HistoryOf(INamedTypeSymbol type) =>
-        _histories.TryGetValue(type, out var known) ? known : _histories[type] = new(Context, type, _members);
+        _histories.TryGetValue(type, out var known) ? known : _histories[type] = new(type, _members);
 
     /// <summary>The copies that the members leave in an owned field.</summary>
     private IEnumerable<Obligation> CopiesKeptBy(Acquisition field) =>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
@@ -98,47 +99,13 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         if (annotated.Concat(Disposals).Any(method => _context.Callees.Lower(method) is null))
             return null;
         var source = field.Owned!;
-        if (
-            Disposals.Count + annotated.Count == 0
-            && checks.Any(check => check.Outcome.Runs.SelectMany(run => run.Checks.Owners.Emptied).Contains(source))
-        )
-            return null;
-        // A type that only carries a copy needs no member for it. An inferred field has one by its definition.
-        if (
-            Disposals.Count + annotated.Count == 0
-            && (source.IsInferred || _context.Inferred.SettledByOthers.Contains((ISymbol)field.Member!))
-        )
+        if (Disposals.Count + annotated.Count == 0 && NeedsNoDisposal(field))
             return null;
 
         var duty =
             source.Portion == Portion.None ? "released"
             : NeedsRelease(source.Layout) ? "reported and released"
             : "reported";
-        var nowhere = new Verdict(FindingKind.ContractNotKept, source.Site, new(source, source.Site, 0))
-        {
-            Reason = $"it is not {duty} by any member of its type",
-        };
-        if (type.IsPrivateCode())
-            nowhere = nowhere with
-            {
-                Kind = FindingKind.Undecided,
-                Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
-            };
-        else if (
-            checks
-                .SelectMany(check => check.Outcome.Verdicts)
-                .FirstOrDefault(verdict => verdict.Kind == FindingKind.Undecided && verdict.Origin?.Source == source) is
-            { } undecided
-        )
-            nowhere = undecided;
-        else if (
-            checks.FirstOrDefault(check =>
-                check.Outcome.Runs[0].Copies.FirstReleases.Count > 0
-                && check.Outcome.Runs[0].Copies.Loans.ContainsKey(source)
-            ) is
-            { } lender
-        )
-            nowhere = Verdict.Undecided(nowhere.Origin, lender.Outcome.Runs[0].Copies.Loans[source], source.Site);
         var failures = Disposals
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()
@@ -158,7 +125,40 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         return others.Find(verdict => verdict!.Doubt is not null)
             ?? failures.FirstOrDefault()
             ?? others.FirstOrDefault()
-            ?? (type.IsAbstract ? null : nowhere);
+            ?? (type.IsAbstract ? null : MetNowhere(source, duty));
+    }
+
+    /// <summary>Some member empties the field, or the type only carries a copy for others. An inferred field is emptied by definition.</summary>
+    private bool NeedsNoDisposal(Field field) =>
+        field.Owned!.IsInferred
+        || _context.Inferred.SettledByOthers.Contains((ISymbol)field.Member!)
+        || checks.SelectMany(check => check.Outcome.Runs).Any(run => run.Checks.Owners.Emptied.Contains(field.Owned));
+
+    /// <summary>The verdict for a field whose obligations no member is known to meet. It is a fault unless some code may do that unseen.</summary>
+    private Verdict MetNowhere(Acquisition source, string duty)
+    {
+        var origin = new Origin(source, source.Site, 0);
+        var fault = new Verdict(FindingKind.ContractNotKept, source.Site, origin)
+        {
+            Reason = $"it is not {duty} by any member of its type",
+        };
+        if (type.IsPrivateCode())
+            return fault with
+            {
+                Kind = FindingKind.Undecided,
+                Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
+            };
+
+        var undecided = checks
+            .SelectMany(check => check.Outcome.Verdicts)
+            .FirstOrDefault(verdict => verdict.Kind == FindingKind.Undecided && verdict.Origin?.Source == source);
+
+        // A member that lends the content and then releases some value may have got it back.
+        var lender = checks
+            .SelectMany(check => check.Outcome.Runs.Take(1))
+            .FirstOrDefault(run => run.Copies.FirstReleases.Count > 0 && run.Copies.Loans.ContainsKey(source));
+        return undecided
+            ?? (lender is null ? fault : Verdict.Undecided(origin, lender.Copies.Loans[source], source.Site));
     }
 
     private bool IsOwnAbstractMethod(Callee callee) =>

@@ -132,7 +132,7 @@ internal sealed class Responsibility(MemberChecks members)
                 .OrderBy(echo => echo.Doubt is not null)
                 .FirstOrDefault();
 
-        if (echoes.Exists(echo => Confirms(echo.Verdict, verdict)))
+        if (echoes.Exists(echo => IsAsCertain(echo.Verdict, verdict)))
             return verdict;
         if (isContent && witnesses.Exists(witness => OwnsWhole(witness, check.Method.ContainingType)))
             return Doubted(verdict, "it depends on what the field holds at each call");
@@ -201,10 +201,8 @@ internal sealed class Responsibility(MemberChecks members)
         && caller.MethodKind == MethodKind.Constructor
         && verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
 
-    /// <summary>A doubt of the caller weakens a verdict only if it is about the way to the fault, and there is another way.</summary>
-    private static bool Confirms(Verdict atCaller, Verdict verdict) =>
-        atCaller.Doubt is null or { Reason: Widening.Reason }
-        || verdict is { Doubt: not null } or { IsOnEveryPath: true };
+    private static bool IsAsCertain(Verdict atCaller, Verdict verdict) =>
+        atCaller.Doubt is null or { Reason: Widening.Reason } || verdict.Doubt is not null;
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>

@@ -34,18 +34,16 @@ internal static class Acquiring
         return Create(path, source.Layout, new(source, source.Site, 0), owner, field);
     }
 
-    /// <summary>Judges the earlier copies of an origin that are lost, and cuts the path if too many are alive.</summary>
+    /// <summary>Judges the earlier copies of a source that are lost, and cuts the path if too many from this place are alive.</summary>
     public static void MakeRoom(PathRun path, Origin origin, Layout layout)
     {
         var state = path.State;
-        var earlier = state.Copies.Where(copy => IsSamePlace(state, state[copy].Obligation!.Origin, origin)).ToList();
+        var earlier = state.Copies.Where(copy => state[copy].Obligation!.Origin.Source == origin.Source).ToList();
         if (earlier.Count == 0)
             return;
         Lifetimes.JudgeUnreachable(path, earlier);
-        if (
-            earlier.Count(state.Copies.Contains)
-            >= path.Explorer.Options.CopiesPerOrigin * Math.Max(1, (layout as ObjectLayout)?.Parts.Length ?? 1)
-        )
+        var alive = state.Copies.Count(copy => IsSamePlace(state, state[copy].Obligation!.Origin, origin));
+        if (alive >= path.Explorer.Options.CopiesPerOrigin * Math.Max(1, (layout as ObjectLayout)?.Parts.Length ?? 1))
             path.Cut();
     }
 

@@ -47,7 +47,14 @@ internal static class Containers
 
         // The helpers that never throw include those that copy, clear and sort collections.
         var mayBeRearranged =
-            call.Callee.Has(CalleeTraits.NeverThrows) && state[argument] is { IsList: true, Obligation: null };
+            call.Callee.Has(CalleeTraits.NeverThrows)
+            && state[argument] is { IsList: true, Obligation: null }
+            && !call.Copies.TrueForAll(copy => IsBufferArgument(state, copy, call));
         return mayBeStored || mayBeRearranged;
     }
+
+    /// <summary>A rented array that a call gets as an array is no element of another one, so moving elements leaves it where it is.</summary>
+    private static bool IsBufferArgument(State state, Symbol copy, UnknownCall call) =>
+        state.ObligationOf(copy) is { Origin.Source.Portion: Portion.None }
+        && call.Arguments.Any(argument => argument.Has(TypeTraits.Array) && ((Symbol)argument).Copy == copy);
 }

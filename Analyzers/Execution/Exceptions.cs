@@ -172,7 +172,7 @@ internal static class Exceptions
             Calls.Leave(path, Value.Null);
             if (frame is { Function.IsAsync: true, Enumerator: null })
             {
-                path.Advance(state.Create(HeapObject.Empty.With(Tasks.Failure, exception)));
+                path.Advance(state.Create(HeapObject.Empty.With(HeapObject.Failure, exception)));
                 return;
             }
         }

@@ -102,7 +102,7 @@ internal static class Interpreter
             OpCode.Item => Lists.Item(path, first, second),
             OpCode.RemoveAt => Lists.RemoveAt(path, first, second),
             OpCode.Find or OpCode.FindKey => Value.Of(
-                Lists.Find(path, first, second, byKey: instruction.Op == OpCode.FindKey)
+                new KeySearch(path, first, second).Find(byKey: instruction.Op == OpCode.FindKey)
             ),
             OpCode.Closure => Calls.Closure(path, instruction.Get<Callee>()),
             OpCode.Enumerate => Enumerators.Start(path, first),

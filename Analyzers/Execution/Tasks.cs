@@ -6,9 +6,6 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Suspends and awaits. An async method runs at once, and its task keeps the result or the exception.</summary>
 internal static class Tasks
 {
-    /// <summary>The exception of a task that has failed.</summary>
-    public static readonly Field Failure = new("<exception>");
-
     public static void Suspend(PathRun path)
     {
         var (state, frame) = (path.State, path.State.Frame);
@@ -33,7 +30,7 @@ internal static class Tasks
         var state = path.State;
         foreach (var check in path.Checks)
             check.OnWait(path);
-        if (state[value][Failure] is Symbol exception)
+        if (state[value][HeapObject.Failure] is Symbol exception)
         {
             // A blocking wait may wrap the exception.
             if (

@@ -70,8 +70,8 @@ internal static class Views
     }
 
     /// <summary>
-    /// A pointer into a buffer that a call gets by reference. The callee is presumed to be a parser, which moves that pointer and gives
-    /// out others into the same buffer.
+    /// A pointer into a buffer that a call gets by reference. The callee may move it, and the pointers that it gives out are presumed
+    /// to stay in that buffer, because pointer arithmetic never leaves one.
     /// </summary>
     public static Value? CursorOf(State state, UnknownCall call) =>
         call

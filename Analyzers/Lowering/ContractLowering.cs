@@ -61,30 +61,16 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                     (Portion)portion
                 )
             );
-        var first = call.Operands.Length - _method.Parameters.Length;
-        foreach (
-            var parameter in _method.Parameters.Where(parameter =>
-                contract.Parameter(parameter.Ordinal) is not { Reports: null, Owns: null, Releases: false }
-            )
-        )
-            call.Operands[first + parameter.Ordinal] = code.Calls.Enumerated(
-                call.OperandFor(parameter),
-                parameter.Type
-            );
-        var values = _method
-            .Parameters.Select(parameter =>
-                parameter.RefKind == RefKind.Ref
-                    ? code.Load(call.OperandFor(parameter), Field.Value)
-                    : call.OperandFor(parameter)
-            )
-            .ToList();
+        var hasReceiver = call.Operands.Length > _method.Parameters.Length;
+        var values = ArgumentValues();
         var shared = _method
             .Parameters.Where(parameter => contract.Parameter(parameter.Ordinal).Shares)
             .Select(parameter => (Value: values[parameter.Ordinal], parameter.Type))
             .ToList();
-        if (contract.SharesReceiver && first > 0)
+        if (contract.SharesReceiver && hasReceiver)
             shared.Add((call.Operands[0], _method.ContainingType));
 
+        // A call that only makes a view has no other effect, so it need not be made.
         var onlyShares =
             shared.Count > 0
             && _method.Parameters.All(parameter =>
@@ -95,25 +81,50 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             _result = AsResult(code.Emit(OpCode.Input, [], type: code.TypeOf(ResultTypes.Of(_method))));
         if (call.IsCreation && contract.Tracks is null)
             _result = Adopt(values);
-        if (first > 0)
+        if (hasReceiver)
         {
-            Account(
-                new(
-                    null,
-                    contract.ReportsReceiver,
-                    contract.ReleasesReceiver,
-                    _method.AssociatedSymbol is null ? contract.Owns : null,
-                    false
-                ),
-                call.Operands[0],
-                call.Instance,
-                null
+            var owns = _method.AssociatedSymbol is null ? contract.Owns : null;
+            var receiver = new ParameterContract(
+                null,
+                contract.ReportsReceiver,
+                contract.ReleasesReceiver,
+                owns,
+                false
             );
+            Account(receiver, call.Operands[0], call.Instance, null);
         }
 
         foreach (var parameter in _method.Parameters)
             LowerParameter(parameter, values[parameter.Ordinal]);
+        return LowerResult(shared);
+    }
 
+    /// <summary>The value for each parameter before the call. A lazy sequence that the callee accounts for is enumerated first.</summary>
+    private List<int> ArgumentValues()
+    {
+        var first = call.Operands.Length - _method.Parameters.Length;
+        foreach (var parameter in _method.Parameters)
+        {
+            if (contract.Parameter(parameter.Ordinal) is not { Reports: null, Owns: null, Releases: false })
+                call.Operands[first + parameter.Ordinal] = code.Calls.Enumerated(
+                    call.OperandFor(parameter),
+                    parameter.Type
+                );
+        }
+
+        return
+        [
+            .. _method.Parameters.Select(parameter =>
+                parameter.RefKind == RefKind.Ref
+                    ? code.Load(call.OperandFor(parameter), Field.Value)
+                    : call.OperandFor(parameter)
+            ),
+        ];
+    }
+
+    /// <summary>Makes the result a copy, a borrow, or another name for the shared arguments.</summary>
+    private int LowerResult(List<(int Value, ITypeSymbol Type)> shared)
+    {
         var type = call.IsCreation ? _method.ContainingType : _method.ReturnType;
         if (contract.Tracks is { } tracks && type.SpecialType != SpecialType.System_Void)
             return Acquire(type, _method.OriginalDefinition.ReturnType, tracks, isCertain: call.IsCreation) ?? _result;

@@ -37,8 +37,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 ],
                 Boundary.ReturnedByDelegate
             );
-        if (!EndsOwner(context, member))
-            code.Do(OpCode.Check, [self], EndOf(member, context));
+        if (!member.EndsOwner(context))
+            code.Do(OpCode.Check, [self], member.BoundaryAfter(context));
         return code.Build();
     }
 
@@ -47,18 +47,6 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         member.MethodKind == MethodKind.Constructor && nested is null ? InputRole.NewThis
         : member.MethodKind == MethodKind.Destructor || member.IsInitOnly ? InputRole.UnfilledThis
         : InputRole.This;
-
-    /// <summary>In an owner without a disposal, a member such as <c>Stop()</c> may be the last one that is called.</summary>
-    private static Boundary EndOf(IMethodSymbol member, LoweringContext context)
-    {
-        if (member.IsStatic || member.ContainingType.InstanceMethods().Any(other => EndsOwner(context, other)))
-            return Boundary.Kept;
-
-        // A member with arguments more likely deals with one element of a collection than with all of them.
-        return member.Parameters.All(parameter => parameter.Type.IsCancellationToken())
-            ? Boundary.KeptOrEnded
-            : Boundary.KeptOrEmptied;
-    }
 
     /// <summary>No code runs before such a lambda, so it captures the arguments of an unknown caller.</summary>
     private static bool IsWholeBody(NestedFunction lambda, IMethodSymbol member) =>
@@ -79,34 +67,6 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
     public static SourceSite SiteOf(IMethodSymbol method) =>
         SourceSite.Of(method.AssociatedSymbol ?? method) ?? SourceSite.Of(method.ContainingType)!;
-
-    /// <summary>Whether the member is meant to meet the obligations of its object's fields.</summary>
-    public static bool EndsOwner(LoweringContext context, IMethodSymbol method) =>
-        method.IsDisposal()
-        || method.IsCloseOverride()
-        || method.MethodKind == MethodKind.Destructor
-        || context.Contracts.For(method) is { ReportsReceiver: not null } or { ReleasesReceiver: true }
-        || IsHookOfDisposal(context, method);
-
-    /// <summary>A virtual member that users cannot call, and that only a disposal and its own overrides do call.</summary>
-    private static bool IsHookOfDisposal(LoweringContext context, IMethodSymbol method)
-    {
-        if (method.OverriddenMethod is { } overridden)
-            return IsHookOfDisposal(context, overridden.OriginalDefinition);
-        var isHook =
-            method is { DeclaredAccessibility: not Accessibility.Public, ContainingType.TypeKind: TypeKind.Class }
-            && (method.IsVirtual || method.IsAbstract);
-        var isNamedByDisposal =
-            isHook
-            && context
-                .NamesAround(method)
-                .Mentioning(method.Name)
-                .SelectMany(context.Index.MethodsOf)
-                .Any(user => user.IsDisposal());
-        var callers = isNamedByDisposal ? context.Index.CallersOf(method).Members : [];
-        return callers.Exists(caller => caller.IsDisposal())
-            && callers.TrueForAll(caller => caller.IsDisposal() || (caller.IsOverride && caller.Name == method.Name));
-    }
 
     public int Owner(ITypeSymbol type, InputRole role) => Emit(OpCode.Input, [], role, context.TypeOf(type));
 
@@ -158,43 +118,17 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     private int Call(IMethodSymbol method, Callee callee, MemberContract contract, int[] environment, Boundary exit)
     {
         var (site, isInSight) = (Site, exit != Boundary.Exposed);
-        var isTrusted = isInSight || contract.ReportsReceiver is not null || contract.Owns is not null;
-        var values = method
-            .Parameters.Select(parameter =>
-                method.IsDisposal() && parameter.Type.SpecialType == SpecialType.System_Boolean
-                    ? Const(1)
-                    : Parameter(parameter, contract.Parameter(parameter.Ordinal), isTrusted)
-            )
-            .ToList();
-        var arguments = method
-            .Parameters.Select(parameter =>
-                parameter.RefKind is RefKind.Ref or RefKind.Out
-                    ? Box(Field.Variable(context.TypeOf(parameter.Type)), values[parameter.Ordinal])
-                    : values[parameter.Ordinal]
-            )
-            .ToList();
-        int[] visible = isInSight
-            ?
-            [
-                .. environment,
-                .. arguments.Where(
-                    (_, i) =>
-                        contract.Parameter(i).Owns is null
-                        && (
-                            method.Parameters[i].RefKind != RefKind.None
-                            || !PlainTypes.IsScalar(method.Parameters[i].Type)
-                        )
-                ),
-            ]
-            : [];
+        var inputs = InputsOf(method, contract, isInSight);
+        int[] visible = [.. environment, .. inputs.Where(input => input.IsVisible).Select(input => input.Argument)];
         var result = NewRegister();
+
         // A span is often a view of the buffer that an out or ref parameter gives to the caller.
         var isResultLast = contract.Tracks is null && context.TypeOf(method.ReturnType).Has(TypeTraits.View);
         Site = site;
         Try(
             () =>
             {
-                Move(result, Emit(OpCode.Call, [.. environment, .. arguments], callee));
+                Move(result, Emit(OpCode.Call, [.. environment, .. inputs.Select(input => input.Argument)], callee));
                 if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
                     Move(result, Emit(OpCode.Await, [result], true));
                 if (!isResultLast)
@@ -210,32 +144,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             }
         );
 
-        foreach (var parameter in method.Parameters)
-        {
-            var part = contract.Parameter(parameter.Ordinal);
-            if (
-                parameter.RefKind == RefKind.Out
-                || (
-                    parameter.RefKind == RefKind.Ref
-                    && (
-                        isInSight
-                        || part.Tracks is not null
-                        || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies | TypeTraits.View)
-                    )
-                )
-            )
-                When(part.Tracks?.When, () =>
-                    Deliver(
-                        Load(arguments[parameter.Ordinal], Field.Value),
-                        parameter.Type,
-                        part.Tracks,
-                        BoundaryOf(part.Lends)
-                    )
-                );
-            if (part.Owns?.When is { } accepted && ResultTypes.IsBoolean(method))
-                When(!accepted, () => Do(OpCode.Check, [values[parameter.Ordinal]], Boundary.Declined));
-        }
-
+        foreach (var input in inputs)
+            CheckAfterCall(input, ResultTypes.IsBoolean(method) ? result : null, exit);
         if (isResultLast)
             DeliverResult();
         if (isInSight)
@@ -247,16 +157,61 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 result,
                 ResultTypes.Of(method),
                 contract.Tracks,
-                IsAllocator(method) ? Boundary.Returned : BoundaryOf(contract.Lends)
+                IsAllocator(method) ? Boundary.Returned : BoundaryOf(exit, contract.Lends)
             );
+    }
 
-        Boundary BoundaryOf(bool lends) => lends && !isInSight ? Boundary.Lent : exit;
+    private static Boundary BoundaryOf(Boundary exit, bool lends) =>
+        lends && exit == Boundary.Exposed ? Boundary.Lent : exit;
+
+    private List<Input> InputsOf(IMethodSymbol method, MemberContract contract, bool isInSight)
+    {
+        var isTrusted = isInSight || contract.ReportsReceiver is not null || contract.Owns is not null;
+        var values = method
+            .Parameters.Select(parameter =>
+                method.IsDisposal() && parameter.Type.SpecialType == SpecialType.System_Boolean
+                    ? Const(1)
+                    : Parameter(parameter, contract.Parameter(parameter.Ordinal), isTrusted)
+            )
+            .ToList();
+        return
+        [
+            .. method.Parameters.Zip(values, (parameter, value) =>
+                new Input(
+                    parameter,
+                    contract.Parameter(parameter.Ordinal),
+                    value,
+                    parameter.RefKind is RefKind.Ref or RefKind.Out
+                        ? Box(Field.Variable(context.TypeOf(parameter.Type)), value)
+                        : value
+                )
+            ),
+        ];
+    }
+
+    /// <summary>Delivers what an <c>out</c> or <c>ref</c> parameter holds, and checks one that the member has declined.</summary>
+    /// <param name="input">The parameter.</param>
+    /// <param name="answer">The result, if it is a <c>bool</c>.</param>
+    /// <param name="exit">How values leave the member.</param>
+    private void CheckAfterCall(Input input, int? answer, Boundary exit)
+    {
+        var (parameter, part) = (input.Parameter, input.Contract);
+        var mayGiveCopy =
+            exit != Boundary.Exposed
+            || part.Tracks is not null
+            || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies | TypeTraits.View);
+        if (parameter.RefKind == RefKind.Out || (parameter.RefKind == RefKind.Ref && mayGiveCopy))
+            When(part.Tracks?.When, () =>
+                Deliver(Load(input.Argument, Field.Value), parameter.Type, part.Tracks, BoundaryOf(exit, part.Lends))
+            );
+        if (part.Owns?.When is { } accepted && answer is not null)
+            When(!accepted, () => Do(OpCode.Check, [input.Value], Boundary.Declined));
 
         void When(bool? expected, Action check) =>
             If(
-                expected is null || !ResultTypes.IsBoolean(method) ? Const(1)
-                    : expected.Value ? result
-                    : Not(result),
+                expected is null || answer is not { } given ? Const(1)
+                    : expected.Value ? given
+                    : Not(given),
                 check
             );
     }
@@ -327,5 +282,17 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             else
                 Do(OpCode.Check, [given], boundary);
         }
+    }
+
+    /// <summary>What the member gets for one parameter.</summary>
+    /// <param name="Parameter">The parameter.</param>
+    /// <param name="Contract">Its attributes.</param>
+    /// <param name="Value">The register with its value.</param>
+    /// <param name="Argument">The same, or the cell around it for <c>ref</c> and <c>out</c>.</param>
+    private sealed record Input(IParameterSymbol Parameter, ParameterContract Contract, int Value, int Argument)
+    {
+        /// <summary>The caller still has it after the call, and it may hold a copy.</summary>
+        public bool IsVisible =>
+            Contract.Owns is null && (Parameter.RefKind != RefKind.None || !PlainTypes.IsScalar(Parameter.Type));
     }
 }

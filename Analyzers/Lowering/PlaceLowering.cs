@@ -27,13 +27,8 @@ internal sealed class PlaceLowering(BodyBuilder code)
                     if (code.Context.Contracts.IsReportable(type))
                         code.Unsupported("assigning a copy to 'this'", [value]);
 
-                    // A flow knows that a constant empties a field, and does not look into the struct that has it.
-                    var isCleared =
-                        (operation.Parent as IAssignmentOperation)?.Value.WithoutConversions()
-                        is IDefaultValueOperation;
                     foreach (var field in type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic))
-                        Member(field, code.This)
-                            .Write(isCleared ? code.Default(field.Type) : Member(field, value).Read());
+                        Member(field, code.This).Write(Member(field, value).Read());
                 }
             ),
             IDiscardOperation => new(code.Null, _ => { }),
@@ -81,9 +76,8 @@ internal sealed class PlaceLowering(BodyBuilder code)
     public Place Property(IPropertySymbol property, int[] operands, IOperation? instance = null)
     {
         var contract = code.Context.Contracts.For(property);
-        var type = instance?.Type ?? property.ContainingType;
         if (contract.Counts && !property.IsIndexer)
-            return Member(property, property.IsStatic ? code.Emit(OpCode.Statics, []) : operands[0]);
+            return AsField(property, operands);
         if (contract.Lends && !code.Context.Contracts.IsOfCache(property))
         {
             if (property.Parameters.IsEmpty)
@@ -91,65 +85,69 @@ internal sealed class PlaceLowering(BodyBuilder code)
             if (property.Parameters is [{ Type.SpecialType: SpecialType.System_Int32 }])
                 return Element(operands[0], operands[1], property.Type);
         }
-        var isPlain = code.Context.Contracts.For(property.GetMethod) == MemberContract.None;
-        if (
-            isPlain
-            && !property.IsStatic
-            && (
-                property.IsLibrary()
-                || code.Context.Shapes.Of(type).HasCopies
-                    && !type.IsPrivateCode()
-                    && instance
-                        is not IInstanceReferenceOperation
-                        {
-                            ReferenceKind: InstanceReferenceKind.ContainingTypeInstance
-                        }
-                    && code.Context.Shapes.Of(type).Kind != ShapeKind.Tuple
-            )
-        )
-        {
-            if (
-                property.Name is "Count" or "Length" or "LongLength"
-                && NumericTypes.IsNumeric(property.Type)
-                && !ModelTable.Shipped.HasTag("unknown", property.ContainingType.Name, property.Name)
-            )
-                return Length(operands[0]);
-            if (property.Name == "IsEmpty")
-                return new(() => code.Not(code.Emit(OpCode.Length, operands)), _ => { });
-            if (
-                property.OriginalDefinition.Parameters is [{ Type.SpecialType: SpecialType.System_Int32 }]
-                && (!property.IsLibrary() || code.TypeOf(type)!.Element is not null)
-            )
-                return Element(operands[0], operands[1], property.Type);
-        }
 
-        if (
-            isPlain
-            && property.IsAutomatic()
-            && code.Context.Contracts.For(property.SetMethod).Reports is false
-            && (contract.Owns is null || IsOwn(property))
-        )
-            return Member(property, property.IsStatic ? code.Emit(OpCode.Statics, []) : operands[0]);
+        var isPlain = code.Context.Contracts.For(property.GetMethod) == MemberContract.None;
+        if (isPlain && OfCollection(property, operands, instance) is { } part)
+            return part;
+
+        // Another type's owned property transfers what it is given, and a setter that reports is a call.
+        var isOnlyStorage =
+            property.IsAutomatic()
+            && !code.Context.Contracts.For(property.SetMethod).Reports
+            && (contract.Owns is null || IsOwn(property));
+        return isPlain && isOnlyStorage ? AsField(property, operands) : ByAccessors(property, operands, instance);
+    }
+
+    private Place AsField(IPropertySymbol property, int[] operands) =>
+        Member(property, property.IsStatic ? code.Emit(OpCode.Statics, []) : operands[0]);
+
+    /// <summary>The length or an element of a library's collection, or of a batch of copies. Null for any other property.</summary>
+    private Place? OfCollection(IPropertySymbol property, int[] operands, IOperation? instance)
+    {
+        var type = instance?.Type ?? property.ContainingType;
+        if (property.IsStatic || !(property.IsLibrary() || IsBatchSeenFromOutside(type, instance)))
+            return null;
+
+        var isLength =
+            property.Name is "Count" or "Length" or "LongLength"
+            && NumericTypes.IsNumeric(property.Type)
+            && !ModelTable.Shipped.HasTag("unknown", property.ContainingType.Name, property.Name);
+        if (isLength)
+            return Length(operands[0]);
+        if (property.Name == "IsEmpty")
+            return new(() => code.Not(code.Emit(OpCode.Length, operands)), _ => { });
+
+        var isElement =
+            property.OriginalDefinition.Parameters is [{ Type.SpecialType: SpecialType.System_Int32 }]
+            && (!property.IsLibrary() || code.TypeOf(type)!.Element is not null);
+        return isElement ? Element(operands[0], operands[1], property.Type) : null;
+    }
+
+    /// <summary>Private code and the type's own members see its fields, so they need no such presumption.</summary>
+    private bool IsBatchSeenFromOutside(ITypeSymbol type, IOperation? instance) =>
+        code.Context.Shapes.Of(type) is { HasCopies: true, Kind: not ShapeKind.Tuple }
+        && !type.IsPrivateCode()
+        && instance is not IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance };
+
+    private Place ByAccessors(IPropertySymbol property, int[] operands, IOperation? instance)
+    {
         return new(
             () => Accessor(property, one => one.GetMethod) is { } getter ? Call(getter, operands) : code.Null(),
             value =>
             {
-                var setter = Accessor(property, one => one.SetMethod);
                 if (property.RefKind != RefKind.None)
                     Unknown(value).Write(value);
-                else if (
-                    setter is not null
-                    && (
-                        property.IsIndexer
-                        || code.Context.Contracts.For(setter) != MemberContract.None
-                        || (!property.IsAutomatic() && code.Context.Project.HasSource(setter))
-                    )
-                )
+                else if (Accessor(property, one => one.SetMethod) is { } setter && DoesMoreThanStore(setter))
                     Call(setter, [.. operands, value]);
                 else
-                    Member(property, property.IsStatic ? code.Emit(OpCode.Statics, []) : operands[0]).Write(value);
+                    AsField(property, operands).Write(value);
             }
         );
+
+        bool DoesMoreThanStore(IMethodSymbol setter) =>
+            property.IsIndexer
+            || code.Context.Contracts.For(setter) != MemberContract.None
+            || (!property.IsAutomatic() && code.Context.Project.HasSource(setter));
 
         int Call(IMethodSymbol accessor, int[] arguments) =>
             code.Calls.Call(new(accessor, arguments) { Instance = instance });

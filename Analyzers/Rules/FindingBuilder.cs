@@ -23,7 +23,6 @@ internal static class FindingBuilder
             source is { Kind: not AcquisitionKind.Call } ? source.Name
             : verdict.Report is null ? verdict.Variable
             : site.Tree.GetText().ToString(site.Span);
-        var acquisition = verdict.Origin?.Site as SourceSite;
         var portion = (MemoryPortion)(example?.Portion ?? Portion.All);
         var keeper = KeeperOf(verdict);
         var location = FindingLocation.Of(verdict, method);
@@ -46,19 +45,29 @@ internal static class FindingBuilder
                     ? project.Name
                     : null,
             IsInferredOwner = source?.IsInferred == true,
-            IsContent =
-                source?.Kind == AcquisitionKind.Field
-                && (
-                    verdict.Doubt is not null
-                    || verdict.Kind == FindingKind.ReleasedBySecondDisposal
-                    || example?.Kind
-                        is ViolationKind.Unreported
-                            or ViolationKind.Unreleased
-                            or ViolationKind.Resized
-                            or ViolationKind.WrongTrace
-                            or ViolationKind.BorrowKept
-                ),
+            IsContent = IsAboutContent(verdict),
         };
+        return Reworded(finding, verdict, method);
+    }
+
+    /// <summary>Whether the message speaks of the copy in a field, and not of the field as a variable that is reported or released.</summary>
+    private static bool IsAboutContent(Verdict verdict) =>
+        verdict.Origin?.Source.Kind == AcquisitionKind.Field
+        && (
+            verdict is { Doubt: not null } or { Kind: FindingKind.ReleasedBySecondDisposal }
+            || verdict.Example?.Kind
+                is ViolationKind.Unreported
+                    or ViolationKind.Unreleased
+                    or ViolationKind.Resized
+                    or ViolationKind.WrongTrace
+                    or ViolationKind.BorrowKept
+        );
+
+    /// <summary>A doubt and a broken contract have their own place and words.</summary>
+    private static Finding Reworded(Finding finding, Verdict verdict, IMethodSymbol? method)
+    {
+        var (site, source) = ((SourceSite)verdict.Site, verdict.Origin?.Source);
+        var acquisition = verdict.Origin?.Site as SourceSite;
         return verdict switch
         {
             { Doubt: { } doubt } => finding with

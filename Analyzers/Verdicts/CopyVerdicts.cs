@@ -161,11 +161,11 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         return !thrown.IsFromCleanup
             && source.Layout is not ListLayout { IsLazy: false }
             && thrown.Finallies.Any(block =>
-                run.Copies.Cleanups.Contains((source, block)) || (isOnlyCopy && Accounts(block))
+                run.Copies.Cleanups.Contains((source, block)) || (isOnlyCopy && ReportsIn(block))
             );
     }
 
-    private bool Accounts(Site block) =>
+    private bool ReportsIn(Site block) =>
         run.Coverage.Entered.Keys.Any(function =>
             function.Code.Any(instruction => instruction.Op == OpCode.Report && instruction.Region.Finally == block)
         );

@@ -23,7 +23,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         if (followsRelease && run.Copies.PresumedReleases.Contains(example.Copy.Origin.Source))
             return verdict with { Doubt = new(example.Site, PresumedRelease) };
         if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
-            return verdict with { IsOnEveryPath = true };
+            return verdict;
 
         if (violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty)))
             return verdict with { Doubt = new(example.Site, "one of its flags may say that it holds nothing") };

@@ -42,12 +42,20 @@ internal sealed class Refinement
         var isCoarse = options.StatesPerJoin == 0;
         _outcome = Outcome.Of(entry, member, _options with { Steps = isCoarse ? CoarseSteps : FirstSteps });
 
+        // Few members of real code are both short and rich in paths, so these can have the whole budget.
+        if (Effort.RanOutOfBudget && IsShort && !isCoarse)
+            _outcome = Outcome.Of(entry, member, _options);
+
         var isStuckInCallee = Effort.HasGoneFar && Gaps.Unfinished(_outcome.Runs[0]) is not null;
         if (!isStuckInCallee && (isCoarse || !Effort.RanOutOfBudget))
             return;
 
         _options = _options with { Reach = Effort.HasGoneFar ? Reach.Near : options.Reach, StatesPerJoin = 0 };
-        _outcome = Outcome.Of(entry, member, _options with { Steps = CoarseSteps });
+
+        // If neither exploration finishes, the one that has proved more on its way stands.
+        var coarse = Outcome.Of(entry, member, _options with { Steps = CoarseSteps });
+        if (!(coarse.RanOutOfBudget && _outcome.RanOutOfBudget && coarse.Faults < _outcome.Faults))
+            _outcome = coarse;
     }
 
     private Effort Effort => _outcome.Runs[0].Effort;

@@ -13,9 +13,6 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>Set if the copy is undecided.</summary>
     public Doubt? Doubt { get; init; }
 
-    /// <summary>Every path that has the copy has the fault, so it does not matter which of them are possible.</summary>
-    public bool IsOnEveryPath { get; init; }
-
     /// <summary>It is undecided only because it assumes something about its owner.</summary>
     public bool NeedsHistory { get; init; }
 

@@ -652,7 +652,7 @@ namespace LeakBehindNestedHelpers.Faulty
     }
 }
 
-namespace CallerDoubtsALeakOnEveryPath.Faulty
+namespace CallerMayReleaseWhatWasLent.Faulty
 {
     // option: build_property.MemTracePools = true
     using System.Buffers;
@@ -672,8 +672,8 @@ namespace CallerDoubtsALeakOnEveryPath.Faulty
 
         private object Receive()
         {
-            var buffer = ArrayPool<byte>.Shared.Rent(64); // MT2001
-            return decoder.Read(buffer);
+            var buffer = ArrayPool<byte>.Shared.Rent(64);
+            return decoder.Read(buffer); // MT5001
         }
     }
 }

@@ -469,3 +469,21 @@ namespace PageLeaseEnumerated.Faulty
         }
     }
 }
+
+namespace EndlessIteratorIsFiltered.Faulty
+{
+    public class Reader(Cache cache, Trace trace)
+    {
+        public void Run(long floor)
+        {
+            foreach (var batch in Pending().Where(batch => batch.FirstIndex > floor)) // MT1002
+                trace.Report(batch);
+        }
+
+        private IEnumerable<Batch> Pending()
+        {
+            while (cache.TryTake(out var batch))
+                yield return batch;
+        }
+    }
+}

@@ -409,3 +409,22 @@ namespace HelperMayThrowAfterItsRelease.Correct
         }
     }
 }
+
+namespace ElementsAreCopiedIntoARentedArray.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public class Names
+    {
+        public void Grow(bool isFull)
+        {
+            string[] old = ["first"];
+            var larger = ArrayPool<string>.Shared.Rent(8); // MT2001
+            old.CopyTo(larger, 0);
+            if (isFull)
+                return;
+            ArrayPool<string>.Shared.Return(larger);
+        }
+    }
+}
