@@ -3,15 +3,15 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Domain;
 
 /// <summary>What the tests on a path have shown: an interval for each sum that was tested.</summary>
-internal sealed class PathFacts(ValueMap<Value, Fact> facts)
+internal sealed class PathFacts(Dictionary<Value, Fact> facts)
 {
     public PathFacts()
-        : this(new()) { }
+        : this([]) { }
 
     /// <summary>A key has no offset, and its first factor is positive.</summary>
-    public ValueMap<Value, Fact> All => facts;
+    public Dictionary<Value, Fact> All => facts;
 
-    public PathFacts Clone() => new(facts.Clone());
+    public PathFacts Clone() => new(new(facts));
 
     public Fact About(Value key) =>
         facts.TryGetValue(key, out var fact) ? fact : new((key as Symbol)?.Range ?? Interval.All);

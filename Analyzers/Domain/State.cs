@@ -8,7 +8,7 @@ internal sealed class State(Frame frame)
 {
     public Frame Frame { get; set; } = frame;
 
-    public ValueMap<Symbol, HeapObject> Heap { get; private set; } = new();
+    public Dictionary<Symbol, HeapObject> Heap { get; private set; } = [];
 
     public PathFacts Facts { get; private set; } = new();
 
@@ -91,7 +91,7 @@ internal sealed class State(Frame frame)
     public State Clone()
     {
         var clone = (State)MemberwiseClone();
-        (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), Heap.Clone(), Facts.Clone());
+        (clone.Frame, clone.Heap, clone.Facts) = (Frame.Clone(Frame.Caller), new(Heap), Facts.Clone());
         return clone;
     }
 }

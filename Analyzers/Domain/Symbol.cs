@@ -3,30 +3,24 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Domain;
 
 /// <summary>One run-time value that is not a constant. Symbols are immutable and compared by identity.</summary>
-internal sealed class Symbol : Value
+internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
 {
     private static long s_count;
 
-    public Symbol(SymbolSource source, IrType? type = null)
-    {
-        (Source, Type, Terms, Hash) = (source, type, [(this, 1)], (int)Id);
-        Range = source == SymbolSource.Created ? Interval.NotNull : type?.Range ?? Interval.All;
-        HasHiddenRange = type?.Has(TypeTraits.NullableEnum) == true;
-    }
-
     public long Id { get; } = Interlocked.Increment(ref s_count);
 
-    public SymbolSource Source { get; }
+    public SymbolSource Source { get; } = source;
 
-    public IrType? Type { get; }
+    public IrType? Type { get; } = type;
 
-    public Interval Range { get; init; }
+    public Interval Range { get; init; } =
+        source == SymbolSource.Created ? Interval.NotNull : type?.Range ?? Interval.All;
 
     /// <summary>Why the analysis does not know the value. A test of such a value is inexact.</summary>
     public Doubt? Doubt { get; init; }
 
     /// <summary>It comes from a library or an operator, which may give only a few values. Only its first test is exact.</summary>
-    public bool HasHiddenRange { get; init; }
+    public bool HasHiddenRange { get; init; } = type?.Has(TypeTraits.NullableEnum) == true;
 
     public InputRole Role { get; init; }
 
@@ -41,6 +35,8 @@ internal sealed class Symbol : Value
 
     /// <summary>How a computed value or a size was made.</summary>
     public Formula? Formula { get; init; }
+
+    public override (Symbol Symbol, double Factor)[] Terms => field ??= [(this, 1)];
 
     /// <summary>The copy that this is, or is part of.</summary>
     public Symbol? Copy => Source == SymbolSource.Copy ? this : Parent?.Copy;
@@ -99,6 +95,8 @@ internal sealed class Symbol : Value
 
     /// <summary>Whether its type has any of the traits, or is not known.</summary>
     public bool MayHave(TypeTraits traits) => Type?.Has(traits) != false;
+
+    public override int GetHashCode() => (int)Id;
 }
 
 internal enum SymbolSource

@@ -10,12 +10,9 @@ internal abstract class Value
     public static readonly Value Null = Of(Constants.Null);
 
     /// <summary>Ordered by the age of the symbol. No factor is zero.</summary>
-    public (Symbol Symbol, double Factor)[] Terms { get; protected init; } = [];
+    public abstract (Symbol Symbol, double Factor)[] Terms { get; }
 
-    public double Offset { get; private init; }
-
-    /// <summary>The hash code, without a virtual call.</summary>
-    public int Hash { get; protected init; }
+    public virtual double Offset => 0;
 
     public bool IsConstant => Terms.Length == 0;
 
@@ -54,24 +51,19 @@ internal abstract class Value
         return Make([.. terms], Offset + other.Offset * factor);
     }
 
-    public override int GetHashCode() => Hash;
-
     private static Value Make((Symbol Symbol, double Factor)[] terms, double offset) =>
         terms is [(var only, 1)] && offset == 0 ? only : new Sum(terms, offset);
 
-    private sealed class Sum : Value
+    private sealed class Sum((Symbol Symbol, double Factor)[] terms, double offset) : Value
     {
-        public Sum((Symbol Symbol, double Factor)[] terms, double offset)
-        {
-            var hash = offset.GetHashCode();
-            foreach (var term in terms)
-                hash = hash * 31 + term.Symbol.Hash;
-            (Terms, Offset, Hash) = (terms, offset, hash);
-        }
+        public override (Symbol Symbol, double Factor)[] Terms => terms;
+
+        public override double Offset => offset;
 
         public override bool Equals(object? obj) =>
-            obj is Sum other && Offset == other.Offset && Terms.AsSpan().SequenceEqual(other.Terms);
+            obj is Sum other && offset == other.Offset && terms.AsSpan().SequenceEqual(other.Terms);
 
-        public override int GetHashCode() => Hash;
+        public override int GetHashCode() =>
+            terms.Aggregate(offset.GetHashCode(), (hash, term) => hash * 31 + term.Symbol.GetHashCode());
     }
 }

@@ -22,6 +22,7 @@ internal sealed class Refinement
     private const int DoubtSteps = 8_000;
 
     private const int ShortLength = 300;
+    private const int FewSources = 3;
     private const int WideBound = 6;
     private const int MaxStatesPerJoin = 32;
     private const int MaxSeparateSources = 12;
@@ -35,27 +36,24 @@ internal sealed class Refinement
     private Outcome _outcome;
     private int _stepsOfRetries;
 
+    /// <summary>The most instructions of the user's code that an exploration has entered.</summary>
+    private int _length;
+
     private Refinement(Function entry, Site member, ExecutionOptions options)
     {
         (_entry, _member) = (entry, member);
         _options = _wanted = options with { IsSliced = true };
         var isCoarse = options.StatesPerJoin == 0;
-        _outcome = Outcome.Of(entry, member, _options with { Steps = isCoarse ? CoarseSteps : FirstSteps });
+        _outcome = Run(_options, isCoarse ? CoarseSteps : FirstSteps);
 
-        // Few members of real code are both short and rich in paths, so these can have the whole budget.
-        if (Effort.RanOutOfBudget && IsShort && !isCoarse)
-            _outcome = Outcome.Of(entry, member, _options);
+        // Few members are both short and rich in paths, so these can have the whole budget. Several sources multiply the paths,
+        // and are better followed one at a time.
+        if (Effort.RanOutOfBudget && IsShort && !isCoarse && _outcome.Runs[0].Copies.Sources.Count <= FewSources)
+            _outcome = Run(_options, options.Steps);
 
         var isStuckInCallee = Effort.HasGoneFar && Gaps.Unfinished(_outcome.Runs[0]) is not null;
-        if (!isStuckInCallee && (isCoarse || !Effort.RanOutOfBudget))
-            return;
-
-        _options = _options with { Reach = Effort.HasGoneFar ? Reach.Near : options.Reach, StatesPerJoin = 0 };
-
-        // If neither exploration finishes, the one that has proved more on its way stands.
-        var coarse = Outcome.Of(entry, member, _options with { Steps = CoarseSteps });
-        if (!(coarse.RanOutOfBudget && _outcome.RanOutOfBudget && coarse.Faults < _outcome.Faults))
-            _outcome = coarse;
+        if (isStuckInCallee || (Effort.RanOutOfBudget && !isCoarse))
+            Coarsen();
     }
 
     private Effort Effort => _outcome.Runs[0].Effort;
@@ -68,11 +66,7 @@ internal sealed class Refinement
 
     private bool SuspectsFault => Open.Any(verdict => verdict.Example is not null);
 
-    private bool IsShort =>
-        _outcome
-            .Runs[0]
-            .Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic)
-            .Sum(function => function.Code.Length) <= ShortLength;
+    private bool IsShort => _length <= ShortLength;
 
     /// <summary>Exact values can also keep a short function from so many paths that it runs out of budget.</summary>
     private bool MayGainFromAllValues => Open.Any() && (IsShort || !Effort.RanOutOfBudget);
@@ -92,7 +86,8 @@ internal sealed class Refinement
     {
         var refinement = new Refinement(entry, member, options);
         var mayHaveFault =
-            refinement.Effort.RanOutOfBudget || refinement._outcome.Verdicts.Exists(verdict => verdict.Kind == kind);
+            refinement._outcome.Verdicts.Exists(verdict => verdict.Kind == kind)
+            || refinement is { Effort.RanOutOfBudget: true, IsShort: true };
         return mayHaveFault ? refinement.Refine() : refinement._outcome;
     }
 
@@ -119,6 +114,25 @@ internal sealed class Refinement
 
         var scaled = UnreachedLimits() is { Count: > 0 } limits ? Again(_options with { Limits = limits }) : null;
         return scaled?.Faults >= _outcome.Faults ? scaled : _outcome;
+    }
+
+    private Outcome Run(ExecutionOptions options, int steps)
+    {
+        var outcome = Outcome.Of(_entry, _member, options with { Steps = steps });
+        var written = outcome.Runs[0].Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic);
+        _length = Math.Max(_length, written.Sum(function => function.Code.Length));
+        return outcome;
+    }
+
+    /// <summary>Runs only small callees, and merges all states that have equal obligations.</summary>
+    private void Coarsen()
+    {
+        _options = _options with { Reach = Effort.HasGoneFar ? Reach.Near : _options.Reach, StatesPerJoin = 0 };
+        var coarse = Run(_options, CoarseSteps);
+
+        // If neither exploration finishes, the one that has proved more on its way stands.
+        if (!(coarse.RanOutOfBudget && _outcome.RanOutOfBudget && coarse.Faults < _outcome.Faults))
+            _outcome = coarse;
     }
 
     /// <summary>More states are kept only if they settle a doubt, because they make every later retry dearer.</summary>
@@ -157,7 +171,7 @@ internal sealed class Refinement
 
         // A retry that finishes at all seldom takes more than a few times as long as the exploration before it.
         var steps = IsShort ? left : Math.Min(left, FirstSteps + 3 * Effort.Steps);
-        var next = Outcome.Of(_entry, _member, options with { Steps = steps });
+        var next = Run(options, steps);
         _stepsOfRetries += next.Runs[0].Effort.Steps;
         return next.RanOutOfBudget ? null : next;
     }
