@@ -302,13 +302,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 is { Op: OpCode.Const or OpCode.NewList }
                     or { Args: [], Data: not Acquisition }
                     or { Data: Field { Kind: FieldKind.Preset } }
-            || (source is { Op: OpCode.Load, Args: [var holder] } && HasDefaultFields(holder))
         );
-
-    /// <summary>Whether a register has a new object that is only read from.</summary>
-    private bool HasDefaultFields(int register) =>
-        function.Registers.Writers[register].Select(position => function.Code[position].Op).SequenceEqual([OpCode.New])
-        && function.Registers.Readers[register].All(reader => function.Code[reader.Position].Op == OpCode.Load);
 
     /// <summary>The object in a register holds a related value from now on.</summary>
     private void Hold(int register, Relation relation)

@@ -27,8 +27,13 @@ internal sealed class PlaceLowering(BodyBuilder code)
                     if (code.Context.Contracts.IsReportable(type))
                         code.Unsupported("assigning a copy to 'this'", [value]);
 
+                    // The default value of a struct is that of each field. A flow can then see that the fields are emptied.
+                    var isCleared =
+                        (operation.Parent as IAssignmentOperation)?.Value.WithoutConversions()
+                        is IDefaultValueOperation;
                     foreach (var field in type.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic))
-                        Member(field, code.This).Write(Member(field, value).Read());
+                        Member(field, code.This)
+                            .Write(isCleared ? code.Default(field.Type) : Member(field, value).Read());
                 }
             ),
             IDiscardOperation => new(code.Null, _ => { }),

@@ -31,6 +31,9 @@ internal sealed class Refinement
     private readonly Site _member;
     private readonly ExecutionOptions _wanted;
 
+    /// <summary>The releases that an exception skips, as proved by explorations that did not finish.</summary>
+    private readonly List<Verdict> _suggestions = [];
+
     /// <summary>The options that gave <see cref="_outcome"/>.</summary>
     private ExecutionOptions _options;
     private Outcome _outcome;
@@ -78,8 +81,11 @@ internal sealed class Refinement
             && ((verdict.Example is not null && Effort.Steps < CheapSteps) || doubt.Reason == Widening.Reason)
         );
 
-    public static Outcome Explore(Function entry, Site member, ExecutionOptions options) =>
-        new Refinement(entry, member, options).Refine();
+    public static Outcome Explore(Function entry, Site member, ExecutionOptions options)
+    {
+        var refinement = new Refinement(entry, member, options);
+        return refinement.WithSuggestions(refinement.Refine());
+    }
 
     /// <summary>The same for a caller that wants only one kind of fault. Nothing is retried unless there is a sign of it.</summary>
     public static Outcome Seek(FindingKind kind, Function entry, Site member, ExecutionOptions options)
@@ -120,8 +126,23 @@ internal sealed class Refinement
     {
         var outcome = Outcome.Of(_entry, _member, options with { Steps = steps });
         var written = outcome.Runs[0].Coverage.Entered.Keys.Where(function => function.Kind != FunctionKind.Synthetic);
+        _suggestions.AddRange(
+            outcome.Verdicts.Where(verdict =>
+                verdict.Kind == FindingKind.NotReleasedOnException && outcome.RanOutOfBudget
+            )
+        );
         _length = Math.Max(_length, written.Sum(function => function.Code.Length));
         return outcome;
+    }
+
+    /// <summary>A suggestion that is in doubt has no verdict. An earlier proof stands if the last exploration has the same loss.</summary>
+    private Outcome WithSuggestions(Outcome last)
+    {
+        var unjudged = _suggestions.Where(proof =>
+            last.Violations.Any(loss => loss.Exception is not null && loss.Site == proof.Site)
+            && !last.Verdicts.Exists(verdict => verdict.Site == proof.Site)
+        );
+        return last with { Verdicts = [.. last.Verdicts, .. unjudged] };
     }
 
     /// <summary>Runs only small callees, and merges all states that have equal obligations.</summary>
