@@ -38,12 +38,7 @@ internal static class OwnerEnding
 
         // Names rule out nearly all members, so that their callers need not be bound.
         var isNamedByDisposal =
-            isHook
-            && context
-                .NamesAround(method)
-                .Mentioning(method.Name)
-                .SelectMany(context.Index.MethodsOf)
-                .Any(user => user.IsDisposal());
+            isHook && context.Index.Mentioning(method, onlyOwnType: true).Any(user => user.IsDisposal());
         var callers = isNamedByDisposal ? context.Index.CallersOf(method).Members : [];
         return callers.Exists(caller => caller.IsDisposal())
             && callers.TrueForAll(caller => caller.IsDisposal() || (caller.IsOverride && caller.Name == method.Name));

@@ -176,7 +176,7 @@ internal sealed class Refinement
         return true;
     }
 
-    /// <summary>More detail makes more states in a long function. If merging them puts a proven fault in doubt, the retry knows less than before.</summary>
+    /// <summary>More detail makes more states. A retry that merges them, and so doubts a proven fault, knows less than before.</summary>
     private bool ForgetsProof(Verdict retried) =>
         retried.Doubt?.Reason == Widening.Reason
         && _outcome.Verdicts.Exists(earlier =>
