@@ -48,16 +48,6 @@ public class FingerprintTests
         Assert.NotEqual(_print.Of(open).Essence, _print.Of(reported).Essence);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void An_undecided_copy_is_essential_only_after_its_release(bool isReleased)
-    {
-        var state = TestState.With();
-        state.Flag(state.AddCopy(0, isReleased ? Progress.Released : Progress.None), CopyFlags.Exempt);
-        Assert.Equal(isReleased, _print.Of(state).Essence != _print.Of(TestState.With(_a)).Essence);
-    }
-
     [Fact]
     public void A_copy_is_unreachable_unless_a_live_value_holds_it()
     {

@@ -268,8 +268,7 @@ internal sealed class Fingerprint
             Bits(symbol.Range.Min) + (ulong)symbol.Range.Holes.Length
         );
         var isEssential =
-            symbol.Copy is { } copy
-            && !_state[copy].IsRetired
+            symbol.Copy is not null
             && (
                 symbol.Source is SymbolSource.Copy or SymbolSource.Size
                 || (symbol.Field is null && symbol.Type?.Has(TypeTraits.HoldsCopies) == true)
@@ -358,7 +357,7 @@ internal sealed class Fingerprint
         if (content.Obligation is { } copy)
         {
             if (copy.Has(CopyFlags.Exempt))
-                return (ulong)(content.Progress & Progress.Released);
+                return 1 + (ulong)(content.Progress & Progress.Released);
             status = Mix(
                 Mix(status + ((ulong)_state.Whole(symbol) << 8), Id(copy.Origin)),
                 (ulong)(copy.Flags & ~CopyFlags.Stored)

@@ -42,9 +42,6 @@ internal sealed record HeapObject
 
     public Obligation? Obligation { get; init; }
 
-    /// <summary>It is a copy that is null, empty or undecided, and was not released. Nothing that happens to it can be a fault.</summary>
-    public bool IsRetired => Obligation?.Has(CopyFlags.Exempt) == true && !Progress.HasFlag(Progress.Released);
-
     /// <summary>It is a collection whose elements are known.</summary>
     public bool IsList => Items is not null && Behavior is null;
 
