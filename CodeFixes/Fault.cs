@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
@@ -14,6 +16,7 @@ namespace MemTrace.CodeFixes;
 internal sealed class Fault
 {
     private MemoryCalls? _calls;
+    private List<CollectionChange>? _changes;
 
     private Fault(AnalyzedDocument source, Diagnostic diagnostic, SyntaxNode node, SyntaxNode? acquisition, CancellationToken cancellationToken)
     {
@@ -45,6 +48,18 @@ internal sealed class Fault
 
     /// <summary>The calls around the acquisition that report or release the copy.</summary>
     public MemoryCalls Calls => _calls ??= new MemoryCalls(this);
+
+    /// <summary>The outermost expression that stands for the new copy. Null if no expression makes it.</summary>
+    public ExpressionSyntax? Value => Acquisition is ExpressionSyntax made ? ValueOf.Outermost(made, Source.Model, Source.Contracts, CancellationToken) : null;
+
+    /// <summary>The declaration of the type around the finding, or else the file.</summary>
+    public SyntaxNode Type => Node.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? Source.Root;
+
+    /// <summary>The code in that type that adds or subtracts a number of bytes.</summary>
+    public List<AccountUpdate> Updates => field ??= AccountUpdate.AllIn(this);
+
+    /// <summary>The code in that type that changes what its fields hold.</summary>
+    public List<CollectionChange> Changes => _changes ??= CollectionChanges.AllIn(this);
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
     public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Property(FindingProperties.Local);
@@ -82,6 +97,14 @@ internal sealed class Fault
     /// <summary>Whether calling the method on the copy releases it. The <c>Dispose</c> of a rented buffer needs no attribute.</summary>
     public bool IsReleasedBy(IMethodSymbol method) => Source.Contracts.For(method).ReleasesReceiver || (Subject == SubjectKind.Buffer && method.Name == nameof(IDisposable.Dispose));
 
+    public IEnumerable<AccountUpdate> UpdatesOf(Account account) => Updates.Where(update => update.Account.Name == account.Name);
+
+    public IEnumerable<CollectionChange> ChangesOf(ISymbol store) => Changes.Where(change => SymbolEqualityComparer.Default.Equals(change.Store, store));
+
+    public ISymbol? SymbolOf(ExpressionSyntax code) => Source.Model.GetSymbolInfo(code, CancellationToken).Symbol;
+
+    public ITypeSymbol? TypeOf(ExpressionSyntax code) => Source.Model.GetTypeInfo(code, CancellationToken).Type;
+
     /// <summary>The value of one of the <see cref="FindingProperties"/>.</summary>
     public string? Property(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;
 
@@ -95,7 +118,7 @@ internal sealed class Fault
     }
 
     /// <summary>The same finding, seen from a function that the copy is passed to.</summary>
-    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces };
+    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces, _changes = _changes };
 
     /// <summary>The same finding with another choice of trace.</summary>
     public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls };

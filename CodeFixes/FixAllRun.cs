@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Options;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes;
@@ -94,9 +95,13 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
             from file in selection
             from finding in file.Findings
             let fault = Fault.TryCreate(file.Source, finding, cancellationToken)
-            where fault is not null && !Ownership.NeedsReview(fault)
+            where fault is not null && !Ownership.NeedsReview(fault) && !IsCountedInstead(fault)
             select fault
         );
+
+    /// <summary>A field whose content is counted needs no attribute.</summary>
+    private bool IsCountedInstead(Fault fault) =>
+        key is null && fault.IsKept && Proposals(fault.Source, fault.Diagnostic).FirstOrDefault()?.Key == StoredCount.Key;
 }
 
 /// <summary>The findings to fix in one file.</summary>

@@ -110,7 +110,7 @@ internal static class EntryCopy
         ITypeSymbol type
     )
     {
-        var (model, layout) = (fault.Source.Model, fault.Source.Layout);
+        var model = fault.Source.Model;
         if (
             store.Left
                 is not (IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax })
@@ -144,16 +144,10 @@ internal static class EntryCopy
         }
 
         var start = declaration.SpanStart;
-        var newLine = layout.EndOfLine + layout.IndentAt(start);
-        var attribute = MarkEdits.Text(MemoryAttributeKind.Owns, MemoryPortion.None);
         var typeName =
             type.ToMinimalDisplayString(model, start)
             + (model.GetNullableContext(start).AnnotationsEnabled() ? "?" : "");
-        edit.Insert(
-                Comments.End(declaration),
-                $"{layout.EndOfLine}{newLine}[{attribute}]{newLine}private {typeName} {name};"
-            )
-            .Import(fault.Source, start, MemoryAttributeNames.ShortName(MemoryAttributeKind.Owns));
+        edit.AddField(declaration, MemoryAttributeKind.Owns, MemoryPortion.None, $"{typeName} {name}");
         return name;
     }
 }

@@ -30,6 +30,15 @@ internal static class MarkEdits
         return edit;
     }
 
+    /// <summary>Declares a private field with an attribute, below another field.</summary>
+    public static SourceEdit AddField(this SourceEdit edit, FieldDeclarationSyntax above, MemoryAttributeKind kind, MemoryPortion portion, string typeAndName)
+    {
+        var layout = edit.Source.Layout;
+        var newLine = layout.EndOfLine + layout.IndentAt(above.SpanStart);
+        return edit.Insert(Comments.End(above), $"{layout.EndOfLine}{newLine}[{Text(kind, portion)}]{newLine}private {typeAndName};")
+            .Import(edit.Source, above.SpanStart, MemoryAttributeNames.ShortName(kind));
+    }
+
     /// <summary>The title of an action that adds an attribute to declarations.</summary>
     public static string Title(MemoryAttributeKind kind, IEnumerable<ISymbol?> symbols) =>
         "Add [" + MemoryAttributeNames.ShortName(kind) + "] to " + string.Join(", ", symbols.Select(static symbol => symbol is { Name.Length: > 0 } ? "'" + symbol.Name + "'" : "the lambda"));

@@ -242,7 +242,7 @@ internal sealed class CopyPlaces(Fault fault)
             yield break;
         if (value.Ancestors().FirstOrDefault(static node => node is StatementSyntax or ArrowExpressionClauseSyntax or LambdaExpressionSyntax or MemberDeclarationSyntax) is not { } host)
             yield break;
-        if (!Effects.CanRunBefore(value, host))
+        if (!Effects.CanRunBefore(value, host, _model))
             yield break;
         var name = NewNames.For(type, value);
         switch (host)

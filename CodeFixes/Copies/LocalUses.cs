@@ -1,4 +1,7 @@
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -32,26 +35,46 @@ internal static class LocalUses
                 && Bodies.Around(use) == Bodies.Around(fault.Acquisition)
             );
 
-    /// <summary>Whether the copy has a use that is neither transient nor its release.</summary>
+    /// <summary>Whether the copy has a use that is not transient, its release or an insertion.</summary>
     public static bool MayBePassedOn(Fault fault) =>
         fault.Local is null
         || !Of(fault, fault.Local)
             .All(use =>
                 Bodies.Around(use) == Bodies.Around(fault.Acquisition)
-                && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use))
+                && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use) || IsInserted(fault, use))
             );
 
-    /// <summary>Whether only a number or a span is taken from the value. Unless they are pinned, neither can keep it.</summary>
+    /// <summary>
+    /// Whether only a number or a span is taken from the value, or a call is done with it when it completes. Unless it is pinned,
+    /// nothing can then keep it.
+    /// </summary>
     public static bool IsTransient(Fault fault, SyntaxNode use) =>
         use.FirstAncestorOrSelf<StatementSyntax>() is not FixedStatementSyntax
         && use.Ancestors()
             .TakeWhile(outer =>
                 outer is MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or InvocationExpressionSyntax
             )
-            .Any(outer =>
-                fault.Source.Model.GetTypeInfo(outer, fault.CancellationToken).Type is { } type
-                && (type.IsRefLikeType || NumericTypes.IsNumeric(type))
-            );
+            .Prepend(use)
+            .Any(outer => IsSpanOrNumber(fault, outer) || IsBorrowedByLibrary(fault, outer));
+
+    private static bool IsSpanOrNumber(Fault fault, SyntaxNode value)
+    {
+        var info = fault.Source.Model.GetTypeInfo(value, fault.CancellationToken);
+        return info.ConvertedType is { IsRefLikeType: true } || NumericTypes.IsNumeric(info.Type);
+    }
+
+    /// <summary>A call that returns a task, or any other object, may still be at work. So it must be awaited, or return a plain value.</summary>
+    private static bool IsBorrowedByLibrary(Fault fault, SyntaxNode value) =>
+        value.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
+        && fault.SymbolOf(call) is IMethodSymbol method
+        && method.IsLibrary()
+        && ModelTable.Shipped.HasTag("reads", method.ContainingType.Name, method.Name)
+        && fault.TypeOf(ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken)) is { } result
+        && (result.SpecialType == SpecialType.System_Void || PlainTypes.IsScalar(result));
+
+    /// <summary>The analysis knows on which paths a collection takes the copy, and the check allows no release on those.</summary>
+    private static bool IsInserted(Fault fault, SyntaxNode use) =>
+        fault.Changes.Exists(change => change.Inserts && ElementParts.Of(fault, change).Any(part => part.Code == use));
 
     /// <summary>The acquisition, and every use of the local that holds the copy.</summary>
     public static IEnumerable<SyntaxNode> All(Fault fault) => Of(fault, fault.Local).Prepend(fault.Acquisition);

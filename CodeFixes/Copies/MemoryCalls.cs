@@ -51,20 +51,12 @@ internal sealed class MemoryCalls
 
     /// <summary>The calls in the type around a finding whose first parameter has such a contract, whichever copy they are about.</summary>
     public static IEnumerable<InvocationExpressionSyntax> InType(Fault fault, Func<ITypeSymbol, ParameterContract, bool> fits) =>
-        (fault.Node.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? fault.Source.Root).DescendantNodes().OfType<InvocationExpressionSyntax>().Where(call =>
+        fault.Type.DescendantNodes().OfType<InvocationExpressionSyntax>().Where(call =>
             fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol { ReducedFrom: null, Parameters: [var first, ..] } method
             && fits(first.Type, fault.Source.Contracts.For(method).Parameter(0)));
 
     /// <summary>The trace of a call: its receiver, or else the method.</summary>
-    public TraceName TraceOf(MemoryCall call)
-    {
-        if (call.Argument is null)
-            return new TraceName(string.Empty);
-        var receiver = call.Receiver ?? (call.Node.Parent as ConditionalAccessExpressionSyntax)?.Expression;
-        if (receiver is null or ThisExpressionSyntax)
-            return new TraceName(call.Method.Name);
-        return call.Method.IsStatic ? new TraceName(receiver.ToString()) : new TraceIdentities(_fault).NameOf(receiver);
-    }
+    public TraceName TraceOf(MemoryCall call) => call.Argument is null ? new TraceName(string.Empty) : new TraceIdentities(_fault).NameOf(call.Node, call.Method);
 
     /// <summary>Whether the copy, or something computed from it, is named in the node.</summary>
     public bool Mentions(SyntaxNode node) => Mentions(node, _names);

@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -48,7 +49,7 @@ internal static class NewNames
 
     private static string Stem(ITypeSymbol? type)
     {
-        if (type is null)
+        if (type is null || PlainSizes.Has(type))
             return "copy";
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
             return Stem(nullable.TypeArguments[0]);

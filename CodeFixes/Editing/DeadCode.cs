@@ -123,8 +123,8 @@ internal sealed class DeadCode
     private static StatementSyntax? Around(StatementSyntax statement) => statement.Parent switch
     {
         ElseClauseSyntax { Parent: IfStatementSyntax @if } => @if,
-        IfStatementSyntax or CommonForEachStatementSyntax or ForStatementSyntax => (StatementSyntax)statement.Parent,
-        BlockSyntax { Parent: BlockSyntax or IfStatementSyntax or ElseClauseSyntax or CommonForEachStatementSyntax or ForStatementSyntax } block => block,
+        IfStatementSyntax or CommonForEachStatementSyntax or ForStatementSyntax or LockStatementSyntax => (StatementSyntax)statement.Parent,
+        BlockSyntax { Parent: BlockSyntax or IfStatementSyntax or ElseClauseSyntax or CommonForEachStatementSyntax or ForStatementSyntax or LockStatementSyntax } block => block,
         _ => null,
     };
 
@@ -132,6 +132,7 @@ internal sealed class DeadCode
     {
         BlockSyntax block => block.Statements.Count != 0 && block.Statements.All(_dead.Contains),
         IfStatementSyntax @if => IsPure(@if.Condition) && IsGoneOrEmpty(@if.Statement) && (@if.Else is null || IsGoneOrEmpty(@if.Else.Statement)),
+        LockStatementSyntax guard => IsPure(guard.Expression) && IsGoneOrEmpty(guard.Statement),
         CommonForEachStatementSyntax loop => loop.AwaitKeyword.IsKind(SyntaxKind.None) && IsPure(loop.Expression) && DoesNothing(loop.Statement),
         ForStatementSyntax { Declaration: { } declaration, Initializers.Count: 0, Condition: { } condition } loop =>
             declaration.Variables.All(variable => variable.Initializer is null || IsPure(variable.Initializer.Value)) && IsPure(condition)

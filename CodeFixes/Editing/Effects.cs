@@ -13,7 +13,7 @@ internal static class Effects
             .Any(node => HasEffect(node) && !(node is InvocationExpressionSyntax call && isPureCall?.Invoke(call) == true));
 
     /// <summary>Whether a value may be computed in front of its statement (or body): it surely runs, runs first, and runs once.</summary>
-    public static bool CanRunBefore(ExpressionSyntax value, SyntaxNode host)
+    public static bool CanRunBefore(ExpressionSyntax value, SyntaxNode host, SemanticModel model)
     {
         for (SyntaxNode child = value, parent = value.Parent!; child != host; child = parent, parent = parent.Parent!)
         {
@@ -34,19 +34,21 @@ internal static class Effects
         }
 
         return !host.DescendantNodes(node => node == host || node is not AnonymousFunctionExpressionSyntax)
-            .Any(node => node.SpanStart < value.SpanStart && HasEffect(node) && !node.Span.Contains(value.Span) && !IsCountingApart(node, value));
+            .Any(node => node.SpanStart < value.SpanStart && HasEffect(node) && !node.Span.Contains(value.Span) && !IsCountingApart(node, value, model));
     }
 
-    /// <summary>A counter that the value does not read is a step further before or after it: <c>slots[count++] = value</c>.</summary>
-    private static bool IsCountingApart(SyntaxNode node, ExpressionSyntax value)
+    /// <summary>
+    /// A counter that the value does not read is a step further before or after it: <c>slots[count++] = value</c>. A call in the value could
+    /// read a field or a captured variable.
+    /// </summary>
+    private static bool IsCountingApart(SyntaxNode node, ExpressionSyntax value, SemanticModel model)
     {
-        var counter = node switch
-        {
-            PostfixUnaryExpressionSyntax { Operand: IdentifierNameSyntax operand } => operand.Identifier.ValueText,
-            PrefixUnaryExpressionSyntax { Operand: IdentifierNameSyntax operand } => operand.Identifier.ValueText,
-            _ => null,
-        };
-        return counter is not null && char.IsLower(counter[0]) && !value.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => name.Identifier.ValueText == counter);
+        var operand = (node as PostfixUnaryExpressionSyntax)?.Operand ?? (node as PrefixUnaryExpressionSyntax)?.Operand;
+        var counter = operand is null ? null : model.GetSymbolInfo(operand).Symbol;
+        var isOwnVariable = counter is ILocalSymbol { RefKind: RefKind.None } or IParameterSymbol { RefKind: RefKind.None }
+            && SymbolEqualityComparer.Default.Equals(counter.ContainingSymbol, model.GetEnclosingSymbol(value.SpanStart));
+        return isOwnVariable && model.AnalyzeDataFlow(value) is { Succeeded: true } flow
+            && !flow.ReadInside.Concat(flow.WrittenInside).Concat(flow.Captured).Contains(counter, SymbolEqualityComparer.Default);
     }
 
     public static bool HasEffect(SyntaxNode node) => node is

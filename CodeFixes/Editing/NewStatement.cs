@@ -10,9 +10,17 @@ namespace MemTrace.CodeFixes.Editing;
 /// <param name="Remark">A comment behind it; may be empty.</param>
 internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Body, ImmutableArray<string> Comments, string Remark)
 {
+    /// <summary>The <c>catch</c> or <c>finally</c> block of a <c>try</c>.</summary>
+    private NewStatement? Handler { get; init; }
+
+    private bool NeedsBraces { get; init; }
+
     public static NewStatement Line(string text) => new(text, default, [], string.Empty);
 
     public static NewStatement Block(string head, params NewStatement[] body) => new(head, [.. body], [], string.Empty);
+
+    public static NewStatement Try(NewStatement guarded, string handler, params NewStatement[] body) =>
+        Block("try", guarded) with { NeedsBraces = true, Handler = Block(handler, body) with { NeedsBraces = true } };
 
     /// <summary>A statement that stood elsewhere, with what its author said of it.</summary>
     public static NewStatement Moved(StatementSyntax statement)
@@ -46,12 +54,14 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
         foreach (var line in Body.SelectMany(statement => statement.Lines(indent + layout.Unit, layout)))
             yield return line;
         yield return indent + "}";
+        foreach (var line in Handler?.Lines(indent, layout) ?? [])
+            yield return line;
     }
 
     /// <summary>The statement ends with a brace: a single line under a head stands without braces where the file writes it so.</summary>
     public bool IsBraced(SourceLayout layout) =>
-        !Body.IsDefault && !(layout.OmitsBraces && Body is [{ Body.IsDefault: true, Comments.IsEmpty: true, Remark: "" }]);
+        !Body.IsDefault && !(layout.OmitsBraces && !NeedsBraces && Body is [{ Body.IsDefault: true, Comments.IsEmpty: true, Remark: "" }]);
 
     /// <summary>The statement on one line.</summary>
-    public string OnOneLine() => Body.IsDefault ? Head : Head + " { " + string.Join(" ", Body.Select(static statement => statement.OnOneLine())) + " }";
+    public string OnOneLine() => Body.IsDefault ? Head : Head + " { " + string.Join(" ", Body.Select(static statement => statement.OnOneLine())) + " }" + (Handler is null ? string.Empty : " " + Handler.OnOneLine());
 }

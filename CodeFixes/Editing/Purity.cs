@@ -61,7 +61,8 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
                 }
             );
 
-    private bool IsPureCall(InvocationExpressionSyntax call, int depth)
+    /// <summary>Whether the call itself has no effect, whatever computes its arguments.</summary>
+    public bool IsPureCall(InvocationExpressionSyntax call, int depth = 0)
     {
         if (SymbolOf(call) is not IMethodSymbol called)
             return NameOf(call) == "nameof";
@@ -69,13 +70,32 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
         if (source.Contracts.For(method) is { Bytes: not null } or { SharesReceiver: true })
             return true;
         if (method.IsLibrary())
-            return method.ContainingType.Name is "Enumerable" or "Math" or "MemoryExtensions"
-                || ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name);
-        return method is { IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var reference] }
+            return IsPureLibraryMethod(method) && call.ArgumentList.Arguments.All(argument => IsPureCallback(argument, depth));
+        return HasPureBody(method, depth);
+    }
+
+    /// <summary>The models call whole types pure. Some of their methods still write to an argument, as <c>string.CopyTo</c> does.</summary>
+    private static bool IsPureLibraryMethod(IMethodSymbol method)
+    {
+        var mayWrite = method.ReturnsVoid || method.Parameters.Any(IsDestination);
+        return !mayWrite && (method.ContainingType.Name == nameof(MemoryExtensions) || ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name));
+    }
+
+    /// <summary>A method that only reads a span takes a <c>ReadOnlySpan</c>. The array that a method reads comes first, or is <c>params</c>.</summary>
+    private static bool IsDestination(IParameterSymbol parameter) =>
+        parameter is { RefKind: RefKind.Ref or RefKind.Out } or { Type.MetadataName: "Span`1" } or { Type: IArrayTypeSymbol, Ordinal: > 0, IsParams: false };
+
+    /// <summary>A lambda is judged with the code around it. Any other delegate runs code that is elsewhere.</summary>
+    private bool IsPureCallback(ArgumentSyntax argument, int depth) =>
+        argument.Expression is AnonymousFunctionExpressionSyntax
+        || source.Beside(argument.SyntaxTree)?.Model.GetTypeInfo(argument.Expression, cancellationToken).ConvertedType is not { TypeKind: TypeKind.Delegate }
+        || (SymbolOf(argument.Expression) is IMethodSymbol callback && (source.Contracts.For(callback).Bytes is not null || HasPureBody(callback, depth)));
+
+    private bool HasPureBody(IMethodSymbol method, int depth) =>
+        method is { IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var reference] }
             && source.Contracts.For(method) == MemberContract.None
             && Bodies.Of(reference.GetSyntax(cancellationToken)) is { } body
             && IsPure(body, body, depth + 1);
-    }
 
     /// <summary>A variable with a lazy sequence runs the code that defines it each time that it is enumerated.</summary>
     private bool IsPureQuery(IdentifierNameSyntax name, int depth) =>

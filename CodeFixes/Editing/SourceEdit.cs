@@ -76,6 +76,8 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether something inside of the node is changed already.</summary>
     public bool Changed(SyntaxNode node) => _changes.Any(change => change.Span.Start > node.SpanStart && change.Span.End < node.Span.End);
 
+    public bool Removes(StatementSyntax statement) => _removed.Contains(statement);
+
     public SourceEdit Replace(SyntaxNode node, string text) => Replace(node.Span, text);
 
     public SourceEdit Replace(TextSpan span, string text)

@@ -31,8 +31,15 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
         };
     }
 
-    public SourceEdit Replace(NewStatement[] statements) =>
+    /// <summary>The host as a statement, with other text for some of its parts.</summary>
+    public NewStatement Rewritten(Func<ExpressionSyntax, string?> replace)
+    {
+        var text = Expressions.Rewrite(Node is StatementSyntax ? Node : Expression, replace, isVerbatim: true);
+        return NewStatement.Line(Node is StatementSyntax ? text : $"{(Returns ? "return " : "")}{text};");
+    }
+
+    public SourceEdit Replace(NewStatement[] statements, SourceEdit? edit = null) =>
         Node is StatementSyntax statement
-            ? new SourceEdit(Fault.Source).ReplaceStatement(statement, statements)
-            : new SourceEdit(Fault.Source).ToBlock(Node, statements);
+            ? (edit ?? new(Fault.Source)).ReplaceStatement(statement, statements)
+            : (edit ?? new(Fault.Source)).ToBlock(Node, statements);
 }

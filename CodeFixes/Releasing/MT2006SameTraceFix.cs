@@ -14,7 +14,7 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        if (fault.Node is not InvocationExpressionSyntax release || TraceOf(release) is not { } wrong)
+        if (fault.Node is not InvocationExpressionSyntax release || TraceIdentities.ReceiverOf(release) is not { } wrong)
             return [];
         // The content of a field is reported by another member.
         var reports = fault.Calls.Reports.IsEmpty
@@ -22,7 +22,7 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
             : fault.Calls.Reports.Select(report => report.Node);
         var identities = new TraceIdentities(fault);
         var traces = reports
-            .Select(TraceOf)
+            .Select(TraceIdentities.ReceiverOf)
             .GroupBy(receiver => receiver is null ? null : identities.NameOf(receiver))
             .Where(names => names.Key != identities.NameOf(wrong))
             .Select(names => names.First()?.ToString());
@@ -37,8 +37,4 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
             ]
             : [];
     }
-
-    private static ExpressionSyntax? TraceOf(InvocationExpressionSyntax call) =>
-        (call.Expression as MemberAccessExpressionSyntax)?.Expression
-        ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
 }

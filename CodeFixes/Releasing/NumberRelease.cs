@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -17,6 +18,10 @@ internal static class NumberRelease
         if (fault.Calls.Reports is [{ IsAmount: true } report])
             return Counterparts(fault, report.Method)
                 .Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
+        if (new CopyUpdates(fault).Reports is [{ Account: CounterAccount counter } added])
+            return ScopedCount.IsRepeatable(fault, added.Amount)
+                ? [[Accounts.LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!).Subtract($"{added.Amount}")]]
+                : [];
         if (fault.HasReleaseHalf || !fault.Calls.Reports.IsEmpty)
             return [];
 
@@ -35,7 +40,7 @@ internal static class NumberRelease
     }
 
     /// <summary>The name of the method that undoes a report of a number, if the trace has exactly one.</summary>
-    public static IEnumerable<string> Counterparts(Fault fault, IMethodSymbol report) =>
+    private static IEnumerable<string> Counterparts(Fault fault, IMethodSymbol report) =>
         report
             .ContainingType.GetMembers()
             .OfType<IMethodSymbol>()
@@ -55,7 +60,8 @@ internal static class NumberRelease
 
     private static NewStatement[] Call(string callee, string amount) => [NewStatement.Line($"{callee}({amount});")];
 
-    private static string ReceiverOf(InvocationExpressionSyntax call) =>
+    /// <summary>What stands before the name of the method, with the dot.</summary>
+    public static string ReceiverOf(InvocationExpressionSyntax call) =>
         call switch
         {
             { Expression: MemberAccessExpressionSyntax member } => $"{member.Expression}.",

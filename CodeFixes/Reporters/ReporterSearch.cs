@@ -1,8 +1,8 @@
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 
@@ -34,7 +34,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
     {
         // Static analysis of nullness would warn about the annotation, not about the place.
         var plain = type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
-        var amounts = fault.Subject == SubjectKind.Payload ? [copy + (plain.SpecialType == SpecialType.System_String ? ".Length * sizeof(char)" : ".Length")] : Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position);
+        var amounts = Amounts.Of(copy, plain, portion, _model, fault.Source.Contracts, position);
         var reporters = All(plain, copy, symbol)
             .OrderBy(reporter => reporter.Portion == portion ? 0 : 1)
             .ThenBy(static reporter => reporter.Rank)
@@ -57,6 +57,17 @@ internal sealed class ReporterSearch(Fault fault, int position)
                 yield return reporter.Call(amount);
         }
     }
+
+    /// <summary>The nearest members that can report the size of such a copy.</summary>
+    public IEnumerable<Reporter> ForNumbers(ITypeSymbol copy)
+    {
+        var reporters = All(copy, string.Empty, null).Where(static reporter => reporter is { TakesAmount: true, Portion: MemoryPortion.All }).OrderBy(static reporter => reporter.Rank).ToArray();
+        var nearest = Nearest(reporters);
+        return reporters.Where(reporter => nearest.Contains(reporter.Trace));
+    }
+
+    /// <summary>The <c>[CountsMemory]</c> numbers in scope.</summary>
+    public IEnumerable<ISymbol> Counters() => _model.LookupSymbols(position).Where(symbol => Accounts.IsCounter(fault, symbol) && IsNameable(symbol, IsStaticHere()));
 
     /// <summary>The reporting members of a value's type. Those that take a number are left out if another one can take the copy.</summary>
     public IEnumerable<Reporter> MembersOf(string receiver, ITypeSymbol holder, ITypeSymbol? copy, int rank)

@@ -2,7 +2,7 @@ using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Reporters;
 
-/// <summary>Decides which trace a new report goes to. Where there are several, only the user can decide.</summary>
+/// <summary>Decides which trace a new report goes to. Where the class prefers none of several, only the user can decide.</summary>
 /// <param name="chosen">The trace that the user chose, or null.</param>
 internal sealed class TraceChoice(TraceName? chosen = null)
 {
@@ -26,11 +26,12 @@ internal sealed class TraceChoice(TraceName? chosen = null)
         _ = edits(fault.With(probe)).FirstOrDefault();
         if (probe._found.Count == 0)
             yield return new FixProposal($"Report {fault.CopyName}{suffix}", key, edits(fault));
-        foreach (var trace in probe._found)
+        var preferred = probe._found.Count == 0 ? null : TracePreference.Among(fault, probe._found);
+        foreach (var trace in probe._found.OrderByDescending(trace => trace == preferred))
         {
             var title = $"Report {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" to '{trace.Text}'")}{suffix}";
             var proposal = new FixProposal(title, key, edits(fault.With(new TraceChoice(trace))));
-            yield return probe._found.Count == 1 ? proposal : proposal.ForTrace(trace.Text);
+            yield return trace == preferred ? proposal : proposal.ForTrace(trace.Text);
         }
     }
 

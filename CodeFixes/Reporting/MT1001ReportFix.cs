@@ -1,4 +1,5 @@
 using System.Composition;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
@@ -16,6 +17,8 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        foreach (var proposal in StoredCount.Proposals(fault))
+            yield return proposal;
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
         else
@@ -24,6 +27,8 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
         var needsOwner = fault is { HasReleaseHalf: true, KeptOn: KeptOn.FaultyPath, IsKept: false };
         foreach (var proposal in needsOwner ? [] : TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
             yield return proposal with { MayNeedRelease = true };
+        foreach (var proposal in ScopedCount.Proposals(fault))
+            yield return proposal;
         if (CanReturnCopies(fault))
             yield return HandOn.Proposal(fault, fault.Acquisition);
     }

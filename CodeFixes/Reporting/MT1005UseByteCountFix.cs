@@ -1,4 +1,5 @@
 using System.Composition;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -26,7 +27,7 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT1005.Copy", WholeReport.ByCopy(fault)) { MayNeedRelease = true };
         var allowsBytes = WholeReport.AllowsBytes(fault);
         if (allowsBytes)
-            yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", Edits(fault));
+            yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));
         // A copy that has a release should be reported itself. A checked conversion would only hide that.
         if (allowsBytes || !fault.HasReleaseHalf)
             yield return new FixProposal("Make the conversion 'checked'", "MemTrace.MT1005.Checked", Checks(fault)) { NeedsReview = true };

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Borrows;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -19,11 +20,12 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
         {
             SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
             SubjectKind.Borrow => EntryCopy.Proposals(fault),
+            SubjectKind.Payload when StoredCount.Proposals(fault).ToList() is [_, ..] counts => counts,
             SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) =>
             [
                 HandOn.Proposal(fault, fault.Node),
             ],
-            SubjectKind.Payload when !MayBeStored(fault) => PayloadReport.Proposals(fault),
+            SubjectKind.Payload when !MayBeStored(fault) => ScopedCount.Proposals(fault),
             _ => [],
         };
 
@@ -32,7 +34,7 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
         LocalUses
             .All(fault)
             .Any(use =>
-                use != fault.Acquisition && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use)
+                (use != fault.Acquisition || fault.Local is null) && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use)
             );
 
     // A collection or a channel, which stores its argument, takes it as a type parameter.

@@ -1,0 +1,25 @@
+using MemTrace.Analyzers.Tests.Rules;
+using MemTrace.Analyzers.Tests.Support;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+public sealed class ExampleFixTests
+{
+    public static TheoryData<string> FaultyExamples =>
+        [.. CodeBlock.All
+            .Where(block => block is { Language: "csharp", Page: "README.md" or "docs/counters.md" or "docs/pools.md" })
+            .Where(block => ExpectedFindings.In(block.Text).Length > 0)
+            .Select(block => block.Name)];
+
+    [Theory]
+    [MemberData(nameof(FaultyExamples))]
+    public async Task IntroductoryExample_IsFixedInOneRun(string name)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([CodeBlock.Named(name).Text]);
+        Assert.NotEmpty(await workspace.FindingsAsync());
+
+        await workspace.FormatAllAsync();
+
+        Assert.Empty(await workspace.FindingsAsync());
+    }
+}

@@ -1,0 +1,105 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Collections;
+
+/// <summary>Recognizes the changes of the .NET collections, and of single values, in the fields of a type.</summary>
+internal static class CollectionChanges
+{
+    private static readonly (ChangeForm Form, string[] Methods)[] s_forms =
+    [
+        (ChangeForm.Insert, ["Add", "TryAdd", "Insert", "Enqueue", "Push", "AddFirst", "AddLast", "TryWrite", "WriteAsync"]),
+        (ChangeForm.Remove, ["Remove", "TryRemove", "TryDequeue", "TryPop", "TryTake", "TryRead"]),
+        (ChangeForm.RemoveAt, ["RemoveAt"]),
+        (ChangeForm.RemoveFirst, ["RemoveFirst"]),
+        (ChangeForm.RemoveLast, ["RemoveLast"]),
+        (ChangeForm.Take, ["Dequeue", "Pop", "Take", "ReadAsync"]),
+        (ChangeForm.Drain, ["ReadAllAsync", "GetConsumingEnumerable"]),
+        (ChangeForm.Clear, ["Clear"]),
+    ];
+
+    /// <summary>The changes in the type around a finding, in the order of the text.</summary>
+    public static List<CollectionChange> AllIn(Fault fault) =>
+    [
+        .. fault.Type.DescendantNodes().Select(node => node switch
+        {
+            InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } call => OfCall(fault, call, member.Expression),
+            AssignmentExpressionSyntax { OperatorToken.Text: "=", Parent: not InitializerExpressionSyntax } assignment => OfAssignment(fault, assignment),
+            _ => null,
+        }).OfType<CollectionChange>(),
+    ];
+
+    public static bool IsConcurrent(ITypeSymbol type) => type.ContainingNamespace?.Name is "Concurrent" or "Channels";
+
+    /// <summary>A list of bytes is one value, and no collection of copies.</summary>
+    public static bool IsCollection(ITypeSymbol type) => !type.IsInSource() && ModelTable.Shipped.HasTag("counts", type.Name, "*") && !PlainSizes.Has(type);
+
+    /// <summary>Whether the expression is another way to the collection before its dot, as a channel's reader is.</summary>
+    public static bool IsView(Fault fault, MemberAccessExpressionSyntax access) =>
+        fault.SymbolOf(access) is IPropertySymbol view && view.IsLibrary() && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
+
+    private static CollectionChange? OfCall(Fault fault, InvocationExpressionSyntax call, ExpressionSyntax receiver)
+    {
+        if (fault.SymbolOf(call) is not IMethodSymbol { ContainingNamespace.Name: not "Linq" } method
+            || !method.IsLibrary()
+            || Array.Find(s_forms, row => row.Methods.Contains(method.Name)) is not (var form, not null)
+            || call.ArgumentList.Arguments.Any(argument => argument.NameColon is not null))
+            return null;
+        var node = ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken);
+        node = call.Ancestors().OfType<AwaitExpressionSyntax>().FirstOrDefault(node.Contains) ?? (form == ChangeForm.Drain ? node : call);
+        var isPending = method.ReturnType.Name == nameof(ValueTask) && node == call;
+        if (isPending || OfCollection(fault, form, node, receiver) is not { } change)
+            return null;
+
+        // A position or key comes first, and the element next.
+        var arguments = call.ArgumentList.Arguments.Select(argument => argument.Expression).ToList();
+        var hasKey = change.HasKeys || method.Parameters is [{ Name: "index" }, ..];
+        return change with
+        {
+            Key = hasKey ? arguments.FirstOrDefault() : null,
+            Value = form switch
+            {
+                ChangeForm.Take => node,
+                ChangeForm.Drain => node.Parent is ForEachStatementSyntax loop ? SyntaxFactory.IdentifierName(loop.Identifier.Text) : null,
+                ChangeForm.RemoveAt => SyntaxFactory.ParseExpression($"{receiver}[{arguments[0]}]"),
+                _ => arguments.ElementAtOrDefault(hasKey ? 1 : 0),
+            },
+            MayRefuse = method.ReturnType.SpecialType == SpecialType.System_Boolean,
+        };
+    }
+
+    private static CollectionChange? OfAssignment(Fault fault, AssignmentExpressionSyntax assignment)
+    {
+        var isEmpty = assignment.Right.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression || assignment.Right is CollectionExpressionSyntax { Elements: [] };
+        if (assignment.Left is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var key] } element)
+            return OfCollection(fault, ChangeForm.Replace, assignment, element.Expression) is { } change
+                ? change with { Key = key.Expression, Value = assignment.Right }
+                : null;
+        return FieldOf(fault, assignment.Left) is { } store && PlainSizes.Has(store.HeldType())
+            ? new(ChangeForm.Assign, assignment, store, assignment.Left, store.HeldType()) { Value = isEmpty ? null : assignment.Right }
+            : null;
+    }
+
+    private static CollectionChange? OfCollection(Fault fault, ChangeForm form, ExpressionSyntax node, ExpressionSyntax receiver)
+    {
+        if (FieldOf(fault, receiver) is not { } store || store.HeldType() is not INamedTypeSymbol { TypeArguments: [var first, ..] } type || !IsCollection(type))
+            return null;
+        var hasKeys = type.TypeArguments.Length == 2 && TypeShapes.SequenceElement(type) is not null;
+        return new(form, node, store, receiver, hasKeys ? type.TypeArguments[1] : first) { HasKeys = hasKeys };
+    }
+
+    private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) => receiver switch
+    {
+        MemberAccessExpressionSyntax view when IsView(fault, view) => FieldOf(fault, view.Expression),
+        IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
+            when fault.SymbolOf(receiver) is { Kind: SymbolKind.Field or SymbolKind.Property } member => member,
+        _ => null,
+    };
+}

@@ -1,0 +1,78 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using static MemTrace.CodeFixes.Editing.NewStatement;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>A counter, or a trace or budget that takes numbers. It writes the statements that change it.</summary>
+/// <param name="Name">Its identity, and its name in a title.</param>
+internal abstract record Account(TraceName Name)
+{
+    /// <summary>The object that new statements must lock, or null.</summary>
+    public string? Lock { get; init; }
+
+    public virtual bool CanSubtract => true;
+
+    public NewStatement Add(string amount) => Locked(Addition(amount));
+
+    public NewStatement Subtract(string amount) => Locked(Subtraction(amount));
+
+    protected abstract string Addition(string amount);
+
+    protected abstract string Subtraction(string amount);
+
+    protected NewStatement Locked(string statement) => Lock is null ? Line(statement) : Block($"lock ({Lock})", Line(statement));
+}
+
+/// <summary>A <c>[CountsMemory]</c> number.</summary>
+/// <param name="Name">Its identity.</param>
+/// <param name="Target">The number as the code writes it.</param>
+/// <param name="Interlocked">The name of that class as the code writes it. Null for assignments.</param>
+internal sealed record CounterAccount(TraceName Name, string Target, string? Interlocked) : Account(Name)
+{
+    public NewStatement Reset() => Locked(Interlocked is null ? $"{Target} = 0;" : $"{Interlocked}.Exchange(ref {Target}, 0);");
+
+    protected override string Addition(string amount) =>
+        Interlocked is null ? $"{Target} += {amount};" : $"{Interlocked}.Add(ref {Target}, {amount});";
+
+    protected override string Subtraction(string amount) =>
+        Interlocked is null ? $"{Target} -= {amount};" : Addition("-" + Expressions.AsOperand(amount));
+}
+
+/// <summary>A <c>[ReportsMemory]</c> method and its <c>[ReleasesMemory]</c> counterpart.</summary>
+/// <param name="Name">Its identity.</param>
+/// <param name="Receiver">What they are called on, with the dot.</param>
+/// <param name="Report">The method that adds.</param>
+/// <param name="Release">The method that subtracts. Null if there is none.</param>
+internal sealed record TraceAccount(TraceName Name, string Receiver, string Report, string? Release) : Account(Name)
+{
+    public override bool CanSubtract => Release is not null;
+
+    /// <summary>The account that a method belongs to. Null if it is not clear which method undoes it.</summary>
+    public static TraceAccount? Of(Fault fault, TraceName name, string receiver, IMethodSymbol method)
+    {
+        var reports = NamesOf(parameter => parameter.Reports is { When: null });
+        var releases = NamesOf(parameter => parameter.Releases);
+
+        // The two methods of a class that counts for itself have no receiver that they could share.
+        return reports is [var report] && releases.Count <= 1
+            ? new(receiver is "" or "this." ? new(report) : name, receiver, report, releases.FirstOrDefault())
+            : null;
+
+        List<string> NamesOf(Func<ParameterContract, bool> fits)
+        {
+            var names = method.ContainingType.GetMembers().OfType<IMethodSymbol>()
+                .Where(other => other.Parameters is [var amount, ..] && NumericTypes.IsNumeric(amount.Type))
+                .Where(other => fits(fault.Source.Contracts.For(other).Parameter(0)))
+                .Select(other => other.Name).Distinct().ToList();
+            return names.Contains(method.Name) ? [method.Name] : names;
+        }
+    }
+
+    protected override string Addition(string amount) => $"{Receiver}{Report}({amount});";
+
+    protected override string Subtraction(string amount) => $"{Receiver}{Release}({amount});";
+}

@@ -1,0 +1,101 @@
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>Finds the accounts that a fix can use, and the form in which it must update them.</summary>
+internal static class Accounts
+{
+    /// <summary>The accounts in scope at the acquisition that may count the copy.</summary>
+    /// <param name="fault">The finding.</param>
+    /// <param name="copy">The type of the copy.</param>
+    /// <param name="store">The field that keeps the copy, or null.</param>
+    public static List<Account> For(Fault fault, ITypeSymbol copy, ISymbol? store)
+    {
+        var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
+        var counters = search.Counters().Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol, store));
+        var traces = search.ForNumbers(copy).Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
+        var used = fault.Updates.Where(update => update.Account is CounterAccount && IsOfType(fault, update.Account, update.Node));
+        return
+        [
+            .. used.Select(update => update.Account).Concat(counters).Concat(traces.OfType<Account>())
+                .GroupBy(account => account.Name, (_, forms) => forms.First())
+                .Where(account => !ControlsOtherCollection(fault, account, store)),
+        ];
+    }
+
+    /// <summary>The account that the user chose, or the only one.</summary>
+    public static Account? Choose(Fault fault, List<Account> accounts) =>
+        fault.Traces.Choose(accounts.ConvertAll(account => account.Name)) is { } name ? accounts.Find(account => account.Name == name) : null;
+
+    /// <summary>A counter that has no update yet. It gets <c>Interlocked</c> where the class shows that it expects several threads.</summary>
+    public static CounterAccount Counter(Fault fault, string target, bool isField, ISymbol? store)
+    {
+        var counter = new CounterAccount(NameOfCounter(target), target, null);
+        var isReadAtomically = UsesIn(fault.Type, counter).Any(use => use.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 });
+        var isShared = store is null
+            ? fault.Type.DescendantNodes().Any(node => node is AwaitExpressionSyntax or LockStatementSyntax)
+            : CollectionChanges.IsConcurrent(store.HeldType());
+        var model = fault.Source.Model;
+        return isField && (isReadAtomically || isShared)
+            ? counter with { Interlocked = model.Compilation.GetTypeByMetadataName(typeof(Interlocked).FullName)?.ToMinimalDisplayString(model, fault.Node.SpanStart) }
+            : counter;
+    }
+
+    /// <summary>The account with the lock that all its updates take, unless the place has that lock already.</summary>
+    public static Account LockedAt(Fault fault, Account account, SyntaxNode place)
+    {
+        var locks = fault.UpdatesOf(account).Select(update => LockAround(update.Node)).Distinct().ToList();
+        return locks is [{ } gate] && gate != LockAround(place) ? account with { Lock = gate } : account;
+    }
+
+    public static string? LockAround(SyntaxNode code) => code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
+
+    public static bool IsCounter(Fault fault, ISymbol symbol) => symbol is IFieldSymbol or IPropertySymbol && fault.Source.Contracts.For(symbol).Counts;
+
+    public static TraceName NameOfCounter(string target) => new(TraceName.OfReceiver(target, target).Text);
+
+    /// <summary>Whether the name that an account has at a place means the same in every member of the type.</summary>
+    public static bool IsOfType(Fault fault, Account account, SyntaxNode place) =>
+        !fault.Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(account.Name.Text).ValueText)
+            .Any(symbol => Expressions.IsVariable(fault, symbol));
+
+    /// <summary>Whether code in the span, or a member that it uses, looks at the account. An update must not move across such code.</summary>
+    public static bool IsReadIn(Fault fault, Account account, TextSpan span)
+    {
+        var reads = UsesIn(fault.Type, account).Where(use => !fault.Updates.Exists(update => (update.Statement ?? (SyntaxNode)update.Node).Contains(use))).ToList();
+        var readers = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
+        for (var i = 0; i < reads.Count; i++)
+        {
+            if (fault.Source.Model.GetDeclaredSymbol(Bodies.Member(reads[i]), fault.CancellationToken) is { } reader && readers.Add(reader))
+                reads.AddRange(Expressions.UsesOf(fault, reader));
+        }
+
+        return reads.Exists(read => span.Contains(read.Span));
+    }
+
+    /// <summary>
+    /// A cache evicts while its counter is above a limit, and resets the counter when it is cleared. Bytes that are not in that
+    /// cache would break both.
+    /// </summary>
+    private static bool ControlsOtherCollection(Fault fault, Account account, ISymbol? store)
+    {
+        var measured = new Pairing(fault, account).Stores.ToList();
+        return account is CounterAccount
+            && measured.Count > 0
+            && !measured.Contains(store, SymbolEqualityComparer.Default)
+            && fault.Changes.Any(change => change.Removes
+                && measured.Contains(change.Store, SymbolEqualityComparer.Default)
+                && IsReadIn(fault, account, Bodies.Member(change.Node).Span));
+    }
+
+    private static IEnumerable<ExpressionSyntax> UsesIn(SyntaxNode code, Account account) =>
+        code.DescendantNodes().OfType<ExpressionSyntax>()
+            .Where(use => use is IdentifierNameSyntax or MemberAccessExpressionSyntax && NameOfCounter(use.ToString()).Text == account.Name.Text);
+}

@@ -1,0 +1,134 @@
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static MemTrace.CodeFixes.Editing.NewStatement;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>The statements that count one change. They give its key and its element a name where these have none.</summary>
+internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Account account, ElementSize size, Func<string, string> newName)
+{
+    public Surroundings Code { get; } = new(fault, change.Node);
+
+    /// <param name="isShared">Whether another thread can remove the element at once.</param>
+    public void Add(bool isShared)
+    {
+        var amount = SizeOf(Element());
+        var mayFail = change.MayRefuse || change.Node is AwaitExpressionSyntax;
+
+        // A trace throws if that thread subtracts first.
+        if (isShared && mayFail && account is TraceAccount { CanSubtract: true })
+        {
+            Code.Before.Add(account.Add(amount));
+            Code.OnFailure = account.Subtract(amount);
+        }
+        else if (mayFail || change.Key is not null || change.Form == ChangeForm.Assign || change.Store.HeldType().Name == "BlockingCollection")
+            Code.OnSuccess = account.Add(amount);
+        else
+            Code.Before.Add(account.Add(amount));
+    }
+
+    /// <param name="mayReset">Whether the account counts nothing but this collection.</param>
+    public void Subtract(bool mayReset)
+    {
+        switch (change.Form)
+        {
+            case ChangeForm.Clear when mayReset && account is CounterAccount counter:
+                Code.OnSuccess = counter.Reset();
+                break;
+            case ChangeForm.Remove:
+                Code.OnSuccess = Subtraction(Removed());
+                break;
+            case ChangeForm.Take:
+                SubtractResult();
+                break;
+            case ChangeForm.Drain:
+                Code.OnSuccess = Subtraction($"{change.Value}");
+                break;
+            default:
+                // The new element is computed first. If that throws, the old one stays.
+                if (change.Inserts)
+                    _ = Element();
+                var subtraction = SubtractionInAdvance();
+                Code.Before.Add(subtraction);
+                break;
+        }
+    }
+
+    /// <summary>For a change that does not tell what it removes.</summary>
+    private NewStatement SubtractionInAdvance()
+    {
+        var (store, old) = (change.Receiver, newName("old"));
+        return change.Form switch
+        {
+            ChangeForm.Clear => Block($"foreach (var {old} in {store})", account.Subtract(size.For($"{old}.Key", change.HasKeys ? $"{old}.Value" : old))),
+            ChangeForm.RemoveFirst => Block($"if ({store}.First is {{ }} {old})", Subtraction($"{old}.Value")),
+            ChangeForm.RemoveLast => Block($"if ({store}.Last is {{ }} {old})", Subtraction($"{old}.Value")),
+            ChangeForm.Assign when MayBeNull => Block($"if ({store} is not null)", Subtraction($"{store}")),
+            ChangeForm.Assign => Subtraction($"{store}"),
+            ChangeForm.Replace when change.HasKeys => Block($"if ({store}.TryGetValue({Key()}, out var {old}))", Subtraction(old)),
+            _ => Subtraction($"{store}[{(Effects.IsPure(change.Key!) ? change.Key : Key())}]"),
+        };
+    }
+
+    private bool MayBeNull =>
+        change.ValueType.IsReferenceType && (change.ValueType.NullableAnnotation != NullableAnnotation.NotAnnotated || Bodies.Around(change.Node) is ConstructorDeclarationSyntax);
+
+    private void SubtractResult()
+    {
+        if (Code.Variable is { } variable)
+            Code.OnSuccess = Subtraction(variable);
+        else
+        {
+            var removed = Code.Name(change.Node, () => newName("removed"));
+            Code.Before.Add(Subtraction(removed));
+        }
+    }
+
+    /// <summary>The element that a successful call has removed. A dictionary is asked for it with an <c>out</c> argument.</summary>
+    private string Removed()
+    {
+        var isOut = change.Value?.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 };
+        if (change.Value is not null && !isOut)
+            return Element();
+        var name = (change.Value as DeclarationExpressionSyntax)?.Designation.ToString() ?? change.Value?.ToString();
+        if (name is null or "_" && size.Uses(ElementSize.Value) > 0)
+        {
+            name = newName("removed");
+            if (change.Value is { } discard)
+                Code.Replace(discard, $"var {name}");
+            else
+                Code.AppendArgument($"out var {name}");
+        }
+
+        // The compiler does not know what a result in a variable says about the argument.
+        var isUnproven = !Code.IsTestedInPlace && change.ValueType is { IsReferenceType: true, NullableAnnotation: NullableAnnotation.NotAnnotated };
+        return name + (isUnproven ? "!" : "");
+    }
+
+    private string Element()
+    {
+        // The key is computed before the element.
+        if (change.Key is { } key && !IsStable(change.Value!))
+            _ = Named(key, "key");
+        var element = Named(change.Value!, PlainSizes.Has(change.ValueType) && change.Inserts ? "copy" : "item");
+        var isNode = !change.HasKeys && fault.TypeOf(change.Value!)?.Name == "LinkedListNode";
+        return isNode ? element + ".Value" : element;
+    }
+
+    private string Key() => Named(change.Key!, "key");
+
+    private string Named(ExpressionSyntax code, string stem) => IsStable(code) ? code.ToString() : Code.Name(code, () => newName(stem));
+
+    /// <summary>Whether an expression can be repeated before and after the change, with the same value and type.</summary>
+    private bool IsStable(ExpressionSyntax code) =>
+        code is IdentifierNameSyntax or MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or LiteralExpressionSyntax
+        && Effects.IsPure(code)
+        && !code.DescendantTokens().Any(token => token.ValueText == change.Store.Name);
+
+    private string SizeOf(string element) => size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);
+
+    private NewStatement Subtraction(string element) => account.Subtract(SizeOf(element));
+}

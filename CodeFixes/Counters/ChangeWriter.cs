@@ -1,0 +1,82 @@
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>Writes the updates of one account for changes of one field, into one edit. A method returns false if it finds no safe way.</summary>
+internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize size)
+{
+    private readonly HashSet<(SyntaxNode Member, string Name)> _newNames = [];
+
+    public SourceEdit Edit { get; } = new(fault.Source);
+
+    /// <summary>Adds the updates that a change does not have.</summary>
+    public bool TryComplete(CollectionChange change) =>
+        TryCount(change, change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(), change.Removes && !IsSubtracted(change));
+
+    /// <summary>Replaces an update that does not run exactly when the change happens.</summary>
+    public bool TryRecount(CollectionChange change)
+    {
+        if (pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old }] || old.Contains(change.Node))
+            return false;
+        var between = TextSpan.FromBounds(Math.Min(old.Span.End, change.Node.Span.End), Math.Max(old.SpanStart, change.Node.SpanStart));
+        if (Accounts.IsReadIn(fault, pairing.Account, between) || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change))))
+            return false;
+        DeadCode.Remove(Edit, fault.Source, Bodies.Member(old), [old], [], fault.CancellationToken);
+        return true;
+    }
+
+    /// <summary>Corrects the amount that is subtracted for a removal. The wrong amount shows how the code names the element.</summary>
+    public bool TryCorrect(CollectionChange change)
+    {
+        if (pairing.UpdatesOf(change, adds: false).ToList() is not [var update])
+            return false;
+        var element = update.Amount.DescendantNodesAndSelf().OfType<ExpressionSyntax>()
+            .FirstOrDefault(part => SymbolEqualityComparer.Default.Equals(fault.TypeOf(part), change.ValueType));
+        if (element is null || (!Effects.IsPure(element) && size.Uses(ElementSize.Value) != 1) || (change.Key is { } key && !Effects.IsPure(key)))
+            return false;
+        update.ReplaceAmount(Edit, size.For(change.Key?.ToString(), element.ToString()));
+        return true;
+    }
+
+    /// <summary>Adds updates, whatever the change has already.</summary>
+    public bool TryCount(CollectionChange change, bool adds, bool subtracts)
+    {
+        subtracts &= pairing.Account.CanSubtract;
+        if (!adds && !subtracts)
+            return true;
+
+        // Another thread could change the collection between these operations and the lookup of what they remove.
+        var isShared = CollectionChanges.IsConcurrent(change.Store.HeldType()) && Accounts.LockAround(change.Node) is null;
+        if (isShared && subtracts && change.Form is ChangeForm.Replace or ChangeForm.Clear)
+            return false;
+
+        var updates = new ChangeUpdates(fault, change, isShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account, size, stem => NewName(stem, change));
+        if (adds)
+            updates.Add(isShared);
+        if (subtracts)
+            updates.Subtract(mayReset: pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store));
+        return updates.Code.TryWrite(Edit);
+    }
+
+    /// <summary>A counter that is static, or in another object, also counts the collections of other instances.</summary>
+    private bool IsOwnCounter(ISymbol store) =>
+        store.ContainingType.GetMembers(pairing.Account.Name.Text) is [var counter] && counter.IsStatic == store.IsStatic;
+
+    private bool IsSubtracted(CollectionChange change) =>
+        pairing.UpdatesOf(change, adds: false).Any() || (change.Form == ChangeForm.Clear && Bodies.Around(change.Node).DescendantNodes().OfType<IdentifierNameSyntax>()
+            .Any(name => name.Identifier.ValueText == pairing.Account.Name.Text && Expressions.IsWritten(name) && !fault.Updates.Exists(update => update.Node.Contains(name))));
+
+    private string NewName(string stem, CollectionChange change)
+    {
+        var name = NewNames.For(stem, change.Node);
+        for (var number = 2; !_newNames.Add((Bodies.Member(change.Node), name)); number++)
+            name = NewNames.For(stem + number, change.Node);
+        return name;
+    }
+}

@@ -1,0 +1,42 @@
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>The size of any element of a collection.</summary>
+/// <param name="Text">An expression over <see cref="Key"/> and <see cref="Value"/>.</param>
+internal sealed record ElementSize(string Text)
+{
+    public const string Key = "__key";
+    public const string Value = "__value";
+
+    /// <summary>The amount as a function of the element that changes. Null if it needs another variable, or has an effect.</summary>
+    public static ElementSize? From(Fault fault, CollectionChange change, ExpressionSyntax amount)
+    {
+        var parts = ElementParts.Of(fault, change).ToList();
+        var purity = new Purity(fault.Source, fault.CancellationToken);
+        var isFunction = true;
+        var size = new ElementSize(Expressions.Rewrite(amount, Generalize));
+        return isFunction && size.Uses(Key) + size.Uses(Value) > 0 ? size : null;
+
+        string? Generalize(ExpressionSyntax code)
+        {
+            if (parts.Find(part => part.Code.IsEquivalentTo(code, topLevel: false)) is { } known)
+                return known.Path;
+            if (Expressions.ValueOf(fault, code) is { } value)
+                return Expressions.Rewrite(value, Generalize);
+            var isOtherVariable = fault.SymbolOf(code) is { } symbol && Expressions.IsVariable(fault, symbol) && !symbol.Locations.Any(declared => amount.Span.Contains(declared.SourceSpan));
+            var hasEffect = code is InvocationExpressionSyntax call ? !purity.IsPureCall(call) : Effects.HasEffect(code);
+            isFunction &= !isOtherVariable && !hasEffect;
+            return null;
+        }
+    }
+
+    /// <summary>How often the size reads <see cref="Key"/> or <see cref="Value"/>.</summary>
+    public int Uses(string part) => SyntaxFactory.ParseTokens(Text).Count(token => token.Text == part);
+
+    public string For(string? key, string value) =>
+        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch { Key => key, Value => value, _ => null });
+}

@@ -1,0 +1,52 @@
+using MemTrace.Analyzers.Lowering;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>
+/// Matches the updates of an account with the changes of collections. In each collection, an update belongs to the nearest change
+/// of its direction and its function.
+/// </summary>
+internal sealed class Pairing(Fault fault, Account account)
+{
+    private readonly List<(AccountUpdate Update, CollectionChange Change)> _pairs =
+    [
+        .. from update in fault.UpdatesOf(account)
+           from change in fault.Changes
+           where (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
+           orderby change.Node.AncestorsAndSelf().First(outer => outer.Contains(update.Node)).Span.Length, Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
+           group change by (Update: update, change.Store.Name) into near
+           select (near.Key.Update, near.First()),
+    ];
+
+    public Account Account => account;
+
+    /// <summary>The fields whose elements give the amounts of updates.</summary>
+    public IEnumerable<ISymbol> Stores => _pairs.Where(pair => SizeOf(pair) is not null).Select(pair => pair.Change.Store);
+
+    /// <summary>Whether a subtraction has neither a removal nor an addition in its member.</summary>
+    public bool HasLooseSubtraction =>
+        fault.UpdatesOf(account).GroupBy(update => Bodies.Member(update.Node))
+            .Any(member => !member.Any(update => update.Adds || _pairs.Exists(pair => pair.Update == update)));
+
+    /// <summary>The updates for a change. One that is known to have the size of another element is not among them.</summary>
+    public IEnumerable<AccountUpdate> UpdatesOf(CollectionChange change, bool adds) =>
+        from pair in _pairs
+        where pair.Change == change && pair.Update.Adds == adds
+        where SizeOf(pair) is not null || !_pairs.Exists(other => other.Update == pair.Update && SizeOf(other) is not null)
+        select pair.Update;
+
+    /// <summary>The sizes that the code uses for the elements of a field. Those of insertions come first, because they are right.</summary>
+    public IEnumerable<ElementSize> SizesIn(ISymbol store) =>
+        _pairs.Where(pair => SymbolFacts.Same(pair.Change.Store, store)).OrderByDescending(pair => pair.Update.Adds)
+            .Select(SizeOf).OfType<ElementSize>().Distinct();
+
+    /// <summary>Whether every addition is for an element of the field, so that nothing is counted once it is empty.</summary>
+    public bool CountsOnly(ISymbol store) =>
+        fault.UpdatesOf(account).Where(update => update.Adds)
+            .All(update => fault.ChangesOf(store).Any(change => UpdatesOf(change, adds: true).Contains(update)));
+
+    private ElementSize? SizeOf((AccountUpdate Update, CollectionChange Change) pair) => ElementSize.From(fault, pair.Change, pair.Update.Amount);
+}

@@ -1,0 +1,127 @@
+using MemTrace.Analyzers.Verdicts;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
+using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static MemTrace.CodeFixes.Editing.NewStatement;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>Counts a copy that nothing keeps: adds its size right after it is made, and subtracts that in a <c>finally</c> block.</summary>
+internal static class ScopedCount
+{
+    public static IEnumerable<FixProposal> Proposals(Fault fault) =>
+        TraceChoice.Proposals(fault, "MemTrace.Payload.Report", " while it is in scope", Edits);
+
+    /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
+    public static IEnumerable<SourceEdit> Releases(Fault fault)
+    {
+        var updates = new CopyUpdates(fault);
+        if (fault.KeptOn != KeptOn.NoPath || updates is not { CanMove: true, Reports: [{ Account: CounterAccount } report] } || !IsRepeatable(fault, report.Amount))
+            yield break;
+        var start = report.Statement!.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault(guard => !guard.Contains(fault.Acquisition)) ?? (StatementSyntax)report.Statement;
+        var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.Amount.ToString());
+        if (Guard(fault, updates.Remove(new(fault.Source), updates.Releases), [.. EarlyRelease.Following(start)], updates, release) is { } edit)
+            yield return edit;
+    }
+
+    /// <summary>Whether an amount is the same wherever the copy is in scope.</summary>
+    public static bool IsRepeatable(Fault fault, ExpressionSyntax amount) =>
+        new Purity(fault.Source, fault.CancellationToken).IsPure(amount)
+        && amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().All(name =>
+            fault.SymbolOf(name) is not { } symbol || !Expressions.IsVariable(fault, symbol) || LocalUses.IsReadOnly(fault, symbol.Name));
+
+    private static IEnumerable<SourceEdit> Edits(Fault fault)
+    {
+        var updates = new CopyUpdates(fault);
+
+        // A number that this member adds and never subtracts may be subtracted by other code.
+        if (fault.KeptOn != KeptOn.NoPath || fault.IsKept || Holders.OutliveLocal(fault) || !updates.CanMove || updates is { Reports: [_, ..], Releases: [] })
+            return [];
+        return CopyPlaces.Of(fault)
+            .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
+            .Select(place => At(fault, place, updates))
+            .OfType<SourceEdit>();
+    }
+
+    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates)
+    {
+        if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount || AccountFor(fault, place, updates) is not { } account)
+            return null;
+        var scope = ScopeOf(fault, place);
+        if (scope.Exists(statement => Accounts.IsReadIn(fault, account, statement.Span)))
+            return null;
+        if (updates.All is [var known, ..] && !place.MayBeNull)
+            amount = updates.AmountOf(known);
+        if (!account.CanSubtract)
+            return place.Write([account.Add(amount)]);
+
+        List<NewStatement> report = [];
+        if (PlainSizes.CanChange(place.Type) || !updates.All.TrueForAll(update => IsRepeatable(fault, update.Amount)))
+        {
+            var bytes = NewNames.For(place.Name + "Bytes", fault.Acquisition);
+            report.Add(Line($"var {bytes} = {amount};"));
+            amount = bytes;
+        }
+
+        report.Add(account.Add(amount));
+        return scope is [{ Parent: BlockSyntax or SwitchSectionSyntax }, ..]
+            ? Guard(fault, updates.Remove(place.Write([.. report]), updates.All), scope, updates, account.Subtract(amount))
+            : GuardAlone(fault, place, scope.FirstOrDefault(), report, account.Subtract(amount));
+    }
+
+    /// <summary>A copy with <c>[MemoryBytes]</c> members goes to a trace through <see cref="ReportWriter"/>.</summary>
+    private static Account? AccountFor(Fault fault, CopyPlace place, CopyUpdates updates)
+    {
+        var accounts = updates.All is [var known, ..] ? [known.Account] : Accounts.For(fault, place.Type, store: null);
+        var isOwnJob = PlainSizes.Has(place.Type) || accounts.TrueForAll(account => account is CounterAccount);
+        return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen ? Accounts.LockedAt(fault, chosen, fault.Acquisition) : null;
+    }
+
+    /// <summary>The statements that may use the copy from a place on. None in an expression body.</summary>
+    private static List<StatementSyntax> ScopeOf(Fault fault, CopyPlace place)
+    {
+        if (fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin || Bodies.Around(origin) != Bodies.Around(fault.Acquisition))
+            return [];
+        var next = origin.DescendantNodesAndSelf().OfType<StatementSyntax>().Concat(EarlyRelease.Following(origin))
+            .FirstOrDefault(statement => statement.SpanStart >= place.Position);
+        return next switch
+        {
+            null => [],
+            BlockSyntax body when body.Parent == origin => [.. body.Statements],
+            ExpressionStatementSyntax when next == origin => [next],
+            _ => [next, .. EarlyRelease.Following(next)],
+        };
+    }
+
+    /// <summary>Puts statements into <c>try</c>. Work that came after the last release stays after it.</summary>
+    private static SourceEdit? Guard(Fault fault, SourceEdit edit, List<StatementSyntax> scope, CopyUpdates updates, NewStatement release)
+    {
+        var left = scope.FindAll(statement => !edit.Removes(statement));
+        if (updates.Releases is [.., var last])
+        {
+            if (last.Node.FirstAncestorOrSelf<FinallyClauseSyntax>() is { } handler)
+                return left.FirstOrDefault() == handler.Parent ? edit.InsertAtStart(handler.Block, release) : null;
+            var isWorkAfter = EarlyRelease.Is(fault, last.Statement!) || left.Exists(statement => statement.SpanStart > last.Node.SpanStart && Accounts.IsReadIn(fault, last.Account, statement.Span));
+            if (isWorkAfter && scope.Exists(statement => edit.Removes(statement) && statement.Contains(last.Node)))
+                left.RemoveAll(statement => statement.SpanStart > last.Node.SpanStart);
+        }
+
+        return left.Count == 0 ? null : edit.WrapInTry(left, release);
+    }
+
+    /// <summary>The same for an expression body, or a statement that has no block around it.</summary>
+    private static SourceEdit? GuardAlone(Fault fault, CopyPlace place, StatementSyntax? use, List<NewStatement> report, NewStatement release)
+    {
+        if (place.Symbol is not null)
+            return use is ExpressionStatementSyntax or ReturnStatementSyntax
+                ? new SourceEdit(fault.Source).ReplaceStatement(use, [.. report, Try(Line(use.ToString()), "finally", release)])
+                : null;
+        if (fault.Value is not { } value || StatementHost.Of(value, fault) is not { } host)
+            return null;
+        var guarded = host.Rewritten(part => part == value ? place.Name : null);
+        return host.Replace([Expressions.Declaration(fault, place.Name, value), .. report, Try(guarded, "finally", release)]);
+    }
+}

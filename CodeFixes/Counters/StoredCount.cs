@@ -1,0 +1,81 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>Counts a copy that a field keeps: every insertion into that field adds the element's size, and every removal subtracts it.</summary>
+internal static class StoredCount
+{
+    public const string Key = "MemTrace.Stored.Count";
+
+    public static IEnumerable<FixProposal> Proposals(Fault fault)
+    {
+        if (Recipients.Of(fault).Prepend(fault).SelectMany(StoresOf).ToList() is not [var stored])
+            return [];
+        var store = stored.Change.Store;
+        var accounts = Accounts.For(fault, stored.Type, store);
+        if (accounts.Count == 0)
+            return WithNewCounter(fault, stored);
+
+        // A trace reports a copy with [MemoryBytes] members through ReportWriter.
+        accounts.RemoveAll(account => !Accounts.IsOfType(fault, account, fault.Acquisition) || (account is TraceAccount && !PlainSizes.Has(stored.Type)));
+        if (accounts.FindAll(account => new Pairing(fault, account).Stores.Contains(store, SymbolEqualityComparer.Default)) is [_, ..] measuring)
+            accounts = measuring;
+        return TraceChoice.Proposals(fault, Key, $" while it is in '{store.Name}'", chosen =>
+            Accounts.Choose(chosen, accounts) is { } account ? Edits(fault, stored, account) : []);
+    }
+
+    private static IEnumerable<StoredCopy> StoresOf(Fault fault) =>
+        from change in fault.Changes
+        where change.Inserts && Bodies.Around(change.Node) == Bodies.Around(fault.Acquisition)
+        from part in ElementParts.Of(fault, change).Where(part => IsCopy(fault, part.Code)).Take(1)
+        let type = part.Code == change.Value ? change.ValueType : fault.Source.Model.GetTypeInfo(part.Code, fault.CancellationToken).ConvertedType
+        let size = type is null ? null : CopyUpdates.SizeOf(fault, part.Path, type)
+        where size is not null
+        select new StoredCopy(change, type, new(size));
+
+    private static bool IsCopy(Fault fault, ExpressionSyntax code) =>
+        code == fault.Value || (code is IdentifierNameSyntax name && name.Identifier.ValueText == fault.Local);
+
+    private static IEnumerable<SourceEdit> Edits(Fault fault, StoredCopy stored, Account account)
+    {
+        var (pairing, store) = (new Pairing(fault, account), stored.Change.Store);
+        if (!StoreUses.AreAllKnown(fault, store, PlainSizes.CanChange(stored.Type)))
+            yield break;
+        var changes = fault.ChangesOf(store).ToList();
+
+        // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
+        if (pairing.HasLooseSubtraction && changes.Exists(change => change.Removes && !pairing.UpdatesOf(change, adds: false).Any()))
+            yield break;
+        foreach (var size in pairing.SizesIn(store).DefaultIfEmpty(stored.Size))
+        {
+            var writer = new ChangeWriter(fault, pairing, size);
+            if (changes.TrueForAll(change => (change == stored.Change && !fault.IsAboutRelease && writer.TryRecount(change)) || writer.TryComplete(change)))
+                yield return writer.Edit;
+        }
+    }
+
+    private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored)
+    {
+        var store = stored.Change.Store;
+        if (!PlainSizes.Has(stored.Type) || !fault.Source.Model.Compilation.Assembly.HasMemoryAttributes()
+            || fault.NodeAt(store.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is not { } declaration
+            || store.ContainingType.IsValueType || store.ContainingType.IsRecord)
+            return [];
+        var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);
+        var edits = Edits(fault, stored, Accounts.Counter(fault, name, isField: true, store))
+            .Select(edit => edit.AddField(declaration, MemoryAttributeKind.Counts, MemoryPortion.All, $"{(store.IsStatic ? "static " : "")}long {name}"));
+        return [new($"Count the bytes in '{store.Name}' with a new field", Key, edits)];
+    }
+
+    /// <param name="Change">The insertion.</param>
+    /// <param name="Type">The type under which the element holds the copy.</param>
+    /// <param name="Size">The size of the copy, read from the element.</param>
+    private sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, ElementSize Size);
+}

@@ -1,0 +1,26 @@
+using MemTrace.CodeFixes.Copies;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Reporters;
+
+/// <summary>Tells which of several traces a class means, where its code shows that.</summary>
+internal static class TracePreference
+{
+    /// <summary>The only one that the class reports to, or else the only one that no other is made from. Null if there is none.</summary>
+    public static TraceName? Among(Fault fault, IReadOnlyList<TraceName> traces)
+    {
+        if (traces is [var only])
+            return only;
+        var identities = new TraceIdentities(fault);
+        var used = MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null)
+            .Select(call => identities.NameOf(call, (IMethodSymbol)fault.SymbolOf(call)!))
+            .Concat(fault.Updates.Select(update => update.Account.Name));
+        var candidates = traces.Intersect(used).ToList();
+        if (candidates.Count == 0)
+            candidates = [.. traces.Except(traces.SelectMany(ParentsOf))];
+        return candidates is [var preferred] ? preferred : null;
+
+        IEnumerable<TraceName> ParentsOf(TraceName trace) =>
+            fault.Source.Model.LookupSymbols(fault.Acquisition.SpanStart, name: trace.Text).SelectMany(identities.ParentsOf);
+    }
+}
