@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Analyzers.Verdicts;
 
@@ -18,6 +20,7 @@ public class FailuresTests
     public void An_exception_makes_the_member_undecided(Type type, string reason)
     {
         var verdict = Failures.Catch(_site, () => throw (Exception)Activator.CreateInstance(type, "the message")!);
+        Assert.Equal(type == typeof(InvalidCastException), FailOnDefectAttribute.TakeDefect() is not null);
         Assert.NotNull(verdict);
         Assert.Equal(FindingKind.Undecided, verdict.Kind);
         Assert.Same(_site, verdict.Site);
@@ -29,4 +32,29 @@ public class FailuresTests
         Assert.Throws<OperationCanceledException>(() =>
             Failures.Catch(_site, () => throw new OperationCanceledException())
         );
+
+    [Fact]
+    public async Task Failed_inference_leaves_the_file_undecided()
+    {
+        const int Depth = 1_000;
+        var chain = Enumerable
+            .Range(0, Depth)
+            .Select(level => $"void Pass{level}(Batch batch) => Pass{level + 1}(batch);");
+        string source = $$"""
+            class Chain(Cache cache)
+            {
+                public void Run() => Pass0(cache.Take());
+                {{string.Join('\n', chain)}}
+                void Pass{{Depth}}(Batch batch) { }
+            }
+            """;
+
+        // The chain of calls does not fit into so small a stack.
+        var analysis = new Task<ImmutableArray<Finding>>(() => Engine.Analyze(source));
+        var thread = new Thread(analysis.RunSynchronously, maxStackSize: 400_000);
+        thread.Start();
+
+        Finding finding = Assert.Single(await analysis);
+        Assert.Equal((FindingKind.Undecided, "Chain"), (finding.Kind, finding.Subject));
+    }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -43,11 +42,7 @@ internal static class AllAnalyzers
         string[] errors =
         [
             .. diagnostics
-                .Where(diagnostic =>
-                    diagnostic.Severity == DiagnosticSeverity.Error
-                    || diagnostic.Id == "AD0001"
-                    || diagnostic.ToString().Contains(Failures.Prefix, StringComparison.Ordinal)
-                )
+                .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error || diagnostic.Id == "AD0001")
                 .Select(error => error.ToString()),
         ];
         Assert.True(errors.Length == 0, string.Join('\n', errors));

@@ -20,10 +20,8 @@ internal static class Engine
             problem.Severity == DiagnosticSeverity.Error
         );
         var project = new ProjectAnalysis(compilation, MemoryContracts.TryCreate(compilation, [], token)!);
-        var findings = GroupFindings
+        return GroupFindings
             .Of(project.Check(FileGroup.Of(model, token), options ?? FlowOptions.Default, token))
             .Findings;
-        Assert.DoesNotContain(findings, finding => finding.Reason.Contains(Failures.Prefix, StringComparison.Ordinal));
-        return findings;
     }
 }

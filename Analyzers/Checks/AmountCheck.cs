@@ -34,11 +34,11 @@ internal sealed class AmountCheck : Check
 
     public override void OnCount(PathRun path, Value amount, Accounting how)
     {
-        new Amount(path, amount, how).Account();
+        new Amount(path, new PlainAmount(path, amount).WithExactSizes(), how).Account();
         var isReport = path.Instruction.Op == OpCode.Report && !path.IsOver;
         if (isReport && Sizes.AsWholeSize(path, amount) is (var whole, 1) && path.State.ObligationOf(whole) is { } copy)
         {
-            if (how.AcceptsCopy?.Invoke(copy.Layout.Type!) == true)
+            if (!copy.Layout.IsPlain && how.AcceptsCopy?.Invoke(copy.Layout.Type!) == true)
                 NumberReports[how.Argument!] = copy.Origin;
         }
     }
@@ -81,10 +81,7 @@ internal sealed class AmountCheck : Check
         if (!path.State.OwesOnlyNumber(copy))
             return;
 
-        // An array has no byte count that would tie a later release to the field.
-        if (path.State[copy].Obligation is { IsPayload: true, StoredIn: not null })
-            path.State.Flag(copy, CopyFlags.Exempt);
-        else if (
+        if (
             path.LoanOf(copy) is { } loan
             && path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesForCallers)
         )
@@ -95,8 +92,8 @@ internal sealed class AmountCheck : Check
     private static void CountLikeItsClass(PathRun path, Symbol copy)
     {
         var layout = path.State[copy].Obligation!.Layout;
-        var hasSize = layout.Type!.Has(TypeTraits.Reportable) && !layout.Type.Has(TypeTraits.Library);
-        var uses = hasSize ? path.Explorer.Options.SizeUses(layout.Type) : SizeUses.None;
+        var hasSize = layout.IsPlain || (copy.Has(TypeTraits.Reportable) && !copy.Has(TypeTraits.Library));
+        var uses = hasSize ? path.Explorer.Options.SizeUses(copy.Type!) : SizeUses.None;
         if (layout.NeedsRelease ? uses.HasFlag(SizeUses.Reports) : uses != SizeUses.None)
             path.State.Flag(
                 copy,

@@ -55,17 +55,44 @@ internal sealed class BorrowCheck : Check
     {
         foreach (var moved in (Value?[])[store.Old, store.New])
         {
-            foreach (var lender in moved is null ? [] : Borrows.LendersIn(path.State, moved))
+            foreach (var lender in moved is null ? [] : Borrows.LendersKeptBy(path.State, moved))
                 Locate(path, lender);
         }
     }
 
-    public override void OnSuspend(PathRun path, Value held) => Hold(path, held);
+    public override void OnSuspend(PathRun path, Value held)
+    {
+        var frame = path.State.Frame;
+        var code = frame.Function.Code;
+        var isYield = frame.Position > 0 && code[frame.Position - 1].Op == OpCode.Yield;
+
+        // An 'await foreach' waits only where its iterator does, and the iterator is judged there.
+        var isAwaitedEnumerator =
+            code[frame.Position + 1] is { Op: OpCode.Resume, Args: [var enumerator] }
+            && frame.Registers.TryGetValue(enumerator, out var awaited)
+            && awaited == held;
+        if (!isYield && !isAwaitedEnumerator)
+            Hold(path, Borrows.LendersKeptBy(path.State, held));
+    }
+
+    /// <summary>
+    /// A consumer that runs on this path is judged for all that the iterator holds. Any other consumer is judged only for the
+    /// borrows that it gets.
+    /// </summary>
+    public override void OnYield(PathRun path, Value element)
+    {
+        var (state, frame) = (path.State, path.State.Frame);
+        if (frame.Stack.LastOrDefault(outer => outer.Function.Kind != FunctionKind.Synthetic) != frame)
+            return;
+        var held = Borrows.ReadLaterBy(frame).SelectMany(value => Borrows.LendersKeptBy(state, value));
+        var given = Borrows.LendersIn(state, element).ConvertAll(lender => state[lender].Obligation!.Origin.Source);
+        Hold(path, [.. held.Distinct().Where(lender => !given.Contains(state[lender].Obligation!.Origin.Source))]);
+    }
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         if (boundary == Boundary.Awaited)
-            Array.ForEach(values, value => Hold(path, value));
+            Array.ForEach(values, value => Hold(path, Borrows.LendersKeptBy(path.State, value)));
         else if (boundary == Boundary.Started)
             Array.ForEach(values, value => Start(path, value));
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
@@ -169,10 +196,10 @@ internal sealed class BorrowCheck : Check
     private static Doubt KeptHere(PathRun path, Obligation lender, string how) =>
         path.InCallee(lender) is { } inner ? new(path.SiteFor(lender), how) { InCallee = inner } : new(path.Site, how);
 
-    /// <summary>The method waits while it holds the value.</summary>
-    private static void Hold(PathRun path, Value value)
+    /// <summary>The method waits while it holds borrows from these lenders.</summary>
+    private static void Hold(PathRun path, List<Symbol> lenders)
     {
-        foreach (var lender in Borrows.LendersIn(path.State, value))
+        foreach (var lender in lenders)
         {
             var kept = new Doubt(path.Site, Held);
             if (path.State[lender].Obligation!.IsBorrow)
@@ -210,7 +237,7 @@ internal sealed class BorrowCheck : Check
         // Another outer object is looked at by itself.
         bool Holds(Value value) =>
             value is Symbol { Source: SymbolSource.Created } or Symbol { Copy: not null }
-            && Borrows.LendersIn(state, value).Contains(lender);
+            && Borrows.LendersKeptBy(state, value).Contains(lender);
     }
 
     /// <summary>Records the fault, and flags the lender so that it is not found again.</summary>

@@ -28,6 +28,7 @@ internal sealed class CheckSet
             new ReportCheck(),
             new BackgroundUseCheck(),
             Traces,
+            new PlainCopyCheck(),
             Amounts,
             Owners,
             Contracts,

@@ -166,6 +166,15 @@ internal sealed class ContractCheck : Check
         }
     }
 
-    private static List<Symbol> OpenCopiesBehind(State state, Value[] values) =>
-        state.CopiesBehind(values, entersOwner: false).FindAll(state.IsOpen);
+    /// <summary>The length of a plain copy leaves nothing to the callers, because inference does not follow it to them.</summary>
+    private static List<Symbol> OpenCopiesBehind(State state, Value[] values)
+    {
+        return state
+            .CopiesBehind(values, entersOwner: false)
+            .FindAll(copy => state.IsOpen(copy) && !IsOnlyMeasured(copy));
+
+        bool IsOnlyMeasured(Symbol copy) =>
+            state[copy].Obligation is { Layout.IsPlain: true, IsPayload: false }
+            && !state.Reach(values, entersOwner: false).Contains(copy);
+    }
 }

@@ -8,6 +8,9 @@ internal sealed record InferredContracts
 {
     public static readonly InferredContracts None = new();
 
+    /// <summary>Why the inference has failed. Nothing else is filled in then, and no verdict could be trusted.</summary>
+    public string? Failure { get; init; }
+
     /// <summary>The fields without an attribute whose content the project reports or releases, and what they have to report.</summary>
     public Dictionary<ISymbol, MemoryPortion> OwnedFields { get; init; } = new(SymbolEqualityComparer.Default);
 

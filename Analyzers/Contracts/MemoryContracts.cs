@@ -18,6 +18,7 @@ internal sealed class MemoryContracts
     private readonly ImmutableHashSet<ISymbol> _annotatedMembers;
     private readonly AcceptedTypes _reportable;
     private readonly AcceptedTypes _releasable;
+    private readonly AcceptedTypes _releasableByProgram;
     private readonly ImmutableHashSet<ISymbol> _single;
     private readonly ImmutableHashSet<ISymbol> _returned;
     private readonly ImmutableHashSet<ISymbol> _rented;
@@ -58,6 +59,7 @@ internal sealed class MemoryContracts
         _reportable = MarkedMembers.Reportable(compilation, marked);
         _single = MarkedMembers.Single(marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
+        _releasableByProgram = MarkedMembers.Releasable(compilation, marked.RemoveAll(static one => IsArrayPool(one.member.ContainingType)), _reportable);
         HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
         HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Counts || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
         HasLenders = marked.Any(static one => MarkedMembers.Borrows(one.member, one.Item2).Any());
@@ -129,6 +131,9 @@ internal sealed class MemoryContracts
     /// <summary>The type has a [ReleasesMemory] member, or a non-numeric [ReleasesMemory] parameter accepts it.</summary>
     public bool HasReleaseHalf(ITypeSymbol? type) => _releasable.Contains(type);
 
+    /// <summary>The same without <c>ArrayPool&lt;T&gt;</c>.</summary>
+    public bool HasOwnRelease(ITypeSymbol type) => _releasableByProgram.Contains(type);
+
     /// <summary>Some member returns the type with nothing to report, and its disposal is the release.</summary>
     public bool IsRented(ITypeSymbol type) => _rented.Contains(type.OriginalDefinition);
 
@@ -189,6 +194,8 @@ internal sealed class MemoryContracts
 
     /// <summary>Some marked member has the name.</summary>
     public bool MayBeMarked(string name) => _names.Contains(name) || _annotations.MayName(name);
+
+    private static bool IsArrayPool(ITypeSymbol? type) => type is not null && type.SelfAndBases().Any(static part => part.MetadataName == "ArrayPool`1" && IsSystem(part));
 
     private static bool IsVocabularyVisible(Compilation compilation) => compilation.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace)
         .OfType<INamespaceSymbol>()

@@ -97,7 +97,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
         var shape = Of(type);
 
         // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
-        argument ??= (shape.HasCopies || TaskResult(type) is not null ? null : CopyKeyOf(type)) ?? OnlyOwnOf(type);
+        argument ??= (shape.HasCopies || TaskResult(type) is not null ? null : CopyKeyOf(type)) ?? OnlyOwnOf(type) ?? (shape.HasCopies || TaskResult(type) is not null ? null : ByteHolders.In(type));
         if (argument is not null && (!shape.HasCopies || (SymbolEqualityComparer.Default.Equals(argument, type) && !HasSingleCopies(shape))))
             shape = _byArgument.GetOrAdd(argument, copy => new(contracts, isReleased: true) { Argument = copy }).Of(type);
         if (shape.HasCopies)

@@ -36,8 +36,11 @@ internal sealed class EntryReader
 
         void AddRoot(Field field, string name)
         {
+            var type = hasKeys ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
             if (_state[entry][field] is { } value)
-                _parts.Add((value, new(name, DependsOnEntry: true, (other, of) => Read(other, of, field))));
+                _parts.Add(
+                    (value, new(name, DependsOnEntry: true, (other, of) => Read(other, of, field)) { Type = type })
+                );
         }
     }
 
@@ -81,12 +84,15 @@ internal sealed class EntryReader
     private static bool IsSummand(Value part, Value amount) =>
         !part.IsConstant && part.Terms.All(amount.Terms.Contains);
 
-    private static SizeTerm Member(SizeTerm holder, Field field) =>
-        new(
-            $"{holder.Text}.{(field == Field.Count ? "Length" : field.Name)}".TrimStart('.'),
-            holder.DependsOnEntry,
-            (path, entry) => Read(path, holder.For(path, entry), field)
-        );
+    private static SizeTerm Member(SizeTerm holder, Field field)
+    {
+        var (name, type) = holder.Type?.Declared(field) ?? (field.Name, null);
+        var text = $"{holder.Text}.{(name == Field.Count.Name ? "Length" : name)}".TrimStart('.');
+        return new(text, holder.DependsOnEntry, (path, entry) => Read(path, holder.For(path, entry), field))
+        {
+            Type = type,
+        };
+    }
 
     /// <summary>A value that is still null has no size.</summary>
     private static Value Read(PathRun path, Value holder, Field field) =>

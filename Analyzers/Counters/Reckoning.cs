@@ -118,12 +118,19 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
     private Mismatch Fault(Site site, string reason) => new(MismatchKind.Fault, site, path.Node, reason);
 
     private Mismatch Fault(ElementChange change, Measure measure) =>
-        Fault(change.Site, Describe(change, measure)) with
-        {
-            IsReplacement = IsReplaced(change),
-            Change = change.Kind,
-            HasUpdate = _tally.Update is not null,
-        };
+        CounterScope.MovesWithReport(path.State, change.Entry!)
+            ? new(
+                MismatchKind.Unclear,
+                change.Site,
+                path.Node,
+                "this element moves between owners with its report, so the other owner may count it"
+            )
+            : Fault(change.Site, Describe(change, measure)) with
+            {
+                IsReplacement = IsReplaced(change),
+                Change = change.Kind,
+                HasUpdate = _tally.Update is not null,
+            };
 
     private bool IsReplaced(ElementChange change) =>
         change.Kind == ChangeKind.Removed
@@ -180,6 +187,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
 
     /// <summary>The counter is set to zero.</summary>
     public bool IsReset { get; init; }
+
+    /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
+    public object? Member { get; init; }
 }
 
 internal enum MismatchKind

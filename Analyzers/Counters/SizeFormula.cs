@@ -1,6 +1,7 @@
 using System.Globalization;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Counters;
 
@@ -42,4 +43,8 @@ internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, do
 /// <param name="Text">It looks like C#.</param>
 /// <param name="DependsOnEntry">Otherwise it is a setting, such as a static field.</param>
 /// <param name="For">Its value for an entry.</param>
-internal sealed record SizeTerm(string Text, bool DependsOnEntry, Func<PathRun, Symbol, Value> For);
+internal sealed record SizeTerm(string Text, bool DependsOnEntry, Func<PathRun, Symbol, Value> For)
+{
+    /// <summary>Its type according to the declaration of the collection, so that all members give its parts the same names.</summary>
+    public IrType? Type { get; init; }
+}

@@ -33,6 +33,9 @@ internal sealed class Frame(Function function, Frame? caller)
 
     public Instruction Instruction => Function.Code[Position];
 
+    /// <summary>Where an iterator goes on for its next element.</summary>
+    public int ResumePosition => Instruction.Op == OpCode.Yield ? Position + 1 : Position;
+
     /// <summary>This frame and its callers.</summary>
     public IEnumerable<Frame> Stack
     {

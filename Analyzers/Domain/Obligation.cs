@@ -49,6 +49,12 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>Set while the trace does not have its current size.</summary>
     public Resize? Resize { get; init; }
 
+    /// <summary>The last amount that was added or subtracted for a plain copy.</summary>
+    public CountedAmount? LastAmount { get; init; }
+
+    /// <summary>The first variable that has held the content of a field on this path.</summary>
+    public string? Variable { get; init; }
+
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
     public bool IsPayload => Origin.Source.Loan is Loan.Payload or Loan.Parsed;
     public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
@@ -82,6 +88,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>
 internal sealed record Resize(Site Site, Value Charged);
+
+/// <summary>What a trace has got for one copy. A release has a negative amount. The trace is null for a static method.</summary>
+internal sealed record CountedAmount(TraceId? Trace, Value Amount);
 
 /// <summary>Where a copy comes from.</summary>
 /// <param name="Source">The acquisition.</param>
@@ -143,6 +152,9 @@ internal enum CopyFlags
 
     /// <summary>It is an owner, and the path has read one of its flags. That may have said that there is nothing to release.</summary>
     MayBeEmpty = 131072,
+
+    /// <summary>It is plain, and the path has counted a number that may stand for its size.</summary>
+    MayBeCounted = 262144,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -71,6 +71,7 @@ internal sealed class CounterChecks
             Reason = fault.Reason,
             Variable = _counter.Name,
             Uncounted = fault.Uncounted,
+            Caller = fault.Member,
         });
         if (doubt is not null && _counter.IsCounter)
             verdicts.Add(
@@ -108,7 +109,9 @@ internal sealed class CounterChecks
                 );
         }
 
-        return members.Where(member => !IsNeverCalled(member)).SelectMany(member => ResultOf(member).Shown);
+        return members
+            .Where(member => !IsNeverCalled(member))
+            .SelectMany(member => ResultOf(member).Shown.Select(mismatch => mismatch with { Member = member }));
     }
 
     private bool IsNeverCalled(IMethodSymbol method) =>
@@ -199,7 +202,7 @@ internal sealed class CounterChecks
 
     /// <summary>A member that changes the counter and no collection may do one half of its caller's work, even if it is virtual.</summary>
     private bool IsPartial(Callee callee) =>
-        callee is MethodCallee { Method: var method }
+        callee is MethodCallee { Method: var method, Body: not null }
         && ResultOf(method.Definition()) is var result
         && (result.IsLeftToCallers || result.Shown.Exists(mismatch => mismatch.Kind == MismatchKind.OtherAmount));
 

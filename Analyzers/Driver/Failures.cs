@@ -8,23 +8,32 @@ internal static class Failures
 {
     public const string Prefix = "the analysis failed with ";
 
-    public static Verdict? Catch(Site site, Action analyze)
+    /// <summary>Raised for a defect of the analysis, and not for one of its limits. A verdict may be filtered out, so tests listen here.</summary>
+    public static event Action<Exception>? DefectCaught;
+
+    public static Verdict? Catch(Site site, Action analyze) =>
+        Catch(analyze) is { } reason ? Verdict.Undecided(null, new(site, reason), site) : null;
+
+    /// <summary>Why the analysis has failed. Null if it has not.</summary>
+    public static string? Catch(Action analyze)
     {
         try
         {
             analyze();
             return null;
         }
-        catch (Exception failure) when (failure is not OperationCanceledException)
+        catch (InsufficientExecutionStackException)
         {
-            var reason = failure switch
-            {
-                InsufficientExecutionStackException => "the member is nested too deeply",
-                NotSupportedException => failure.Message,
-                _ =>
-                    $"{Prefix}{failure.GetType().Name} in {failure.TargetSite?.DeclaringType?.Name}.{failure.TargetSite?.Name}",
-            };
-            return Verdict.Undecided(null, new(site, reason), site);
+            return "the member is nested too deeply";
+        }
+        catch (NotSupportedException limit)
+        {
+            return limit.Message;
+        }
+        catch (Exception defect) when (defect is not OperationCanceledException)
+        {
+            DefectCaught?.Invoke(defect);
+            return $"{Prefix}{defect.GetType().Name} in {defect.TargetSite?.DeclaringType?.Name}.{defect.TargetSite?.Name}";
         }
     }
 }

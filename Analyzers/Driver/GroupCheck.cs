@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Driver;
 
@@ -25,15 +26,44 @@ internal sealed class GroupCheck
     public GroupCheck(FileGroup group, MemberChecks members)
     {
         _members = members;
-        Checks = [.. Candidates.Members(group, Context).SelectMany(members.Of)];
-        var responsibility = new Responsibility(members);
+        if ((Context.Inferred.Failure ?? Failures.Catch(() => CheckAll(group))) is { } reason)
+            GiveUp(group, reason);
+    }
+
+    public LoweringContext Context => _members.Context;
+
+    public MemberChecks Members => _members;
+
+    public List<MemberCheck> Checks { get; } = [];
+
+    /// <summary>The verdicts, of which some may say the same.</summary>
+    public List<FoundVerdict> Verdicts { get; } = [];
+
+    /// <summary>
+    /// Whether the check of a counter has already decided a question: what becomes of elements that owe only their number, or what a
+    /// parameter is that goes into the counter. It is the size of an element, and no caller has to report it.
+    /// </summary>
+    public bool IsLeftToCounter(Verdict verdict)
+    {
+        if (verdict.Report is { } report)
+            return _sizeUpdates.Contains(report);
+        var field = verdict.Origin?.Source;
+        var owesOnlyNumbers =
+            field is { Layout: ListLayout { Element: CopyLayout { NeedsRelease: false } }, Portion: Portion.None };
+        return verdict.Doubt is not null && owesOnlyNumbers && _measured.Contains(field!);
+    }
+
+    private void CheckAll(FileGroup group)
+    {
+        Checks.AddRange(Candidates.Members(group, Context).SelectMany(_members.Of));
+        var responsibility = new Responsibility(_members);
         foreach (var check in Checks)
             Collect(check.Method.ContainingType, check, EntryBuilder.SiteOf(check.Method), () =>
                 responsibility.Of(check)
             );
         foreach (var type in Candidates.Owners(group, Context))
             Collect(type, null, SourceSite.Of(type)!, () =>
-                new OwnerDisposal(type, members, Checks)
+                new OwnerDisposal(type, _members, Checks)
                     .Check()
                     .Select(verdict =>
                         Responsibility.InOwnCode(verdict, type) ?? verdict with { Site = SourceSite.Of(type)! }
@@ -41,7 +71,7 @@ internal sealed class GroupCheck
             );
         foreach (var type in Candidates.Owners(group, Context))
             Collect(type, null, SourceSite.Of(type)!, () =>
-                new SecondDisposal(type, members)
+                new SecondDisposal(type, _members)
                     .Check()
                     .Where(verdict => Responsibility.InOwnCode(verdict, type)?.Site == verdict.Site)
             );
@@ -61,27 +91,18 @@ internal sealed class GroupCheck
         }
     }
 
-    public LoweringContext Context => _members.Context;
-
-    public MemberChecks Members => _members;
-
-    public List<MemberCheck> Checks { get; }
-
-    /// <summary>The verdicts, of which some may say the same.</summary>
-    public List<FoundVerdict> Verdicts { get; } = [];
-
-    /// <summary>
-    /// Whether the check of a counter has already decided a question: what becomes of elements that owe only their number, or what a
-    /// parameter is that goes into the counter. It is the size of an element, and no caller has to report it.
-    /// </summary>
-    public bool IsLeftToCounter(Verdict verdict)
+    /// <summary>Gives one doubt to each file that mentions an annotated name, at the first member that does.</summary>
+    private void GiveUp(FileGroup group, string reason)
     {
-        if (verdict.Report is { } report)
-            return _sizeUpdates.Contains(report);
-        var field = verdict.Origin?.Source;
-        var owesOnlyNumbers =
-            field is { Layout: ListLayout { Element: CopyLayout { NeedsRelease: false } }, Portion: Portion.None };
-        return verdict.Doubt is not null && owesOnlyNumbers && _measured.Contains(field!);
+        foreach (var file in group.Files)
+        {
+            var members = file
+                .Root.DescendantNodes()
+                .OfType<MemberDeclarationSyntax>()
+                .Where(member => member is not (BaseNamespaceDeclarationSyntax or BaseTypeDeclarationSyntax));
+            if (members.FirstOrDefault(Context.Contracts.MayMatter) is { } member && SourceSite.Of(member) is var site)
+                Verdicts.Add(new(Verdict.Undecided(null, new(site, reason), site), null));
+        }
     }
 
     private void CheckCounters(INamedTypeSymbol type)

@@ -25,6 +25,7 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
             MayChangeOwner = MayChangeOwner,
             YieldOf = YieldOf,
             SizeUses = context.SizeFlowsOf(type).Of,
+            UsesPool = context.SizeFlowsOf(type).UsesPool,
             Cancellation = context.Cancellation,
         };
 

@@ -25,7 +25,7 @@ internal sealed class ProjectAnalysis
     public ProjectAnalysis(Compilation compilation, MemoryContracts contracts, IEnumerable<object>? annotations = null)
     {
         _project = new(compilation, contracts);
-        _inferred = new(Infer);
+        _inferred = new(TryInfer);
         _settings = [compilation.Options, .. compilation.References, .. annotations ?? []];
     }
 
@@ -42,6 +42,15 @@ internal sealed class ProjectAnalysis
             group,
             new MemberChecks(Context(cancellation), _yields.GetOrAdd(options, _ => new()), options.AllExceptions)
         );
+
+    /// <summary>A failure is a result too, so that each rule and file does not repeat it.</summary>
+    private InferredContracts TryInfer(CancellationToken cancellation)
+    {
+        var inferred = InferredContracts.None;
+        return Failures.Catch(() => inferred = Infer(cancellation)) is { } reason
+            ? new() { Failure = reason }
+            : inferred;
+    }
 
     private InferredContracts Infer(CancellationToken cancellation)
     {

@@ -132,8 +132,17 @@ internal sealed class Responsibility(MemberChecks members)
                 .OrderBy(echo => echo.Doubt is not null)
                 .FirstOrDefault();
 
-        if (echoes.Exists(echo => IsAsCertain(echo.Verdict, verdict)))
-            return verdict;
+        if (echoes.Find(echo => IsAsCertain(echo.Verdict, verdict)).Verdict is { } confirmed)
+        {
+            var isRightForOthers = echoes.Select(echo => echo.Verdict.Caller).Distinct().Count() < witnesses.Count;
+            return isRightForOthers || IsChosenByArgument(verdict, check.Method)
+                ? verdict with
+                {
+                    Caller = confirmed.Caller,
+                }
+                : verdict;
+        }
+
         if (isContent && witnesses.Exists(witness => OwnsWhole(witness, check.Method.ContainingType)))
             return Doubted(verdict, "it depends on what the field holds at each call");
 
@@ -164,7 +173,7 @@ internal sealed class Responsibility(MemberChecks members)
             where other.Site == verdict.Site || (mayHaveMoved && other.Origin?.Source == verdict.Origin?.Source)
             let heard = Hear(witness, other, suspects)
             where heard is not null
-            select (heard, IsShown(witness));
+            select (heard with { Caller = heard.Caller ?? witness.Method }, IsShown(witness));
     }
 
     /// <summary>What else a caller has found about the new copies from the same place.</summary>
@@ -174,6 +183,12 @@ internal sealed class Responsibility(MemberChecks members)
             && other.Origin.Source == verdict.Origin?.Source
             && other.Example?.Kind != verdict.Example?.Kind
         );
+
+    /// <summary>The test at which the faulty path leaves the correct ones reads a parameter.</summary>
+    private static bool IsChosenByArgument(Verdict verdict, IMethodSymbol helper) =>
+        verdict.Cause is { Step: TrailStep.True or TrailStep.False, Site: SourceSite test }
+        && test.Node.DescendantTokens()
+            .Any(word => helper.Parameters.Any(parameter => parameter.Name == word.ValueText));
 
     private bool IsShown(MemberCheck check) => OwnChecksOf(check.Method).Contains(check);
 

@@ -14,7 +14,14 @@ internal static class Acquiring
         var depth = source.Kind == AcquisitionKind.Parameter ? path.State.Frame.Depth + 1 : path.State.Frame.Depth;
         var origin = new Origin(source, source.Site, depth);
         MakeRoom(path, origin, source.Layout);
-        return Create(path, source.Layout, origin);
+        var value = Create(path, source.Layout, origin);
+        if (
+            path.Explorer.Options.Counter is not null
+            && source is { Portion: Portion.None, Loan: Loan.None }
+            && IsOnlyCounted(source.Layout)
+        )
+            CounterScope.NoteMoveWithReport(path.State, value);
+        return value;
     }
 
     /// <summary>What an owned field held before the analyzed member was called.</summary>
@@ -98,6 +105,11 @@ internal static class Acquiring
         return symbol;
     }
 
+    private static bool IsOnlyCounted(Layout layout) =>
+        ((layout as ListLayout)?.Element ?? layout)
+            is CopyLayout { NeedsRelease: false }
+                or CopyLayout { MayBePlain: true };
+
     /// <summary>A loop that has lost sight of one copy gets the same verdict for the next ones, so they need not be followed.</summary>
     private static bool IsUndecidedAlready(PathRun path, Origin origin) =>
         origin.Source.Kind == AcquisitionKind.Call
@@ -112,12 +124,13 @@ internal static class Acquiring
     /// <summary>Remembers the first variable that holds a copy, for messages and code fixes.</summary>
     public static Value Name(PathRun path, Value value, string? name)
     {
-        if (
-            name is not null
-            && path.State[path.State.Unwrap(value)].Obligation?.Origin is { } origin
-            && origin.Depth == path.State.Frame.Depth
-        )
-            path.Copies.Name(origin, name);
+        var state = path.State;
+        if (name is null || state.Unwrap(value) is not Symbol copy || state[copy].Obligation is not { } obligation)
+            return value;
+        if (obligation.Origin.Depth == state.Frame.Depth)
+            path.Copies.Name(obligation.Origin, name);
+        if (obligation is { IsContent: true, Variable: null } && state.Frame.Function.Kind != FunctionKind.Synthetic)
+            state.Update(copy, content => content with { Variable = name });
         return value;
     }
 }

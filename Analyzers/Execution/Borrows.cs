@@ -63,6 +63,33 @@ internal static class Borrows
                     .Distinct(),
             ];
 
+    /// <summary>The same for a value that is kept. An enumerator keeps what it has yet to read, and not the element that it has given out.</summary>
+    public static List<Symbol> LendersKeptBy(State state, Value value)
+    {
+        List<Value> kept = state.Copies.IsEmpty ? [] : [value];
+        var lenders = new List<Symbol>();
+        for (var i = 0; i < kept.Count; i++)
+        {
+            var content = state[kept[i]];
+            if (content.Behavior is Iterator or ListCursor or CopySource)
+                kept.AddRange([
+                    .. (content.Items ?? []).Concat(ReadLaterBy((content.Behavior as Iterator)?.Frame)).Except(kept),
+                ]);
+            else
+                lenders.AddRange(LendersIn(state, kept[i]));
+        }
+
+        return [.. lenders.Distinct()];
+    }
+
+    /// <summary>The values that an iterator still needs when it is resumed. None if it has ended.</summary>
+    public static IEnumerable<Value> ReadLaterBy(Frame? iterator) =>
+        iterator
+            ?.Function.Liveness.At(iterator.ResumePosition)
+            .Where(iterator.Registers.ContainsKey)
+            .Select(register => iterator.Registers[register])
+        ?? [];
+
     public static bool HasBorrow(State state, Value value) =>
         LendersIn(state, value).Exists(lender => !state[lender].Obligation!.IsPayload);
 

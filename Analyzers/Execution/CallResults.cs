@@ -45,6 +45,8 @@ internal static class CallResults
         );
         if (callee.Has(CalleeTraits.Annotated))
             return new(SymbolSource.Input, type) { Range = range, Role = InputRole.Result };
+        if (PlainCopies.ResultOf(path, call, range) is { } size)
+            return size;
         if (path.Explorer.Options.Counter is not null && MayBeSizeFunction(call))
             return Arithmetic.Compute(path, new OpaqueFunction(callee.Name), call.Arguments, type, range);
 

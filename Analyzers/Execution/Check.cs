@@ -73,6 +73,9 @@ internal abstract class Check
     /// <summary>An <c>await</c> or a <c>yield</c> suspends the member while a variable has this value.</summary>
     public virtual void OnSuspend(PathRun path, Value held) { }
 
+    /// <summary>An iterator gives an element to its consumer.</summary>
+    public virtual void OnYield(PathRun path, Value element) { }
+
     /// <summary>A function of the source returns, to the analyzed member or from it.</summary>
     public virtual void OnReturn(PathRun path, Value result) { }
 

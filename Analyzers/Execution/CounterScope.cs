@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Execution;
 /// <param name="Collections">The collection that each field stands for. A field may have a view of another one.</param>
 internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Field> Collections)
 {
+    private static readonly Field s_movesReported = new("<moves reported>") { Kind = FieldKind.ReadOnly };
+
     /// <summary>Whether a callee may change the counter or use the collections.</summary>
     public Func<Callee, bool> IsInvolved { get; init; } = _ => false;
 
@@ -22,6 +24,23 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
         Collections.Values.Any(collection =>
             collection.Type is { } type && (type.Has(TypeTraits.Set) || type.Element?.Has(TypeTraits.Pair) == true)
         );
+
+    /// <summary>
+    /// Notes that a value comes from another owner, or goes to one, with its report. A disposable carries its own release. For any
+    /// other value that report is a number, which may be in this counter.
+    /// </summary>
+    public static void NoteMoveWithReport(State state, Value value)
+    {
+        if (value is Symbol symbol && !symbol.Has(TypeTraits.Disposable))
+            state.Set(symbol, s_movesReported, Value.One);
+    }
+
+    /// <summary>Whether <see cref="NoteMoveWithReport"/> applies to something in an entry, or to the list that it came in.</summary>
+    public static bool MovesWithReport(State state, Symbol entry) =>
+        state
+            .Contents(entry)
+            .SelectMany(part => part.Holders)
+            .Any(holder => state[holder][s_movesReported] is not null);
 
     /// <summary>Null if the value is none of the collections. One that the path has created is found in the field that holds it.</summary>
     public Field? CollectionOf(State state, Value value)

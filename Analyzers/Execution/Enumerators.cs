@@ -68,12 +68,7 @@ internal static class Enumerators
                 path.Advance(Value.Of(!items.IsEmpty));
                 break;
             case Iterator { Frame: { } saved }:
-                Enter(
-                    state,
-                    enumerator,
-                    saved,
-                    saved.Instruction.Op == OpCode.Yield ? saved.Position + 1 : saved.Position
-                );
+                Enter(state, enumerator, saved, saved.ResumePosition);
                 break;
             case Iterator:
                 path.Advance(Value.Zero);
@@ -105,6 +100,8 @@ internal static class Enumerators
 
     public static void Yield(PathRun path, Value value)
     {
+        foreach (var check in path.Checks)
+            check.OnYield(path, value);
         var (state, frame) = (path.State, path.State.Frame);
         var enumerator = frame.Enumerator!;
         var iterator = (Iterator)state[enumerator].Behavior!;

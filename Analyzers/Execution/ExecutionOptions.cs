@@ -60,6 +60,9 @@ internal sealed record ExecutionOptions
     /// <summary>What the analyzed class does with the byte counts of a type of copy.</summary>
     public Func<IrType, SizeUses> SizeUses { get; init; } = _ => Ir.SizeUses.None;
 
+    /// <summary>Whether the analyzed class rents or returns buffers.</summary>
+    public Func<bool> UsesPool { get; init; } = () => true;
+
     /// <summary>The inferred contracts of callees. Without them, every callee that gets a copy is run.</summary>
     public FlowTable? Flows { get; init; }
 

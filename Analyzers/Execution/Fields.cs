@@ -79,7 +79,7 @@ internal static class Fields
             && inner.IsSubtypeOf(field.Type)
         )
             return wrapped;
-        var value = Initial(path, symbol, field);
+        var value = PlainCopies.PropertyOf(path, symbol, field) ?? Initial(path, symbol, field);
         state.Set(symbol, field, value);
         return value;
     }

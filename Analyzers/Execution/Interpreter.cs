@@ -151,6 +151,9 @@ internal static class Interpreter
             case OpCode.Change:
                 Sizes.Change(path, first);
                 break;
+            case OpCode.Resize:
+                PlainCopies.Resize(path, first);
+                break;
             case OpCode.Refuse:
                 Ledger.Refuse(path, first);
                 break;

@@ -16,6 +16,12 @@ internal static class Ledger
 
         if (how.Form == ArgumentForm.Number)
             return;
+        if (
+            path.Explorer.Options.Counter is not null
+            && path.Instruction.Op == OpCode.Transfer
+            && how.Portion == Portion.None
+        )
+            CounterScope.NoteMoveWithReport(path.State, value);
 
         // Disposing a collection does nothing to its elements.
         List<Symbol> objects =

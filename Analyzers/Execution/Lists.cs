@@ -28,14 +28,15 @@ internal static class Lists
             );
         if (content.Unread == Unread.Default)
             path.State.Heap[list] = content with { Unread = Unread.Input, Doubt = doubt };
-        var count = new Symbol(SymbolSource.Input)
-        {
-            Parent = list,
-            Field = Field.Count,
-            Range = Interval.AtLeast(0),
-            Doubt = doubt,
-            HasHiddenRange = list.HasHiddenRange,
-        };
+        var count = PlainCopies.LengthOf(path, list)
+            ?? new Symbol(SymbolSource.Input)
+            {
+                Parent = list,
+                Field = Field.Count,
+                Range = Interval.AtLeast(0),
+                Doubt = doubt,
+                HasHiddenRange = list.HasHiddenRange,
+            };
         path.State.Set(list, Field.Count, count);
         return count;
     }

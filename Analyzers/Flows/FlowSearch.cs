@@ -349,6 +349,12 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
     private void Pass(Instruction call, int argument, Relation relation)
     {
         var callee = call.Get<Callee>();
+        var mayComputeSize =
+            relation == Relation.Length
+                ? call.Type?.Has(TypeTraits.Number) == true
+                : callee.Has(CalleeTraits.MayMeasure);
+        if (mayComputeSize)
+            Alias(call.Result, Relation.Length);
         if (relation == Relation.Length && !Facts.HandlesCopies(callee))
             return;
 

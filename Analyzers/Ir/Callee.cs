@@ -157,4 +157,7 @@ internal enum CalleeTraits
 
     /// <summary>A library member that may keep bytes which it gets.</summary>
     MayKeepBytes = 1048576,
+
+    /// <summary>It gives a number for a <see cref="TypeTraits.ByteHolder"/>. That may be the size.</summary>
+    MayMeasure = 2097152,
 }

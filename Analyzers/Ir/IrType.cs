@@ -16,6 +16,9 @@ internal abstract class IrType
 
     /// <summary>Whether one object could have both types.</summary>
     public abstract bool Overlaps(IrType other);
+
+    /// <summary>A field as the source of this type calls it, with its declared type. The IR has one name for all lengths, and none for tuple elements.</summary>
+    public virtual (string Name, IrType? Type) Declared(Field field) => (field.Name, field.Type);
 }
 
 [Flags]
@@ -93,4 +96,7 @@ internal enum TypeTraits
 
     /// <summary>A scalar, or a struct without references that has nothing to do with copies, such as a vector or a pixel.</summary>
     PlainData = 268435456,
+
+    /// <summary>A .NET type whose length is its size, such as a byte array, a string or a <c>MemoryStream</c>.</summary>
+    ByteHolder = 536870912,
 }

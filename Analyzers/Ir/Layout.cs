@@ -17,6 +17,18 @@ internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Dispo
 {
     /// <summary>It has a size and no release of its own. Without a trace, nothing is owed for it.</summary>
     public bool IsOnlyCounted { get; init; }
+
+    /// <summary>It is a <see cref="TypeTraits.ByteHolder"/>. Any amount that is computed from its length is its size.</summary>
+    public bool IsPlain { get; init; }
+
+    /// <summary>
+    /// It arrives reported, and its type does not say whether it is rented or counted by its length. It is treated as rented
+    /// unless the analyzed class shows the opposite.
+    /// </summary>
+    public bool MayBePlain { get; init; }
+
+    public static CopyLayout Plain(IrType type) =>
+        new(type, NeedsRelease: false, Disposal.None, IsWrapper: false) { IsPlain = true, IsOnlyCounted = true };
 }
 
 /// <summary>A collection. A lazy one makes new copies each time it is enumerated.</summary>

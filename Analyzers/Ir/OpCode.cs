@@ -166,6 +166,9 @@ internal enum OpCode
     /// <summary>(copy). Sizes that were measured earlier become stale.</summary>
     Change,
 
+    /// <summary>(value). A library call may have changed its length, which matters if it is a plain copy.</summary>
+    Resize,
+
     /// <summary>(value). Reads the value, which is a fault after its release. Data: <see cref="UseKind"/>.</summary>
     Use,
 

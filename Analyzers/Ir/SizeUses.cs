@@ -18,4 +18,7 @@ internal enum SizeUses
 
     /// <summary>It releases a count that it stored in a field or collection.</summary>
     ReleasesStored = 16,
+
+    /// <summary>It releases a number that other code passes to it, which may be the length of any plain copy.</summary>
+    ReleasesAnyNumber = 32,
 }

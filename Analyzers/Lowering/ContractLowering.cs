@@ -48,6 +48,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 : new CopyLayout(code.TypeOf(part)!, NeedsRelease: false, Disposal.None, IsWrapper: false)
                 {
                     MayBeNull = part.NullableAnnotation == NullableAnnotation.Annotated,
+                    IsPlain = loan == Loan.Payload,
                 };
     }
 

@@ -147,6 +147,19 @@ internal sealed class Layouts(LoweringContext context)
 
     private CopyLayout Copy(ITypeSymbol copy, SourceType declared, Portion portion)
     {
+        var layout = ByContracts(copy, declared, portion);
+        if (!declared.Has(TypeTraits.ByteHolder))
+            return layout;
+
+        // ArrayPool takes any array back, so its annotation does not show that this one is rented.
+        var hasOwnContract = context.Contracts.IsReportable(copy) || context.Contracts.HasOwnRelease(copy);
+        if (portion == Portion.None && layout.NeedsRelease)
+            return layout with { MayBePlain = !hasOwnContract };
+        return hasOwnContract ? layout with { IsPlain = true } : CopyLayout.Plain(declared);
+    }
+
+    private CopyLayout ByContracts(ITypeSymbol copy, SourceType declared, Portion portion)
+    {
         var contracts = context.Contracts;
         var disposals = copy.SelfAndBases()
             .SelectMany(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")))

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Lowering;
@@ -102,6 +103,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
             | If(MayStore, CalleeTraits.Stores)
+            | If(context.Contracts.HasReports && ByteHolders.IsMeasuredBy(method), CalleeTraits.MayMeasure)
             | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
             | If(isExternal && HasRow("wraps"), CalleeTraits.Wraps)
             | If(

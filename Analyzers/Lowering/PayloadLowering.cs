@@ -38,6 +38,11 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         && HasRow("writes")
         && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
 
+    private bool MayResizeReceiver =>
+        code.Context.Contracts.HasReports
+        && (HasRow("writes") || HasRow("resizes"))
+        && ByteHolders.IsOne((call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type);
+
     /// <summary>Lowers what comes before the call: a task holds the values that it gets.</summary>
     public void LowerStart(bool isAwaited)
     {
@@ -53,6 +58,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
     public int LowerEnd(int result)
     {
+        if (IsReservation())
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0])]);
+        if (MayResizeReceiver)
+            code.Do(OpCode.Resize, [call.Operands[0]]);
         if (!code.Context.Contracts.HasLenders)
             return result;
         var objects = Operands
@@ -68,8 +77,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             code.Do(OpCode.WritePayload, [last, .. objects.Take(objects.Count - 1)], Source(Loan.Payload));
         else if (WritesBytes)
             code.Do(OpCode.WritePayload, [.. objects], Source(Loan.Payload));
-        else if (IsReservation())
-            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0])]);
+
         return result;
     }
 

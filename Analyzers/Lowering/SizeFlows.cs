@@ -13,11 +13,35 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
     private readonly Dictionary<ISymbol, List<IOperation>> _assigned = new(SymbolEqualityComparer.Default);
     private readonly List<(IOperation Amount, bool IsRelease)> _amounts = [];
     private List<SizeUse>? _uses;
+    private bool? _usesPool;
 
     public SizeUses Of(IrType copy) =>
         (_uses ??= Find())
-            .Where(use => copy.IsSubtypeOf(use.Measured))
+            .Where(use => use.Measured is { } measured ? MayBe(copy, measured) : copy.Has(TypeTraits.ByteHolder))
             .Aggregate(SizeUses.None, (all, use) => all | use.Uses);
+
+    /// <summary>Whether the class rents, returns or disposes a buffer, also through the members that it calls.</summary>
+    public bool UsesPool() =>
+        _usesPool ??= context
+            .Inferred.Members.Where(member => SymbolFacts.Same(member.OutermostType(), type))
+            .SelectMany(member => context.Callees.TryLower(member)?.Functions ?? [])
+            .Any(function => CallTree.Contains(function, IsPoolUse, callee => callee.Has(CalleeTraits.HandlesCopies)));
+
+    private static bool IsPoolUse(Instruction instruction) =>
+        instruction switch
+        {
+            { Op: OpCode.Release or OpCode.Dispose, Data: Accounting { Type: { } released } } => released.Has(
+                TypeTraits.ByteHolder
+            ),
+            { Data: Acquisition { Layout: CopyLayout { NeedsRelease: true, MayBePlain: false } rented } } =>
+                rented.Type!.Has(TypeTraits.ByteHolder),
+            _ => false,
+        };
+
+    /// <summary>A span or memory may be a view of the copy.</summary>
+    private static bool MayBe(IrType copy, IrType measured) =>
+        copy.IsSubtypeOf(measured)
+        || (copy.Has(TypeTraits.ByteHolder) && copy.Has(TypeTraits.ByteBuffer) && measured.Has(TypeTraits.View));
 
     private List<SizeUse> Find()
     {
@@ -107,6 +131,16 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                 ((operand as IArgumentOperation)?.Value ?? operand).WithoutConversions() is { Type: { } copy } measured
                 ? [new(context.TypeOf(copy), VariableOf(measured), UsesOf(flow, measured))]
                 : [];
+        if (flow.IsRelease && IsNumberFromCaller(symbol))
+            return [new(null, null, SizeUses.ReleasesAnyNumber), .. FollowSources(flow, symbol, seen)];
+        if (PlainValueMeasuredBy(flow.Value) is { } plain)
+            return [new(context.TypeOf(plain.Type), VariableOf(plain), UsesOf(flow, plain))];
+        return FollowSources(flow, symbol, seen)
+            .Where(use => !IsScaled(flow.Value) || use.Measured?.Has(TypeTraits.ByteHolder) == true);
+    }
+
+    private IEnumerable<SizeUse> FollowSources(Flow flow, ISymbol? symbol, HashSet<Flow> seen)
+    {
         var sources =
             symbol is not null && _assigned.TryGetValue(symbol.OriginalDefinition, out var values) ? values : [];
         return sources
@@ -141,7 +175,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                     IsRelease = IsCounter(difference.LeftOperand),
                 },
             ],
-            IBinaryOperation { OperatorKind: not BinaryOperatorKind.Add } => [],
+
             var other => other.ChildOperations.Select(child => flow with { Value = child }),
         };
 
@@ -152,9 +186,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         if (flow.IsStored)
             return SizeUses.Releases | SizeUses.ReleasesStored;
         var isFromCaller =
-            measured is IParameterReferenceOperation { Parameter.ContainingSymbol: var method }
-            && !method.IsPrivateCode()
-            && context.Contracts.For(method) == MemberContract.None;
+            measured is IParameterReferenceOperation { Parameter: var parameter } && IsFromAnyCaller(parameter);
         return SizeUses.Releases
             | SizeUses.ReleasesCurrent
             | (isFromCaller ? SizeUses.ReleasesForCallers : SizeUses.None);
@@ -166,10 +198,32 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
             (_assigned.TryGetValue(key, out var values) ? values : _assigned[key] = []).Add(value);
     }
 
-    /// <summary>The length of an array is the size of copied payload.</summary>
     private bool IsSize(ISymbol? member) =>
-        member is { Name: "Length" or "LongLength", ContainingType.SpecialType: SpecialType.System_Array }
-        || (member is not IParameterSymbol && context.Contracts.For(member).Bytes is not null);
+        member is not IParameterSymbol && context.Contracts.For(member).Bytes is not null;
+
+    /// <summary>A multiple of a byte count is no byte count. A multiple of a length may be the size of a plain copy.</summary>
+    private static bool IsScaled(IOperation value) =>
+        value is IBinaryOperation { OperatorKind: not (BinaryOperatorKind.Add or BinaryOperatorKind.Subtract) };
+
+    /// <summary>The array, string or stream in an expression such as <c>copy.Length</c> or <c>SizeOf(copy)</c>.</summary>
+    private static IOperation? PlainValueMeasuredBy(IOperation number)
+    {
+        var measured = number switch
+        {
+            IPropertyReferenceOperation { Arguments: [] } property => property.Instance,
+            IInvocationOperation { Arguments: [var only] } => only.Value.WithoutConversions(),
+            _ => null,
+        };
+        return NumericTypes.IsNumeric(number.Type) && ByteHolders.IsOne(measured?.Type) ? measured : null;
+    }
+
+    private bool IsNumberFromCaller(ISymbol? variable) =>
+        variable is IParameterSymbol parameter && NumericTypes.IsNumeric(parameter.Type) && IsFromAnyCaller(parameter);
+
+    /// <summary>An annotated member is judged by its attributes, and a private one where it is called.</summary>
+    private bool IsFromAnyCaller(IParameterSymbol parameter) =>
+        !parameter.ContainingSymbol.IsPrivateCode()
+        && context.Contracts.For(parameter.ContainingSymbol) == MemberContract.None;
 
     private bool IsCounter(IOperation value) =>
         context.Contracts.For((value as IMemberReferenceOperation)?.Member).Counts;
@@ -189,5 +243,6 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
     /// <summary>A value that goes into a report or release, perhaps by way of a field.</summary>
     private sealed record Flow(IOperation Value, bool IsRelease, bool IsStored);
 
-    private sealed record SizeUse(IrType Measured, ISymbol? Variable, SizeUses Uses);
+    /// <summary>What is done with the size of a type. The type is null for a number that may be the length of any plain copy.</summary>
+    private sealed record SizeUse(IrType? Measured, ISymbol? Variable, SizeUses Uses);
 }

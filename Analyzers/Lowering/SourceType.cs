@@ -53,6 +53,20 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
         || other.IsSubtypeOf(this)
         || context.Compilation.ClassifyCommonConversion(Symbol, ((SourceType)other).Symbol).IsReference;
 
+    public override (string Name, IrType? Type) Declared(Field field)
+    {
+        var members = Symbol
+            .SelfAndBases()
+            .SelectMany(part => part.GetMembers())
+            .Where(member => member is IFieldSymbol or IPropertySymbol);
+        var declared =
+            field == Field.Count ? members.FirstOrDefault(member => member.Name is "Length" or "Count")
+            : Symbol is INamedTypeSymbol { IsTupleType: true } tuple
+                ? tuple.TupleElements.FirstOrDefault(element => element.CorrespondingTupleField?.Name == field.Name)
+            : members.FirstOrDefault(member => member.Name == field.Name);
+        return declared is null ? base.Declared(field) : (declared.Name, context.TypeOf(declared.HeldType()));
+    }
+
     public override string ToString() => Symbol.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
 
     private bool Find(TypeTraits trait) =>
@@ -76,6 +90,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.View => IsSpanOrMemory(Symbol) || Symbol is IPointerTypeSymbol,
             TypeTraits.PlainData => Has(TypeTraits.Scalar)
                 || (Symbol.IsUnmanagedType && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
+            TypeTraits.ByteHolder => ByteHolders.IsOne(Symbol),
             TypeTraits.Array => Symbol is IArrayTypeSymbol,
             TypeTraits.Pointer => Symbol is IPointerTypeSymbol,
             TypeTraits.MemoryOwner => context.Contracts.ChecksPools && MemoryOwners.IsOne(Symbol),

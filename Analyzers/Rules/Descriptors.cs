@@ -60,18 +60,18 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
         "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
         "{0} not released{1}. {2}.",
-        "Reported bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path.");
+        "Reported bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path. A rented buffer that is not returned is lost to its pool.");
 
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
         "{0} not released when an exception is thrown{1}. Release the {2} with 'using' or in a 'finally' block.",
-        "An exception between the report and the release leaves the bytes in the trace. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
+        "An exception between the report and the release leaves the bytes in the trace, or a rented buffer out of its pool. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2003ReleasedTwice = Create(
         "MT2003", RuleCategory.Releasing, "Reported bytes are released twice",
         "{0} released twice{1}. Remove one of the releases.",
-        "The second release subtracts bytes that belong to another copy. The trace then shows less memory than the process uses.");
+        "The second release subtracts bytes that belong to another copy. The trace then shows less memory than the process uses. A rented buffer that is returned twice goes to two users.");
 
     public static readonly DiagnosticDescriptor MT2004ReleasedUnreported = Create(
         "MT2004", RuleCategory.Releasing, "Bytes are released that were not reported",

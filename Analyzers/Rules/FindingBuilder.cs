@@ -32,14 +32,14 @@ internal static class FindingBuilder
             variable ?? UnnamedSubject(verdict, method),
             source?.Kind == AcquisitionKind.Call ? source.Name : "",
             portion,
-            verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict),
+            (verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict)) + CallerWords(verdict, method),
             [.. FindingPath.Of(verdict, location)],
             PropertiesOf(verdict, portion, variable, keeper)
         )
         {
             Keeper = keeper,
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
-            SubjectKind = KindOf(example),
+            SubjectKind = KindOf(verdict),
             ProjectWithoutAttributes =
                 (keeper ?? method)?.ContainingAssembly is { } project && !project.HasMemoryAttributes()
                     ? project.Name
@@ -50,11 +50,22 @@ internal static class FindingBuilder
         return Reworded(finding, verdict, method);
     }
 
+    /// <summary>A helper may be right for its other callers, so the reader needs the one that leads to the fault.</summary>
+    private static string CallerWords(Verdict verdict, IMethodSymbol? method)
+    {
+        if ((verdict.Caller as IMethodSymbol ?? method) is not { DeclaringSyntaxReferences: [_, ..] } caller)
+            return "";
+        var helper = ((SourceSite)verdict.Site).Node.FirstAncestorOrSelf<MethodDeclarationSyntax>();
+        var isElsewhere = helper is not null && !SourceSite.Of(helper).Contains(EntryBuilder.SiteOf(caller));
+        return isElsewhere && MemberWords.Of(caller) is { Length: > 0 } name ? $", in the call from '{name}'" : "";
+    }
+
     /// <summary>Whether the message speaks of the copy in a field, and not of the field as a variable that is reported or released.</summary>
     private static bool IsAboutContent(Verdict verdict) =>
         verdict.Origin?.Source.Kind == AcquisitionKind.Field
         && (
             verdict is { Doubt: not null } or { Kind: FindingKind.ReleasedBySecondDisposal }
+            || verdict.Origin.Source.Layout is ListLayout
             || verdict.Example?.Kind
                 is ViolationKind.Unreported
                     or ViolationKind.Unreleased
@@ -85,6 +96,15 @@ internal static class FindingBuilder
                     Reason = $": it does not take over '{source.Name}' as '{method.ContainingType.Name}' promises",
                 },
             { Kind: FindingKind.UnmarkedHandOut } => finding with { Subject = MemberName(site, method) },
+            {
+                Kind: not FindingKind.ContractNotKept,
+                Example.Copy: { Variable: { } element, IsSingleContent: false }
+            } => finding with
+            {
+                Subject = element,
+                Origin = source!.Name,
+                IsContent = false,
+            },
             { Example.Kind: ViolationKind.NotDeclined } => finding with
             {
                 Location = acquisition!.Location,
@@ -100,15 +120,26 @@ internal static class FindingBuilder
         : verdict.Origin?.Site is SourceSite acquisition ? PathWords.Short(acquisition.Node)
         : MemberName((SourceSite)verdict.Site, method);
 
-    private static SubjectKind KindOf(Violation? example) =>
-        example switch
+    private static SubjectKind KindOf(Verdict verdict) =>
+        verdict.Example switch
         {
             { Kind: ViolationKind.Resized } => SubjectKind.Resized,
             { Copy.IsBorrow: true } => SubjectKind.Borrow,
             { Copy.IsPayload: true } => SubjectKind.Payload,
-            { Copy: { Origin.Source.Portion: Portion.None } copy }
-                when copy.Layout.Type?.Has(TypeTraits.Reportable) != true => SubjectKind.Buffer,
+            _ when verdict.Origin?.Source is { Portion: Portion.None } source
+                    && IsRented(verdict.Example?.Copy.Layout ?? source.Layout) => SubjectKind.Buffer,
             _ => SubjectKind.Copy,
+        };
+
+    /// <summary>A pool never reports what it rents out, even if some report would accept an array.</summary>
+    private static bool IsRented(Layout layout) =>
+        layout switch
+        {
+            ListLayout list => IsRented(list.Element),
+            CopyLayout { NeedsRelease: true, Type: var type } => type is null
+                || type.Has(TypeTraits.Library)
+                || !type.Has(TypeTraits.Reportable),
+            _ => false,
         };
 
     /// <summary>The keeper as the source declares it. A field that the compiler made stands for its property or parameter.</summary>
@@ -129,7 +160,7 @@ internal static class FindingBuilder
         properties[FindingProperties.Portion] = portion.ToString();
         properties[FindingProperties.HasReleaseHalf] =
             verdict.Example?.Copy.Layout.NeedsRelease == true ? "true" : "false";
-        properties[FindingProperties.Subject] = KindOf(verdict.Example).ToString();
+        properties[FindingProperties.Subject] = KindOf(verdict).ToString();
         properties[FindingProperties.KeptOn] = verdict.KeptOn.ToString();
         if (verdict.IsAlsoReportedTwice)
             properties[FindingProperties.AlsoReportedTwice] = "true";

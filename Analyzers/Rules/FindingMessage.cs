@@ -39,7 +39,7 @@ internal static class FindingMessage
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
         FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
         FindingKind.ContractNotKept => [Quoted(finding.Subject), Reason(finding), finding.IsInferredOwner
-            ? "The field owns its content, because its class reports or releases it. Do that on every path when the object's life ends"
+            ? $"The field owns its content, because its class {(finding.SubjectKind == SubjectKind.Buffer ? "" : "reports or ")}releases it. Do that on every path when the object's life ends"
             : "Do what the contract promises on every path, or change the contract"],
         _ => [CopyWithVerb(finding), Reason(finding)],
     };

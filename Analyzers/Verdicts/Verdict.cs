@@ -33,6 +33,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>The compiler's symbol for the field or parameter that gets the copy and does not own it.</summary>
     public object? Keeper { get; init; }
 
+    /// <summary>The compiler's symbol for a member whose call leads to the fault.</summary>
+    public object? Caller { get; init; }
+
     public KeptOn KeptOn { get; init; }
 
     /// <summary>The change to a collection for which its counter has no update at all.</summary>

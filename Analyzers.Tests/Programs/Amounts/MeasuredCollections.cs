@@ -266,3 +266,83 @@ namespace InternalCacheIsUsedByAnotherType.Faulty
         }
     }
 }
+
+namespace ListGoesToAnInterface.Correct
+{
+    public interface IRowWriter
+    {
+        void Write(IReadOnlyList<byte[]> rows);
+    }
+
+    public class WriteBuffer(IRowWriter writer)
+    {
+        private readonly List<byte[]> _rows = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(byte[] row)
+        {
+            _rows.Add(row);
+            _bytes += row.Length;
+        }
+
+        public void Flush()
+        {
+            writer.Write(_rows);
+            _rows.Clear();
+            _bytes = 0;
+        }
+    }
+}
+
+namespace ListGoesToAnInterface.Faulty
+{
+    public interface IRowWriter
+    {
+        void Write(IReadOnlyList<byte[]> rows);
+    }
+
+    public class WriteBuffer(IRowWriter writer)
+    {
+        private readonly List<byte[]> _rows = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(byte[] row)
+        {
+            _rows.Add(row);
+            _bytes += row.Length;
+        }
+
+        public void Flush()
+        {
+            writer.Write(_rows);
+            _rows.Clear(); // MT2008
+        }
+    }
+}
+
+namespace ElementMovesWithItsReport.Correct
+{
+    public class Producer(Cache cache, MemoryTrace trace)
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<Batch> _pending = new();
+
+        public void Send()
+        {
+            var batch = cache.Take();
+            trace.Add(batch.TotalBytes);
+            Queue(batch);
+        }
+
+        protected void Queue([OwnsMemory(MemoryPortion.None)] Batch batch) => _pending.Enqueue(batch);
+
+        [TracksMemory(MemoryPortion.None)]
+        public Batch Take() => _pending.Dequeue();
+
+        public void Acknowledge() => trace.Subtract(_pending.Dequeue().TotalBytes);
+    }
+}

@@ -516,9 +516,9 @@ namespace String_OneArmForgets.Faulty
         public string? Title(string key)
         {
             var text = cache.Read(key);
-            switch (text.IndexOf('\n')) // MT5001
+            switch (text.IndexOf('\n'))
             {
-                case < 0:
+                case < 0: // MT5001
                     meter.Count(text);
                     return null;
                 case 0:

@@ -1,0 +1,186 @@
+namespace RowIsReadBeforeTheNextAwait.Correct
+{
+    public interface ITable
+    {
+        [LendsMemory]
+        IAsyncEnumerable<ReadOnlyMemory<byte>> Scan();
+    }
+
+    public class Reader(ITable table)
+    {
+        public async Task<int> SumAsync(CancellationToken token)
+        {
+            int sum = 0;
+            await foreach (var row in table.Scan().WithCancellation(token).ConfigureAwait(false))
+            {
+                sum += row.Span[0];
+                await Task.Yield();
+            }
+            return sum;
+        }
+    }
+}
+
+namespace RowIsReadAfterAnAwait.Faulty
+{
+    public interface ITable
+    {
+        [LendsMemory]
+        IAsyncEnumerable<ReadOnlyMemory<byte>> Scan();
+    }
+
+    public class Reader(ITable table)
+    {
+        public async Task<int> SumAsync()
+        {
+            int sum = 0;
+            await foreach (var row in table.Scan())
+            {
+                await Task.Yield(); // MT1007
+                sum += row.Span[0];
+            }
+            return sum;
+        }
+    }
+}
+
+namespace RowIsReadInTheNextIteration.Faulty
+{
+    public interface ITable
+    {
+        [LendsMemory]
+        IAsyncEnumerable<ReadOnlyMemory<byte>> Scan();
+    }
+
+    public class Reader(ITable table)
+    {
+        public async Task<int> SumAsync()
+        {
+            int sum = 0;
+            ReadOnlyMemory<byte> last = default;
+            await foreach (var row in table.Scan()) // MT1007
+            {
+                sum += last.Span.SequenceCompareTo(row.Span);
+                last = row;
+            }
+            return sum;
+        }
+    }
+}
+
+namespace ScanPassesItsRowsOn.Correct
+{
+    public interface ITable
+    {
+        [LendsMemory]
+        IAsyncEnumerable<ReadOnlyMemory<byte>> Scan();
+    }
+
+    public class Filter(ITable table)
+    {
+        [LendsMemory]
+        public async IAsyncEnumerable<ReadOnlyMemory<byte>> Scan()
+        {
+            await foreach (var row in table.Scan())
+            {
+                if (row.Span[0] != 0)
+                    yield return row;
+            }
+        }
+    }
+}
+
+namespace IteratorIsConsumedAtOnce.Correct
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    static class Format
+    {
+        public static IEnumerable<ReadOnlyMemory<byte>> Rows(ReadOnlyMemory<byte> block)
+        {
+            for (; block.Length >= 16; block = block[16..])
+                yield return block[..16];
+        }
+    }
+
+    public class Reader(IBlocks blocks)
+    {
+        public int Sum()
+        {
+            int sum = 0;
+            foreach (var row in Format.Rows(blocks.Get()))
+                sum += row.Span[0];
+            return sum;
+        }
+
+        public int Count() => Format.Rows(blocks.Get()).Count(row => row.Span[0] != 0);
+
+        [LendsMemory]
+        public IEnumerable<ReadOnlyMemory<byte>> Scan()
+        {
+            foreach (var row in Format.Rows(blocks.Get()))
+                yield return row;
+        }
+    }
+}
+
+namespace ConsumerAwaitsBetweenRows.Faulty
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    static class Format
+    {
+        public static IEnumerable<ReadOnlyMemory<byte>> Rows(ReadOnlyMemory<byte> block)
+        {
+            for (; block.Length >= 16; block = block[16..])
+                yield return block[..16];
+        }
+    }
+
+    public class Reader(IBlocks blocks)
+    {
+        public async Task<int> SumAsync()
+        {
+            int sum = 0;
+            foreach (var row in Format.Rows(blocks.Get()))
+            {
+                sum += row.Span[0];
+                await Task.Yield(); // MT1007
+            }
+            return sum;
+        }
+    }
+}
+
+namespace IteratorIsStored.Faulty
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    static class Format
+    {
+        public static IEnumerable<ReadOnlyMemory<byte>> Rows(ReadOnlyMemory<byte> block)
+        {
+            for (; block.Length >= 16; block = block[16..])
+                yield return block[..16];
+        }
+    }
+
+    public class Reader(IBlocks blocks)
+    {
+        private IEnumerable<ReadOnlyMemory<byte>>? _rows;
+
+        public void Open() => _rows = Format.Rows(blocks.Get()); // MT1007
+    }
+}

@@ -1,0 +1,99 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>Finds the sizes of plain copies in a number that is reported or released.</summary>
+/// <remarks>
+/// No attribute says what the size of such a copy is, so <c>2 * text.Length</c> is as right as <c>text.Length</c>. For the same
+/// reason, two amounts for one copy prove a repeat only if they are equal and go to the same trace.
+/// </remarks>
+internal sealed class PlainAmount(PathRun path, Value amount)
+{
+    private readonly State _state = path.State;
+    private readonly int _direction = path.Instruction.Op == OpCode.Release ? -1 : 1;
+
+    /// <summary>The amount, with the exact size of each plain copy in place of the summands that are computed from it.</summary>
+    public Value WithExactSizes()
+    {
+        var copies = PlainCopies.MeasuredBy(_state, amount);
+        if (copies.Count == 0)
+        {
+            NoteUnexplainedAmount();
+            return amount;
+        }
+
+        var others = Summands(symbol => PlainCopies.MeasuredBy(_state, symbol).Count == 0).Plus(amount.Offset);
+        return copies.Aggregate(others, (sum, copy) => sum.Plus(SizeOf(copy)));
+    }
+
+    private static bool IsLinear(Value number) => number.Terms.All(term => term.Symbol.Source == SymbolSource.Size);
+
+    private Value Summands(Func<Symbol, bool> matches) =>
+        amount
+            .Terms.Where(term => matches(term.Symbol))
+            .Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol, term.Factor));
+
+    private Value SizeOf(Symbol copy)
+    {
+        var share = Summands(symbol => PlainCopies.MeasuredBy(_state, symbol).Contains(copy));
+
+        // After a [ChangesMemory] call, it matters which of its sizes the amount has.
+        if (!_state[copy].Obligation!.Version.Equals(Value.Zero))
+            return share;
+
+        var counted = new CountedAmount(TraceCheck.Current(path), share.Times(_direction));
+        if (DoubtAbout(copy, counted) is { } reason)
+            path.Abandon([copy], path.DoubtHere(reason));
+        _state.Update(copy, obligation => obligation with { LastAmount = counted });
+        return Sizes.Measure(path, copy, Portion.All).Times(Math.Sign(share.Terms[0].Factor));
+    }
+
+    private string? DoubtAbout(Symbol copy, CountedAmount counted)
+    {
+        var isAdded = counted.Amount.Terms[0].Factor > 0;
+        if (counted.Amount.Terms.Any(term => term.Factor > 0 != isAdded))
+            return "the amount is a difference between two of its lengths";
+
+        var (progress, last) = (_state[copy].Progress & Progress.Counted, _state[copy].Obligation!.LastAmount);
+        var isRepeat = progress == (isAdded ? Progress.Reported : Progress.Counted);
+        if (isRepeat)
+            return counted == last || copy.Has(TypeTraits.Reportable)
+                ? null
+                : "its length is counted in more than one place";
+
+        var isComparable = !isAdded && last is not null && IsLinear(last.Amount) && IsLinear(counted.Amount);
+        return isComparable && !last!.Amount.Plus(counted.Amount).Equals(Value.Zero)
+            ? "the amount that is subtracted differs from the one that was added"
+            : null;
+    }
+
+    private void NoteUnexplainedAmount()
+    {
+        foreach (var copy in _state.Copies)
+        {
+            var isOpen = _state.ObligationOf(copy) is { Layout.IsPlain: true, IsPayload: false } && _state.IsOpen(copy);
+            if (isOpen && !copy.Has(TypeTraits.Reportable) && MayStandFor(copy))
+                _state.Flag(copy, CopyFlags.MayBeCounted);
+        }
+    }
+
+    /// <summary>Whether the amount may be the size of a copy, although it is not computed from the length.</summary>
+    private bool MayStandFor(Symbol copy)
+    {
+        var inputs = amount.Terms.SelectMany(term => term.Symbol.Inputs).ToList();
+
+        // Such as 'pages.Count * PageSize'. A bare count is no number of bytes.
+        if (inputs.Exists(input => input.Field == Field.Count && _state.CopiesIn(input.Parent!).Contains(copy)))
+            return amount.Terms is not [({ Source: SymbolSource.Input }, 1 or -1)];
+        if (inputs.Exists(input => input.Root is { Role: InputRole.Result } or { Source: SymbolSource.Computed }))
+            return true;
+        if (inputs.Exists(input => input.Field == Field.Count || input.Source == SymbolSource.Size))
+            return false;
+
+        // A test of the length may have chosen the amount, as in 'Math.Max(copy.Length, 64)'. A release may be one of several parts.
+        var isLengthTested = Sizes.Measure(path, copy, Portion.All).Terms.Any(size => path.Facts.Mentions(size.Symbol));
+        return isLengthTested || _state.OwesOnlyNumber(copy);
+    }
+}

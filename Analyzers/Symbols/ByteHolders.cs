@@ -1,0 +1,41 @@
+using MemTrace.Analyzers.Models;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Symbols;
+
+/// <summary>The .NET types that hold bytes or text themselves, so that their length says how large they are.</summary>
+internal static class ByteHolders
+{
+    /// <summary>A list of objects is none, because its length says nothing about the size of those objects.</summary>
+    public static bool IsOne(ITypeSymbol? type)
+    {
+        if (type is null || !IsSystem(type))
+            return false;
+        var hasLength = type is IArrayTypeSymbol || ModelTable.Shipped.HasTag("holds", type.Name, "*");
+        return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element));
+    }
+
+    /// <summary>The type itself, or the one inside its collections, tasks and tuples. Null if there is none, or several.</summary>
+    public static ITypeSymbol? In(ITypeSymbol type) =>
+        type switch
+        {
+            _ when IsOne(type) => type,
+            INamedTypeSymbol { IsTupleType: true } tuple => InTuple(tuple),
+            _ when IsSystem(type) && type.TypeKind != TypeKind.Delegate && HeldIn(type) is { } held => In(held),
+            _ => null,
+        };
+
+    /// <summary>Whether a member gives a number for such a value, which it gets as its receiver or as an argument.</summary>
+    public static bool IsMeasuredBy(IMethodSymbol method) =>
+        NumericTypes.IsNumeric(method.ReturnType)
+        && (IsOne(method.ContainingType) || method.Parameters.Any(parameter => IsOne(parameter.Type)));
+
+    /// <summary>A string beside other elements may be only their key.</summary>
+    private static ITypeSymbol? InTuple(INamedTypeSymbol tuple)
+    {
+        var holders = tuple
+            .TupleElements.Select(element => In(element.Type))
+            .Where(holder => holder is { SpecialType: not SpecialType.System_String });
+        return holders.ToList() is [var only] ? only : null;
+    }
+}
