@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -23,14 +24,21 @@ internal sealed record CollectionChange(ChangeForm Form, ExpressionSyntax Node, 
     /// <summary>Whether the field is a dictionary.</summary>
     public bool HasKeys { get; init; }
 
-    public bool Inserts => Form is ChangeForm.Insert or ChangeForm.Replace or ChangeForm.Assign && Value is not null;
+    /// <summary>Whether other threads may change the collection at the same time.</summary>
+    public bool IsShared => CollectionChanges.IsConcurrent(Store.HeldType()) && !Node.Ancestors().OfType<LockStatementSyntax>().Any();
 
-    public bool Removes => Form != ChangeForm.Insert;
+    /// <summary>Whether <see cref="Value"/> is a collection, a count or a predicate, and no element.</summary>
+    public bool IsBulk => Form is ChangeForm.InsertRange or ChangeForm.RemoveRange or ChangeForm.RemoveWhere;
+
+    public bool Inserts => Form is ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.Replace or ChangeForm.Assign && Value is not null;
+
+    public bool Removes => Form is not (ChangeForm.Insert or ChangeForm.InsertRange);
 }
 
 internal enum ChangeForm
 {
     Insert,
+    InsertRange,
 
     /// <summary>An assignment to an indexer.</summary>
     Replace,
@@ -43,6 +51,8 @@ internal enum ChangeForm
     RemoveAt,
     RemoveFirst,
     RemoveLast,
+    RemoveRange,
+    RemoveWhere,
 
     /// <summary>The call returns the element.</summary>
     Take,

@@ -17,6 +17,9 @@ internal static class CollectionChanges
     [
         (ChangeForm.Insert, ["Add", "TryAdd", "Insert", "Enqueue", "Push", "AddFirst", "AddLast", "TryWrite", "WriteAsync"]),
         (ChangeForm.Remove, ["Remove", "TryRemove", "TryDequeue", "TryPop", "TryTake", "TryRead"]),
+        (ChangeForm.InsertRange, ["AddRange"]),
+        (ChangeForm.RemoveRange, ["RemoveRange"]),
+        (ChangeForm.RemoveWhere, ["RemoveAll", "RemoveWhere"]),
         (ChangeForm.RemoveAt, ["RemoveAt"]),
         (ChangeForm.RemoveFirst, ["RemoveFirst"]),
         (ChangeForm.RemoveLast, ["RemoveLast"]),
@@ -35,6 +38,10 @@ internal static class CollectionChanges
             _ => null,
         }).OfType<CollectionChange>(),
     ];
+
+    /// <summary>The method with which a concurrent collection removes one element.</summary>
+    public static string? RemovalOf(ITypeSymbol type) =>
+        Array.Find(s_forms, row => row.Form == ChangeForm.Remove).Methods.FirstOrDefault(name => !type.GetMembers(name).IsEmpty);
 
     public static bool IsConcurrent(ITypeSymbol type) => type.ContainingNamespace?.Name is "Concurrent" or "Channels";
 
@@ -58,8 +65,17 @@ internal static class CollectionChanges
         if (isPending || OfCollection(fault, form, node, receiver) is not { } change)
             return null;
 
-        // A position or key comes first, and the element next.
         var arguments = call.ArgumentList.Arguments.Select(argument => argument.Expression).ToList();
+        var canNameElements = form switch
+        {
+            ChangeForm.InsertRange => arguments is [var items] && fault.TypeOf(items) is { } type && (type is IArrayTypeSymbol || IsCollection(type)),
+            ChangeForm.RemoveWhere => arguments is [SimpleLambdaExpressionSyntax { ExpressionBody: not null }],
+            _ => true,
+        };
+        if (!canNameElements)
+            return null;
+
+        // A position or key comes first, and the element next.
         var hasKey = change.HasKeys || method.Parameters is [{ Name: "index" }, ..];
         return change with
         {

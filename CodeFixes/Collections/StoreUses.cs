@@ -41,7 +41,7 @@ internal static class StoreUses
     private static bool IsInitialization(Fault fault, ExpressionSyntax use) =>
         use.Parent is AssignmentExpressionSyntax assignment && Bodies.Around(use) is ConstructorDeclarationSyntax && IsNewAndEmpty(fault, assignment.Right);
 
-    private static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) => value switch
+    public static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) => value switch
     {
         CollectionExpressionSyntax list => list.Elements.Count == 0,
         LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression) || literal.Token.ValueText.Length == 0,
@@ -59,7 +59,7 @@ internal static class StoreUses
             _ => false,
         });
 
-    private static bool OnlyReads(Fault fault, ExpressionSyntax use) => use.Parent switch
+    public static bool OnlyReads(Fault fault, ExpressionSyntax use) => use.Parent switch
     {
         MemberAccessExpressionSyntax view when CollectionChanges.IsView(fault, view) => OnlyReads(fault, view),
         MemberAccessExpressionSyntax access => fault.SymbolOf(access) is { } member && member.IsLibrary()

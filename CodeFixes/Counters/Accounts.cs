@@ -55,7 +55,7 @@ internal static class Accounts
         return locks is [{ } gate] && gate != LockAround(place) ? account with { Lock = gate } : account;
     }
 
-    public static string? LockAround(SyntaxNode code) => code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
+    private static string? LockAround(SyntaxNode code) => code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
 
     public static bool IsCounter(Fault fault, ISymbol symbol) => symbol is IFieldSymbol or IPropertySymbol && fault.Source.Contracts.For(symbol).Counts;
 
@@ -69,7 +69,7 @@ internal static class Accounts
     /// <summary>Whether code in the span, or a member that it uses, looks at the account. An update must not move across such code.</summary>
     public static bool IsReadIn(Fault fault, Account account, TextSpan span)
     {
-        var reads = UsesIn(fault.Type, account).Where(use => !fault.Updates.Exists(update => (update.Statement ?? (SyntaxNode)update.Node).Contains(use))).ToList();
+        var reads = UsesIn(fault.Type, account).Where(use => !AccountUpdate.IsTarget(fault, use)).ToList();
         var readers = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
         for (var i = 0; i < reads.Count; i++)
         {

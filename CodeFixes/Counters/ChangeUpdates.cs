@@ -12,22 +12,32 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
 {
     public Surroundings Code { get; } = new(fault, change.Node);
 
-    /// <param name="isShared">Whether another thread can remove the element at once.</param>
-    public void Add(bool isShared)
-    {
-        var amount = SizeOf(Element());
-        var mayFail = change.MayRefuse || change.Node is AwaitExpressionSyntax;
+    /// <summary>Whether correct code may see the insertion fail, for a key that is taken or a collection that is full or closed.</summary>
+    private bool MayFail =>
+        change.MayRefuse || change.Node is AwaitExpressionSyntax || change is { Form: ChangeForm.Insert, Key: not null } || change.Store.HeldType().Name == "BlockingCollection";
 
-        // A trace throws if that thread subtracts first.
-        if (isShared && mayFail && account is TraceAccount { CanSubtract: true })
+    public void Add(AddTiming timing)
+    {
+        if (timing == AddTiming.Earlier && !MayFail)
+            return;
+        if (change.Form == ChangeForm.InsertRange)
         {
-            Code.Before.Add(account.Add(amount));
-            Code.OnFailure = account.Subtract(amount);
+            var each = newName("added");
+            Code.OnSuccess = Block($"foreach (var {each} in {Named(change.Value!, "items")})", account.Add(SizeOf(each)));
+            return;
         }
-        else if (mayFail || change.Key is not null || change.Form == ChangeForm.Assign || change.Store.HeldType().Name == "BlockingCollection")
+
+        var amount = SizeOf(Element());
+        if (timing == AddTiming.OnSuccess && (MayFail || change.Removes))
+        {
             Code.OnSuccess = account.Add(amount);
-        else
+            return;
+        }
+
+        if (timing != AddTiming.Earlier)
             Code.Before.Add(account.Add(amount));
+        if (MayFail)
+            Code.OnFailure = account.Subtract(amount);
     }
 
     /// <param name="mayReset">Whether the account counts nothing but this collection.</param>
@@ -35,6 +45,15 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
     {
         switch (change.Form)
         {
+            case ChangeForm.Replace when change.IsShared:
+                Code.Instead = AtomicReplacement();
+                break;
+            case ChangeForm.Clear when change.IsShared:
+                Code.Instead = RemovalOfEach();
+                break;
+            case ChangeForm.RemoveWhere:
+                SubtractInPredicate((SimpleLambdaExpressionSyntax)change.Value!);
+                break;
             case ChangeForm.Clear when mayReset && account is CounterAccount counter:
                 Code.OnSuccess = counter.Reset();
                 break;
@@ -49,12 +68,40 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
                 break;
             default:
                 // The new element is computed first. If that throws, the old one stays.
-                if (change.Inserts)
+                if (change.Inserts && !Effects.IsPure(change.Value!))
                     _ = Element();
                 var subtraction = SubtractionInAdvance();
                 Code.Before.Add(subtraction);
                 break;
         }
+    }
+
+    /// <summary>Another thread could replace the element between a lookup and an assignment. Both would then subtract the same one.</summary>
+    private NewStatement AtomicReplacement()
+    {
+        var (store, key, value, old) = (change.Receiver, Key(), Element(), newName("old"));
+        return Block($"while (!{store}.TryAdd({key}, {value}))",
+            Block($"if ({store}.TryGetValue({key}, out var {old}) && {store}.TryUpdate({key}, {value}, {old}))", Subtraction(old), Line("break;")));
+    }
+
+    /// <summary>A reset would lose what another thread has just added.</summary>
+    private NewStatement RemovalOfEach()
+    {
+        var (store, key, old) = (change.Receiver, newName("key"), newName("old"));
+        var remove = CollectionChanges.RemovalOf(change.Store.HeldType());
+        var subtraction = account.Subtract(size.For(key, old));
+        return change.HasKeys
+            ? Block($"foreach (var {key} in {store}.Keys)", Block($"if ({store}.{remove}({key}, out var {old}))", subtraction))
+            : Block($"while ({store}.{remove}(out var {old}))", subtraction);
+    }
+
+    /// <summary>A second run of the predicate could select other elements, for example if it reads a clock.</summary>
+    private void SubtractInPredicate(SimpleLambdaExpressionSyntax predicate)
+    {
+        var layout = fault.Source.Layout;
+        var body = Block($"{predicate.Parameter} =>",
+            Block($"if ({predicate.Body})", Subtraction(predicate.Parameter.Identifier.Text), Line("return true;")), Line("return false;"));
+        Code.Replace(predicate, string.Join(layout.EndOfLine, body.Lines(layout.IndentAt(predicate.SpanStart), layout)).TrimStart());
     }
 
     /// <summary>For a change that does not tell what it removes.</summary>
@@ -64,6 +111,7 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         return change.Form switch
         {
             ChangeForm.Clear => Block($"foreach (var {old} in {store})", account.Subtract(size.For($"{old}.Key", change.HasKeys ? $"{old}.Value" : old))),
+            ChangeForm.RemoveRange => Block($"foreach (var {old} in {store}.GetRange({Key()}, {Named(change.Value!, "count")}))", Subtraction(old)),
             ChangeForm.RemoveFirst => Block($"if ({store}.First is {{ }} {old})", Subtraction($"{old}.Value")),
             ChangeForm.RemoveLast => Block($"if ({store}.Last is {{ }} {old})", Subtraction($"{old}.Value")),
             ChangeForm.Assign when MayBeNull => Block($"if ({store} is not null)", Subtraction($"{store}")),
@@ -113,7 +161,7 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         // The key is computed before the element.
         if (change.Key is { } key && !IsStable(change.Value!))
             _ = Named(key, "key");
-        var element = Named(change.Value!, PlainSizes.Has(change.ValueType) && change.Inserts ? "copy" : "item");
+        var element = Named(change.Value!, change.Value == fault.Value ? "copy" : "item");
         var isNode = !change.HasKeys && fault.TypeOf(change.Value!)?.Name == "LinkedListNode";
         return isNode ? element + ".Value" : element;
     }
@@ -131,4 +179,14 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
     private string SizeOf(string element) => size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);
 
     private NewStatement Subtraction(string element) => account.Subtract(SizeOf(element));
+}
+
+/// <summary>When the size of an inserted element is added. If that is before the insertion, a failure takes it back.</summary>
+internal enum AddTiming
+{
+    OnSuccess,
+    BeforeAttempt,
+
+    /// <summary>Other code has added it.</summary>
+    Earlier,
 }

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -9,23 +8,23 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.CodeFixes.Counters;
 
 /// <summary>Writes the updates of one account for changes of one field, into one edit. A method returns false if it finds no safe way.</summary>
-internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize size)
+internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize size, SourceEdit edit)
 {
     private readonly HashSet<(SyntaxNode Member, string Name)> _newNames = [];
 
-    public SourceEdit Edit { get; } = new(fault.Source);
+    public SourceEdit Edit => edit;
 
     /// <summary>Adds the updates that a change does not have.</summary>
-    public bool TryComplete(CollectionChange change) =>
-        TryCount(change, change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(), change.Removes && !IsSubtracted(change));
+    public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
+        TryCount(change, change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(), change.Removes && !IsSubtracted(change), timing);
 
     /// <summary>Replaces an update that does not run exactly when the change happens.</summary>
-    public bool TryRecount(CollectionChange change)
+    public bool TryRecount(CollectionChange change, AddTiming timing = AddTiming.OnSuccess)
     {
-        if (pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old }] || old.Contains(change.Node))
+        if (pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old } update] || old.Contains(change.Node) || pairing.MayCountSomethingElse(update))
             return false;
         var between = TextSpan.FromBounds(Math.Min(old.Span.End, change.Node.Span.End), Math.Max(old.SpanStart, change.Node.SpanStart));
-        if (Accounts.IsReadIn(fault, pairing.Account, between) || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change))))
+        if (Accounts.IsReadIn(fault, pairing.Account, between) || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change)), timing))
             return false;
         DeadCode.Remove(Edit, fault.Source, Bodies.Member(old), [old], [], fault.CancellationToken);
         return true;
@@ -45,20 +44,20 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     }
 
     /// <summary>Adds updates, whatever the change has already.</summary>
-    public bool TryCount(CollectionChange change, bool adds, bool subtracts)
+    public bool TryCount(CollectionChange change, bool adds, bool subtracts, AddTiming timing = AddTiming.OnSuccess)
     {
         subtracts &= pairing.Account.CanSubtract;
         if (!adds && !subtracts)
             return true;
 
-        // Another thread could change the collection between these operations and the lookup of what they remove.
-        var isShared = CollectionChanges.IsConcurrent(change.Store.HeldType()) && Accounts.LockAround(change.Node) is null;
-        if (isShared && subtracts && change.Form is ChangeForm.Replace or ChangeForm.Clear)
-            return false;
+        var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
+        var updates = new ChangeUpdates(fault, change, account, size, stem => NewName(stem, change));
 
-        var updates = new ChangeUpdates(fault, change, isShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account, size, stem => NewName(stem, change));
+        // Another thread may remove the element at once, and a trace throws if that subtraction comes first.
+        if (change.IsShared && account is TraceAccount { CanSubtract: true } && timing == AddTiming.OnSuccess)
+            timing = AddTiming.BeforeAttempt;
         if (adds)
-            updates.Add(isShared);
+            updates.Add(timing);
         if (subtracts)
             updates.Subtract(mayReset: pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store));
         return updates.Code.TryWrite(Edit);

@@ -13,6 +13,8 @@ internal static class ElementParts
     /// <summary>The outer ones first.</summary>
     public static IEnumerable<ElementPart> Of(Fault fault, CollectionChange change)
     {
+        if (change.IsBulk)
+            return [];
         var value = change.Value is DeclarationExpressionSyntax declared ? SyntaxFactory.IdentifierName(declared.Designation.ToString()) : change.Value;
         return Within(fault, change.Key, ElementSize.Key).Concat(change.Inserts ? Within(fault, value, ElementSize.Value) : value is null ? [] : [new(value, ElementSize.Value)]);
     }

@@ -1,5 +1,6 @@
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -25,6 +26,8 @@ internal sealed record ElementSize(string Text)
         {
             if (parts.Find(part => part.Code.IsEquivalentTo(code, topLevel: false)) is { } known)
                 return known.Path;
+            if (change.Removes && IsReadFromStore(fault, change, code))
+                return Value;
             if (Expressions.ValueOf(fault, code) is { } value)
                 return Expressions.Rewrite(value, Generalize);
             var isOtherVariable = fault.SymbolOf(code) is { } symbol && Expressions.IsVariable(fault, symbol) && !symbol.Locations.Any(declared => amount.Span.Contains(declared.SourceSpan));
@@ -32,6 +35,21 @@ internal sealed record ElementSize(string Text)
             isFunction &= !isOtherVariable && !hasEffect;
             return null;
         }
+    }
+
+    /// <summary>Code often looks at an element before it removes it: with <c>Peek</c>, a lookup or a loop.</summary>
+    private static bool IsReadFromStore(Fault fault, CollectionChange change, ExpressionSyntax code)
+    {
+        if (!SymbolEqualityComparer.Default.Equals(fault.TypeOf(code), change.ValueType))
+            return false;
+        var origin = code.GetFirstToken().Parent is IdentifierNameSyntax first && fault.SymbolOf(first) is ILocalSymbol local ? fault.NodeAt(local.Locations[0]) : code;
+        var read = origin switch
+        {
+            ForEachStatementSyntax loop => loop.Expression,
+            SingleVariableDesignationSyntax => origin.Ancestors().FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
+            _ => origin,
+        };
+        return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains);
     }
 
     /// <summary>How often the size reads <see cref="Key"/> or <see cref="Value"/>.</summary>

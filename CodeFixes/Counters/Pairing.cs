@@ -35,7 +35,7 @@ internal sealed class Pairing(Fault fault, Account account)
     public IEnumerable<AccountUpdate> UpdatesOf(CollectionChange change, bool adds) =>
         from pair in _pairs
         where pair.Change == change && pair.Update.Adds == adds
-        where SizeOf(pair) is not null || !_pairs.Exists(other => other.Update == pair.Update && SizeOf(other) is not null)
+        where SizeOf(pair) is not null || !IsSize(pair.Update)
         select pair.Update;
 
     /// <summary>The sizes that the code uses for the elements of a field. Those of insertions come first, because they are right.</summary>
@@ -47,6 +47,14 @@ internal sealed class Pairing(Fault fault, Account account)
     public bool CountsOnly(ISymbol store) =>
         fault.UpdatesOf(account).Where(update => update.Adds)
             .All(update => fault.ChangesOf(store).Any(change => UpdatesOf(change, adds: true).Contains(update)));
+
+    public bool KnowsEachSizeIn(ISymbol store) => _pairs.TrueForAll(pair => !SymbolFacts.Same(pair.Change.Store, store) || IsSize(pair.Update));
+
+    /// <summary>An amount that is no element's size is a mistake only if the opposite updates are all such sizes, and so cannot undo it.</summary>
+    public bool MayCountSomethingElse(AccountUpdate update) =>
+        !IsSize(update) && !(fault.UpdatesOf(account).Where(other => other.Adds != update.Adds).ToList() is [_, ..] opposite && opposite.TrueForAll(IsSize));
+
+    private bool IsSize(AccountUpdate update) => _pairs.Exists(pair => pair.Update == update && SizeOf(pair) is not null);
 
     private ElementSize? SizeOf((AccountUpdate Update, CollectionChange Change) pair) => ElementSize.From(fault, pair.Change, pair.Update.Amount);
 }

@@ -38,10 +38,11 @@ internal static class ScopedCount
         var updates = new CopyUpdates(fault);
 
         // A number that this member adds and never subtracts may be subtracted by other code.
-        if (fault.KeptOn != KeptOn.NoPath || fault.IsKept || Holders.OutliveLocal(fault) || !updates.CanMove || updates is { Reports: [_, ..], Releases: [] })
+        if (fault.KeptOn != KeptOn.NoPath || fault.IsKept || !updates.CanMove || updates is { Reports: [_, ..], Releases: [] })
             return [];
         return CopyPlaces.Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
+            .SelectMany(place => AfterNullTest(fault, place))
             .Select(place => At(fault, place, updates))
             .OfType<SourceEdit>();
     }
@@ -50,7 +51,9 @@ internal static class ScopedCount
     {
         if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount || AccountFor(fault, place, updates) is not { } account)
             return null;
-        var scope = ScopeOf(fault, place);
+        var scope = CopyScope.From(fault, place);
+        if (CopyScope.IsOutlived(fault, scope))
+            return updates.All.Count == 0 ? BatchCount.Edit(fault, place, account) : null;
         if (scope.Exists(statement => Accounts.IsReadIn(fault, account, statement.Span)))
             return null;
         if (updates.All is [var known, ..] && !place.MayBeNull)
@@ -80,20 +83,12 @@ internal static class ScopedCount
         return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen ? Accounts.LockedAt(fault, chosen, fault.Acquisition) : null;
     }
 
-    /// <summary>The statements that may use the copy from a place on. None in an expression body.</summary>
-    private static List<StatementSyntax> ScopeOf(Fault fault, CopyPlace place)
+    /// <summary>Before the place itself, the one after a test that rules out null.</summary>
+    private static IEnumerable<CopyPlace> AfterNullTest(Fault fault, CopyPlace place)
     {
-        if (fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin || Bodies.Around(origin) != Bodies.Around(fault.Acquisition))
-            return [];
-        var next = origin.DescendantNodesAndSelf().OfType<StatementSyntax>().Concat(EarlyRelease.Following(origin))
-            .FirstOrDefault(statement => statement.SpanStart >= place.Position);
-        return next switch
-        {
-            null => [],
-            BlockSyntax body when body.Parent == origin => [.. body.Statements],
-            ExpressionStatementSyntax when next == origin => [next],
-            _ => [next, .. EarlyRelease.Following(next)],
-        };
+        if (place.MayBeNull && CopyScope.From(fault, place) is [IfStatementSyntax guard, var next, ..] && !fault.Source.MayBeNull(place.Name, next.SpanStart))
+            yield return place with { MayBeNull = false, Position = next.SpanStart, Write = lines => new SourceEdit(fault.Source).InsertAfter(guard, lines) };
+        yield return place;
     }
 
     /// <summary>Puts statements into <c>try</c>. Work that came after the last release stays after it.</summary>

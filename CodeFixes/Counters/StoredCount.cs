@@ -53,12 +53,37 @@ internal static class StoredCount
         // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
         if (pairing.HasLooseSubtraction && changes.Exists(change => change.Removes && !pairing.UpdatesOf(change, adds: false).Any()))
             yield break;
+
+        // The check does not notice if a trace loses another amount than it got.
+        if (account is TraceAccount && !pairing.KnowsEachSizeIn(store))
+            yield break;
         foreach (var size in pairing.SizesIn(store).DefaultIfEmpty(stored.Size))
         {
-            var writer = new ChangeWriter(fault, pairing, size);
-            if (changes.TrueForAll(change => (change == stored.Change && !fault.IsAboutRelease && writer.TryRecount(change)) || writer.TryComplete(change)))
-                yield return writer.Edit;
+            foreach (var writer in Insertions(fault, stored, pairing, size))
+            {
+                if (changes.TrueForAll(change => change == stored.Change || writer.TryComplete(change)))
+                    yield return writer.Edit;
+            }
         }
+    }
+
+    /// <summary>Writers that have counted the copy's own insertion. The later ones also count a copy that is refused or dropped.</summary>
+    private static IEnumerable<ChangeWriter> Insertions(Fault fault, StoredCopy stored, Pairing pairing, ElementSize size)
+    {
+        var change = stored.Change;
+        foreach (var timing in (AddTiming[])[AddTiming.OnSuccess, AddTiming.BeforeAttempt, AddTiming.Earlier])
+        {
+            if ((timing == AddTiming.Earlier ? CountedFromDeclaration() : new(fault.Source)) is not { } edit)
+                continue;
+            var writer = new ChangeWriter(fault, pairing, size, edit);
+            if ((!fault.IsAboutRelease && writer.TryRecount(change, timing)) || writer.TryComplete(change, timing))
+                yield return writer;
+        }
+
+        SourceEdit? CountedFromDeclaration() =>
+            size == stored.Size && fault.Local is { } copy && PlainSizes.Of(copy, stored.Type) is { } amount
+                ? EarlierCount.Until(fault, change.Node, pairing.Account, amount)
+                : null;
     }
 
     private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored)

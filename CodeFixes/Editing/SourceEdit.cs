@@ -209,10 +209,13 @@ internal sealed class SourceEdit(AnalyzedDocument source)
             return Insert(last.Span.End, " } finally { " + string.Join(" ", inFinally.Select(static statement => statement.OnOneLine())) + " }");
         }
 
+        var next = _layout.OpensBehindHead ? "} finally" : "}" + end + indent + "finally";
+        if (statements is [TryStatementSyntax { Finally: null }])
+            return Replace(last.GetLastToken().Span, next + _layout.Open(indent) + Lines(inFinally, indent + _layout.Unit) + indent + "}");
+
+        IndentNewLines(first.SpanStart, last.Span.End);
         Insert(Comments.Start(first), "try" + _layout.Open(indent) + indent + _layout.Unit);
         IndentBehindFirstLine(Comments.Start(first), last.Span.End);
-
-        var next = _layout.OpensBehindHead ? "} finally" : "}" + end + indent + "finally";
         return Insert(last.FullSpan.End, (SourceLayout.EndsLine(last.GetTrailingTrivia()) ? string.Empty : end) + indent + next + _layout.Open(indent) + Lines(inFinally, indent + _layout.Unit) + indent + "}" + end);
     }
 
@@ -329,8 +332,23 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         for (var line = source.Text.Lines.GetLineFromPosition(start).LineNumber + 1; line <= source.Text.Lines.GetLineFromPosition(end).LineNumber; line++)
         {
             var at = source.Text.Lines[line];
-            if (at.Start != at.End && MayMove(at.Start) && !_removed.Any(removed => removed.FullSpan.Contains(at.Start)))
+            if (at.Start != at.End && MayMove(at.Start) && !_removed.Any(removed => removed.FullSpan.Contains(at.Start)) && !_changes.Exists(change => change.Span.Start < at.Start && at.Start < change.Span.End))
                 Insert(at.Start, _layout.Unit);
+        }
+    }
+
+    /// <summary>Does the same for the lines that this edit has written between them.</summary>
+    private void IndentNewLines(int start, int end)
+    {
+        for (var index = 0; index < _changes.Count; index++)
+        {
+            var (span, text) = (_changes[index].Span, _changes[index].NewText!);
+            var hasLongToken = SyntaxFactory.ParseTokens(text).Any(static token => token.Text.Contains("\n"));
+            if (span.Start <= start || span.End > end || hasLongToken)
+                continue;
+            var startsLine = source.Text.Lines.GetLineFromPosition(span.Start).Start == span.Start;
+            var lines = text.Split('\n').Select((line, number) => line.TrimEnd('\r').Length != 0 && (number != 0 || startsLine) ? _layout.Unit + line : line);
+            _changes[index] = new TextChange(span, string.Join("\n", lines));
         }
     }
 

@@ -24,6 +24,9 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
 
     public NewStatement? OnFailure { get; set; }
 
+    /// <summary>Takes the place of an operation whose result is not used.</summary>
+    public NewStatement? Instead { get; set; }
+
     /// <summary>The new local that gets the result, or null.</summary>
     public string? Variable => operation.Parent?.Parent is VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Variables.Count: 1 } } variable ? variable.Identifier.Text : null;
 
@@ -69,6 +72,8 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         var runsFirst = anchor is not null && Effects.CanRunBefore(operation, anchor, fault.Source.Model);
         if (anchor is null || (!runsFirst && (Before.Count > 0 || _host is not null)))
             return false;
+        if (Instead is not null && !IsDiscarded)
+            return false;
         if (_host is not null)
             return TryWriteInHost(edit, _host);
         if ((OnSuccess ?? OnFailure) is { } next && !TryWriteInBranch(edit, next))
@@ -81,6 +86,11 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     {
         if (Before.Count > 0)
             edit.InsertBefore(statement, [.. Before]);
+        ReplaceOperation(edit);
+    }
+
+    private void ReplaceOperation(SourceEdit edit)
+    {
         if (Text != operation.ToString())
             edit.Replace(operation, Text);
     }
@@ -88,9 +98,11 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     private bool TryWriteInHost(SourceEdit edit, StatementHost host)
     {
         var same = host.Rewritten(part => part == operation ? Text : null);
-        if (StatementsFor(host, same) is not { } statements)
+        if (StatementsFor(host, Instead ?? same) is not { } statements)
             return false;
-        if (host.Node is StatementSyntax { Parent: BlockSyntax } statement && statements.FirstOrDefault() == same)
+        if (Before.Count == 0 && statements is [var only] && only == same)
+            ReplaceOperation(edit);
+        else if (host.Node is StatementSyntax { Parent: BlockSyntax } statement && statements.FirstOrDefault() == same)
         {
             WriteInPlace(edit, statement);
             if (statements is [_, var next])

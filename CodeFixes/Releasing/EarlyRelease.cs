@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -96,6 +97,7 @@ internal static class EarlyRelease
         {
             LocalFunctionStatementSyntax or ThrowStatementSyntax => false,
             YieldStatementSyntax yield => yield.Expression is not null,
+            _ when fault.Updates.Exists(update => update is { Adds: false, Account: CounterAccount } && update.Statement == statement) => false,
             GotoStatementSyntax or LockStatementSyntax => true,
             _ => IsLoop(statement) || !Effects.IsPure(statement, call => IsRelease(fault, call)),
         };

@@ -1,4 +1,5 @@
 using System.Composition;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
@@ -19,7 +20,7 @@ public sealed class MT2003RemoveSecondReleaseFix() : MemTraceFix("MT2003")
 
     private static IEnumerable<SourceEdit> Removals(Fault fault)
     {
-        var releases = fault.Calls.Releases.Select(static release => release.Statement).OfType<StatementSyntax>().ToArray();
+        var releases = fault.Calls.Releases.Select(static release => release.Statement).Union(new CopyUpdates(fault).Releases.Select(static release => release.Statement)).OfType<StatementSyntax>().ToArray();
         var here = fault.Node.AncestorsAndSelf().OfType<ExpressionStatementSyntax>().FirstOrDefault();
         // One that stands in `finally` holds on more paths than one that does not. An early one stays, unless it comes after another.
         var guarded = releases.Where(static release => release.Ancestors().Any(static outer => outer is FinallyClauseSyntax)).ToArray();

@@ -1,4 +1,5 @@
 using System.Composition;
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -21,7 +22,7 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
     {
         var member = Bodies.Member(fault.Acquisition);
         var here = fault.Node.AncestorsAndSelf().OfType<ExpressionStatementSyntax>().FirstOrDefault();
-        var reports = ReportingStatements.Of(fault).ToArray();
+        var reports = ReportingStatements.Of(fault).Union(new CopyUpdates(fault).Reports.Select(static report => report.Statement).OfType<ExpressionStatementSyntax>()).ToArray();
         // Of a report of the copy and one of its byte count, only the report of the copy is exact.
         if (fault.Calls.Reports.Any(static report => !report.IsAmount))
         {

@@ -7,7 +7,6 @@ using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.CodeFixes.Reporting;
 
@@ -25,28 +24,9 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
             [
                 HandOn.Proposal(fault, fault.Node),
             ],
-            SubjectKind.Payload when !MayBeStored(fault) => ScopedCount.Proposals(fault),
+            SubjectKind.Payload => ScopedCount.Proposals(fault),
             _ => [],
         };
-
-    /// <summary>A stored array outlives its block, so it must not be released there.</summary>
-    private static bool MayBeStored(Fault fault) =>
-        LocalUses
-            .All(fault)
-            .Any(use =>
-                (use != fault.Acquisition || fault.Local is null) && !LocalUses.IsTransient(fault, use) && !IsPassedToAwaitedCall(fault, use)
-            );
-
-    // A collection or a channel, which stores its argument, takes it as a type parameter.
-    private static bool IsPassedToAwaitedCall(Fault fault, SyntaxNode use) =>
-        use.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null
-        && use.FirstAncestorOrSelf<ArgumentSyntax>() is { } argument
-        && fault.Source.Model.GetOperation(argument, fault.CancellationToken)
-            is IArgumentOperation { Parameter: { } parameter, Parent: IInvocationOperation }
-        && (
-            parameter.OriginalDefinition.Type is not ITypeParameterSymbol
-            || parameter.ContainingType.TypeKind == TypeKind.Delegate
-        );
 
     private static bool IsReturned(Fault fault, SyntaxNode value) =>
         value is MemberDeclarationSyntax or YieldStatementSyntax

@@ -1,0 +1,57 @@
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>Finds the statements during which a copy is alive.</summary>
+internal static class CopyScope
+{
+    /// <summary>The statements that may use the copy from a place on. None in an expression body.</summary>
+    public static List<StatementSyntax> From(Fault fault, CopyPlace place)
+    {
+        if (fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin || Bodies.Around(origin) != Bodies.Around(fault.Acquisition))
+            return [];
+        var next = origin.DescendantNodesAndSelf().OfType<StatementSyntax>().Concat(EarlyRelease.Following(origin))
+            .FirstOrDefault(statement => statement.SpanStart >= place.Position);
+        return next switch
+        {
+            null => [],
+            BlockSyntax body when body.Parent == origin => [.. body.Statements],
+            ExpressionStatementSyntax when next == origin => [next],
+            _ => [next, .. EarlyRelease.Following(next)],
+        };
+    }
+
+    /// <summary>Whether the copy may still be in use after those statements, through an outer local or a task.</summary>
+    public static bool IsOutlived(Fault fault, List<StatementSyntax> scope)
+    {
+        var function = Bodies.Around(fault.Acquisition);
+        var end = (scope.LastOrDefault() ?? function).Span.End;
+        var uses = function.DescendantNodes().OfType<IdentifierNameSyntax>().Where(fault.Calls.Reads).Prepend(fault.Acquisition).ToList();
+        return uses.Exists(use => use.SpanStart > end || (!LocalUses.IsTransient(fault, use) && use.Ancestors().Any(MayHold)));
+
+        bool MayHold(SyntaxNode outer) => outer switch
+        {
+            InvocationExpressionSyntax call => IsPendingTask(fault, call) || IsUsedLater(LocalCollectionOf(fault, call)),
+            AssignmentExpressionSyntax store => fault.TypeOf(store) is { } type && !PlainTypes.IsScalar(type)
+                && store.Left.GetFirstToken().Parent is IdentifierNameSyntax target && IsUsedLater(fault.SymbolOf(target) as ILocalSymbol),
+            _ => false,
+        };
+
+        bool IsUsedLater(ILocalSymbol? holder) => holder is not null && Expressions.UsesOf(fault, holder).Any(use => use.SpanStart > end);
+    }
+
+    /// <summary>The local collection whose method is called, or null.</summary>
+    public static ILocalSymbol? LocalCollectionOf(Fault fault, InvocationExpressionSyntax call) =>
+        call.Expression is MemberAccessExpressionSyntax member && fault.SymbolOf(member.Expression) is ILocalSymbol local && CollectionChanges.IsCollection(local.Type) ? local : null;
+
+    /// <summary>A task that goes into a local is judged by the uses of that local.</summary>
+    private static bool IsPendingTask(Fault fault, InvocationExpressionSyntax call) =>
+        fault.TypeOf(call)?.Name is nameof(Task) or nameof(ValueTask)
+        && !call.Ancestors().Any(outer => outer is AwaitExpressionSyntax or VariableDeclaratorSyntax);
+}
