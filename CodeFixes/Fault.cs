@@ -16,7 +16,6 @@ namespace MemTrace.CodeFixes;
 internal sealed class Fault
 {
     private MemoryCalls? _calls;
-    private List<CollectionChange>? _changes;
 
     private Fault(AnalyzedDocument source, Diagnostic diagnostic, SyntaxNode node, SyntaxNode? acquisition, CancellationToken cancellationToken)
     {
@@ -56,10 +55,10 @@ internal sealed class Fault
     public SyntaxNode Type => Node.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? Source.Root;
 
     /// <summary>The code in that type that adds or subtracts a number of bytes.</summary>
-    public List<AccountUpdate> Updates => field ??= AccountUpdate.AllIn(this);
+    public List<AccountUpdate> Updates => Source.OncePer(Type, () => AccountUpdate.AllIn(this));
 
     /// <summary>The code in that type that changes what its fields hold.</summary>
-    public List<CollectionChange> Changes => _changes ??= CollectionChanges.AllIn(this);
+    public List<CollectionChange> Changes => Source.OncePer(Type, () => CollectionChanges.AllIn(this));
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
     public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Property(FindingProperties.Local);
@@ -118,7 +117,7 @@ internal sealed class Fault
     }
 
     /// <summary>The same finding, seen from a function that the copy is passed to.</summary>
-    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces, _changes = _changes };
+    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces };
 
     /// <summary>The same finding with another choice of trace.</summary>
     public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls };

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -25,6 +26,7 @@ internal sealed class AnalyzedDocument
             .Select(static type => (DiagnosticAnalyzer)Activator.CreateInstance(type)),
     ];
 
+    private readonly ConcurrentDictionary<(SyntaxNode, Type), object> _summaries = new();
     private ImmutableArray<Diagnostic> _findings;
     private ImmutableArray<Diagnostic> _problems;
     private SourceLayout? _layout;
@@ -75,6 +77,10 @@ internal sealed class AnalyzedDocument
             ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), compilation.GetSemanticModel(tree), Contracts)
             : null;
     }
+
+    /// <summary>Computes a summary of a declaration once for all findings in it.</summary>
+    public T OncePer<T>(SyntaxNode declaration, Func<T> compute)
+        where T : class => (T)_summaries.GetOrAdd((declaration, typeof(T)), _ => compute());
 
     /// <summary>The member or local function at a position, or else the root.</summary>
     public SyntaxNode MemberAt(int position) => Root.FindToken(position).Parent!.AncestorsAndSelf().FirstOrDefault(static node =>

@@ -178,7 +178,8 @@ internal sealed class DocumentFixer(
         return edited
             .ReleasesOfKeptCopies(cancellationToken)
             .Where(release => !old.Remove(changes.OldStart(release)))
-            .Select(Objection.ToReleaseOfKeptCopy);
+            .Select(Objection.ToReleaseOfKeptCopy)
+            .Where(objection => !Suspects(batch, changes, objection).TrueForAll(site => site.Candidate!.Edit.FollowsCollection));
     }
 
     /// <summary>

@@ -24,6 +24,9 @@ internal sealed record CollectionChange(ChangeForm Form, ExpressionSyntax Node, 
     /// <summary>Whether the field is a dictionary.</summary>
     public bool HasKeys { get; init; }
 
+    /// <summary>Whether correct code may see an insertion fail, for a key that is taken or a collection that is full or closed.</summary>
+    public bool MayFail => MayRefuse || Node is AwaitExpressionSyntax || (Form == ChangeForm.Insert && Key is not null) || Store.HeldType().Name == "BlockingCollection";
+
     /// <summary>Whether other threads may change the collection at the same time.</summary>
     public bool IsShared => CollectionChanges.IsConcurrent(Store.HeldType()) && !Node.Ancestors().OfType<LockStatementSyntax>().Any();
 
@@ -59,5 +62,7 @@ internal enum ChangeForm
 
     /// <summary>The call returns a sequence that removes each element.</summary>
     Drain,
+
+    /// <summary>A call of <c>Clear</c>, or the assignment of an empty collection.</summary>
     Clear,
 }

@@ -98,10 +98,19 @@ internal static class CollectionChanges
             return OfCollection(fault, ChangeForm.Replace, assignment, element.Expression) is { } change
                 ? change with { Key = key.Expression, Value = assignment.Right }
                 : null;
-        return FieldOf(fault, assignment.Left) is { } store && PlainSizes.Has(store.HeldType())
+        if (OfCollection(fault, ChangeForm.Clear, assignment, assignment.Left) is { IsShared: false } swap)
+            return IsSwap(fault, swap.Store, assignment) ? swap : null;
+
+        // The default value of an immutable array has no length.
+        return FieldOf(fault, assignment.Left) is { } store && PlainSizes.Has(store.HeldType()) && store.HeldType().Name != "ImmutableArray"
             ? new(ChangeForm.Assign, assignment, store, assignment.Left, store.HeldType()) { Value = isEmpty ? null : assignment.Right }
             : null;
     }
+
+    /// <summary>Whether an empty collection takes the place of another. A field without an initializer may have had none.</summary>
+    private static bool IsSwap(Fault fault, ISymbol store, AssignmentExpressionSyntax assignment) =>
+        assignment.Right is not LiteralExpressionSyntax && StoreUses.IsNewAndEmpty(fault, assignment.Right)
+        && store.Locations.Any(declared => fault.NodeAt(declared) is VariableDeclaratorSyntax { Initializer.Value: BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax });
 
     private static CollectionChange? OfCollection(Fault fault, ChangeForm form, ExpressionSyntax node, ExpressionSyntax receiver)
     {

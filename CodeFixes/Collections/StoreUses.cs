@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -34,9 +35,15 @@ internal static class StoreUses
         return declaration.ChildNodes().OfType<EqualsValueClauseSyntax>().All(first => IsNewAndEmpty(fault, first.Value))
             && Expressions.UsesOf(fault, store).All(use =>
                 changes.Exists(change => change.Receiver.Contains(use))
-                || IsInitialization(fault, use)
+                || IsInitialization(fault, use) || changes.Exists(change => IsSavedBefore(use, change))
                 || ((isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use)) && (!canResize || LocalUses.IsTransient(fault, use))));
     }
+
+    /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>
+    private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
+        change is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax swap }
+        && use.Parent is EqualsValueClauseSyntax or AssignmentExpressionSyntax && !Expressions.IsWritten(use)
+        && use.FirstAncestorOrSelf<StatementSyntax>() is { } statement && EarlyRelease.Following(statement).FirstOrDefault() == swap.Parent;
 
     private static bool IsInitialization(Fault fault, ExpressionSyntax use) =>
         use.Parent is AssignmentExpressionSyntax assignment && Bodies.Around(use) is ConstructorDeclarationSyntax && IsNewAndEmpty(fault, assignment.Right);

@@ -35,7 +35,8 @@ internal static class MarkEdits
     {
         var layout = edit.Source.Layout;
         var newLine = layout.EndOfLine + layout.IndentAt(above.SpanStart);
-        return edit.Insert(Comments.End(above), $"{layout.EndOfLine}{newLine}[{Text(kind, portion)}]{newLine}private {typeAndName};")
+        var isFollowedAtOnce = !above.GetLastToken().GetNextToken().IsKind(SyntaxKind.CloseBraceToken) && !SourceLayout.EndsLine(above.GetLastToken().GetNextToken().LeadingTrivia);
+        return edit.Insert(Comments.End(above), $"{layout.EndOfLine}{newLine}[{Text(kind, portion)}]{newLine}private {typeAndName};{(isFollowedAtOnce ? layout.EndOfLine : string.Empty)}")
             .Import(edit.Source, above.SpanStart, MemoryAttributeNames.ShortName(kind));
     }
 

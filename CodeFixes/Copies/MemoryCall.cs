@@ -36,7 +36,7 @@ internal sealed record MemoryCall(InvocationExpressionSyntax Node, IMethodSymbol
         _ => false,
     });
 
-    private static bool IsNullTest(SyntaxNode test, string variable) =>
+    public static bool IsNullTest(SyntaxNode test, string variable) =>
         test is BinaryExpressionSyntax or IsPatternExpressionSyntax
         && test.ChildNodes().First().ToString() == variable
         && test.GetLastToken().IsKind(SyntaxKind.NullKeyword);

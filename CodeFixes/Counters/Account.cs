@@ -51,6 +51,9 @@ internal sealed record TraceAccount(TraceName Name, string Receiver, string Repo
 {
     public override bool CanSubtract => Release is not null;
 
+    /// <summary>Whether the methods are those of the class itself.</summary>
+    public bool IsOwn => Receiver is "" or "this.";
+
     /// <summary>The account that a method belongs to. Null if it is not clear which method undoes it.</summary>
     public static TraceAccount? Of(Fault fault, TraceName name, string receiver, IMethodSymbol method)
     {

@@ -21,7 +21,7 @@ internal static class Accounts
         var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
         var counters = search.Counters().Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol, store));
         var traces = search.ForNumbers(copy).Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
-        var used = fault.Updates.Where(update => update.Account is CounterAccount && IsOfType(fault, update.Account, update.Node));
+        var used = fault.Updates.Where(update => update.Account is CounterAccount or TraceAccount { IsOwn: true } && IsOfType(fault, update.Account, update.Node));
         return
         [
             .. used.Select(update => update.Account).Concat(counters).Concat(traces.OfType<Account>())
@@ -88,10 +88,10 @@ internal static class Accounts
     {
         var measured = new Pairing(fault, account).Stores.ToList();
         return account is CounterAccount
-            && measured.Count > 0
             && !measured.Contains(store, SymbolEqualityComparer.Default)
             && fault.Changes.Any(change => change.Removes
-                && measured.Contains(change.Store, SymbolEqualityComparer.Default)
+                && !SymbolEqualityComparer.Default.Equals(change.Store, store)
+                && (change.Form == ChangeForm.Clear || measured.Contains(change.Store, SymbolEqualityComparer.Default))
                 && IsReadIn(fault, account, Bodies.Member(change.Node).Span));
     }
 

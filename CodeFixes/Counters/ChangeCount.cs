@@ -30,7 +30,7 @@ internal static class ChangeCount
         ];
         return from size in sizes
             from way in ways
-            let writer = new ChangeWriter(fault, pairing, size, new(fault.Source))
+            let writer = new ChangeWriter(fault, pairing, size, new(fault.Source)) { IsCountedAlready = true }
             where way(writer)
             select writer.Edit;
     }

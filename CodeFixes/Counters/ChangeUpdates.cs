@@ -12,13 +12,9 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
 {
     public Surroundings Code { get; } = new(fault, change.Node);
 
-    /// <summary>Whether correct code may see the insertion fail, for a key that is taken or a collection that is full or closed.</summary>
-    private bool MayFail =>
-        change.MayRefuse || change.Node is AwaitExpressionSyntax || change is { Form: ChangeForm.Insert, Key: not null } || change.Store.HeldType().Name == "BlockingCollection";
-
     public void Add(AddTiming timing)
     {
-        if (timing == AddTiming.Earlier && !MayFail)
+        if (timing == AddTiming.Earlier && !change.MayFail)
             return;
         if (change.Form == ChangeForm.InsertRange)
         {
@@ -28,7 +24,7 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         }
 
         var amount = SizeOf(Element());
-        if (timing == AddTiming.OnSuccess && (MayFail || change.Removes))
+        if (timing == AddTiming.OnSuccess && (change.MayFail || change.Removes))
         {
             Code.OnSuccess = account.Add(amount);
             return;
@@ -36,7 +32,7 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
 
         if (timing != AddTiming.Earlier)
             Code.Before.Add(account.Add(amount));
-        if (MayFail)
+        if (change.MayFail)
             Code.OnFailure = account.Subtract(amount);
     }
 
@@ -114,15 +110,12 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
             ChangeForm.RemoveRange => Block($"foreach (var {old} in {store}.GetRange({Key()}, {Named(change.Value!, "count")}))", Subtraction(old)),
             ChangeForm.RemoveFirst => Block($"if ({store}.First is {{ }} {old})", Subtraction($"{old}.Value")),
             ChangeForm.RemoveLast => Block($"if ({store}.Last is {{ }} {old})", Subtraction($"{old}.Value")),
-            ChangeForm.Assign when MayBeNull => Block($"if ({store} is not null)", Subtraction($"{store}")),
+            ChangeForm.Assign when change.ValueType.IsReferenceType => Block($"if ({store} is not null)", Subtraction($"{store}")),
             ChangeForm.Assign => Subtraction($"{store}"),
             ChangeForm.Replace when change.HasKeys => Block($"if ({store}.TryGetValue({Key()}, out var {old}))", Subtraction(old)),
             _ => Subtraction($"{store}[{(Effects.IsPure(change.Key!) ? change.Key : Key())}]"),
         };
     }
-
-    private bool MayBeNull =>
-        change.ValueType.IsReferenceType && (change.ValueType.NullableAnnotation != NullableAnnotation.NotAnnotated || Bodies.Around(change.Node) is ConstructorDeclarationSyntax);
 
     private void SubtractResult()
     {

@@ -14,6 +14,9 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
 
     public SourceEdit Edit => edit;
 
+    /// <summary>Whether the account measures the field already. If not, the same run of fixes may give it other bytes to count.</summary>
+    public bool IsCountedAlready { get; init; }
+
     /// <summary>Adds the updates that a change does not have.</summary>
     public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
         TryCount(change, change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(), change.Removes && !IsSubtracted(change), timing);
@@ -46,6 +49,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>Adds updates, whatever the change has already.</summary>
     public bool TryCount(CollectionChange change, bool adds, bool subtracts, AddTiming timing = AddTiming.OnSuccess)
     {
+        edit.FollowsCollection = true;
         subtracts &= pairing.Account.CanSubtract;
         if (!adds && !subtracts)
             return true;
@@ -59,7 +63,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         if (adds)
             updates.Add(timing);
         if (subtracts)
-            updates.Subtract(mayReset: pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store));
+            updates.Subtract(mayReset: IsCountedAlready && pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store));
         return updates.Code.TryWrite(Edit);
     }
 

@@ -38,12 +38,13 @@ internal static class ScopedCount
         var updates = new CopyUpdates(fault);
 
         // A number that this member adds and never subtracts may be subtracted by other code.
-        if (fault.KeptOn != KeptOn.NoPath || fault.IsKept || !updates.CanMove || updates is { Reports: [_, ..], Releases: [] })
+        var isSubtractedElsewhere = updates is { Reports: [_, ..], Releases: [] };
+        var isKept = fault.KeptOn != KeptOn.NoPath || fault.IsKept || fault.Changes.Exists(change => change.Node == fault.Acquisition);
+        if (isKept || isSubtractedElsewhere || !updates.CanMove)
             return [];
         return CopyPlaces.Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
-            .SelectMany(place => AfterNullTest(fault, place))
-            .Select(place => At(fault, place, updates))
+            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates))
             .OfType<SourceEdit>();
     }
 
@@ -83,14 +84,6 @@ internal static class ScopedCount
         return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen ? Accounts.LockedAt(fault, chosen, fault.Acquisition) : null;
     }
 
-    /// <summary>Before the place itself, the one after a test that rules out null.</summary>
-    private static IEnumerable<CopyPlace> AfterNullTest(Fault fault, CopyPlace place)
-    {
-        if (place.MayBeNull && CopyScope.From(fault, place) is [IfStatementSyntax guard, var next, ..] && !fault.Source.MayBeNull(place.Name, next.SpanStart))
-            yield return place with { MayBeNull = false, Position = next.SpanStart, Write = lines => new SourceEdit(fault.Source).InsertAfter(guard, lines) };
-        yield return place;
-    }
-
     /// <summary>Puts statements into <c>try</c>. Work that came after the last release stays after it.</summary>
     private static SourceEdit? Guard(Fault fault, SourceEdit edit, List<StatementSyntax> scope, CopyUpdates updates, NewStatement release)
     {
@@ -100,7 +93,10 @@ internal static class ScopedCount
             if (last.Node.FirstAncestorOrSelf<FinallyClauseSyntax>() is { } handler)
                 return left.FirstOrDefault() == handler.Parent ? edit.InsertAtStart(handler.Block, release) : null;
             var isWorkAfter = EarlyRelease.Is(fault, last.Statement!) || left.Exists(statement => statement.SpanStart > last.Node.SpanStart && Accounts.IsReadIn(fault, last.Account, statement.Span));
-            if (isWorkAfter && scope.Exists(statement => edit.Removes(statement) && statement.Contains(last.Node)))
+            
+            // A shorter block would also dispose its 'using' declarations sooner.
+            var hasUsing = left.Exists(statement => statement is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 });
+            if (isWorkAfter && !hasUsing && scope.Exists(statement => edit.Removes(statement) && statement.Contains(last.Node)))
                 left.RemoveAll(statement => statement.SpanStart > last.Node.SpanStart);
         }
 

@@ -16,46 +16,38 @@ internal static class StoredCount
 
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
-        if (Recipients.Of(fault).Prepend(fault).SelectMany(StoresOf).ToList() is not [var stored])
+        if (StoredCopy.AllOf(fault) is not [var stored, ..] all || StoredCopy.FieldsOf(fault, all) is not { } fields)
             return [];
         var store = stored.Change.Store;
         var accounts = Accounts.For(fault, stored.Type, store);
         if (accounts.Count == 0)
-            return WithNewCounter(fault, stored);
+            return WithNewCounter(fault, stored, fields);
 
         // A trace reports a copy with [MemoryBytes] members through ReportWriter.
         accounts.RemoveAll(account => !Accounts.IsOfType(fault, account, fault.Acquisition) || (account is TraceAccount && !PlainSizes.Has(stored.Type)));
         if (accounts.FindAll(account => new Pairing(fault, account).Stores.Contains(store, SymbolEqualityComparer.Default)) is [_, ..] measuring)
             accounts = measuring;
         return TraceChoice.Proposals(fault, Key, $" while it is in '{store.Name}'", chosen =>
-            Accounts.Choose(chosen, accounts) is { } account ? Edits(fault, stored, account) : []);
+            Accounts.Choose(chosen, accounts) is { } account ? Edits(fault, stored, fields, account) : []);
     }
 
-    private static IEnumerable<StoredCopy> StoresOf(Fault fault) =>
-        from change in fault.Changes
-        where change.Inserts && Bodies.Around(change.Node) == Bodies.Around(fault.Acquisition)
-        from part in ElementParts.Of(fault, change).Where(part => IsCopy(fault, part.Code)).Take(1)
-        let type = part.Code == change.Value ? change.ValueType : fault.Source.Model.GetTypeInfo(part.Code, fault.CancellationToken).ConvertedType
-        let size = type is null ? null : CopyUpdates.SizeOf(fault, part.Path, type)
-        where size is not null
-        select new StoredCopy(change, type, new(size));
-
-    private static bool IsCopy(Fault fault, ExpressionSyntax code) =>
-        code == fault.Value || (code is IdentifierNameSyntax name && name.Identifier.ValueText == fault.Local);
-
-    private static IEnumerable<SourceEdit> Edits(Fault fault, StoredCopy stored, Account account)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, StoredCopy stored, List<ISymbol> fields, Account account)
     {
         var (pairing, store) = (new Pairing(fault, account), stored.Change.Store);
-        if (!StoreUses.AreAllKnown(fault, store, PlainSizes.CanChange(stored.Type)))
+        if (!fields.TrueForAll(field => StoreUses.AreAllKnown(fault, field, PlainSizes.CanChange(stored.Type))))
             yield break;
-        var changes = fault.ChangesOf(store).ToList();
+        var changes = fields.SelectMany(fault.ChangesOf).ToList();
+
+        // An element that goes straight from one field to another stays counted.
+        var moves = changes.Where(change => change is { Form: ChangeForm.Insert, MayFail: false }).Select(change => change.Value).Intersect(changes.Select(change => change.Node)).ToList();
+        changes.RemoveAll(change => moves.Contains(change.Value));
 
         // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
         if (pairing.HasLooseSubtraction && changes.Exists(change => change.Removes && !pairing.UpdatesOf(change, adds: false).Any()))
             yield break;
 
         // The check does not notice if a trace loses another amount than it got.
-        if (account is TraceAccount && !pairing.KnowsEachSizeIn(store))
+        if (account is TraceAccount && !fields.TrueForAll(pairing.KnowsEachSizeIn))
             yield break;
         foreach (var size in pairing.SizesIn(store).DefaultIfEmpty(stored.Size))
         {
@@ -86,21 +78,18 @@ internal static class StoredCount
                 : null;
     }
 
-    private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored)
+    private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored, List<ISymbol> fields)
     {
         var store = stored.Change.Store;
+
+        // A new field would take part in the equality of a record or a struct.
         if (!PlainSizes.Has(stored.Type) || !fault.Source.Model.Compilation.Assembly.HasMemoryAttributes()
             || fault.NodeAt(store.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is not { } declaration
             || store.ContainingType.IsValueType || store.ContainingType.IsRecord)
             return [];
         var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);
-        var edits = Edits(fault, stored, Accounts.Counter(fault, name, isField: true, store))
+        var edits = Edits(fault, stored, fields, Accounts.Counter(fault, name, isField: true, store))
             .Select(edit => edit.AddField(declaration, MemoryAttributeKind.Counts, MemoryPortion.All, $"{(store.IsStatic ? "static " : "")}long {name}"));
         return [new($"Count the bytes in '{store.Name}' with a new field", Key, edits)];
     }
-
-    /// <param name="Change">The insertion.</param>
-    /// <param name="Type">The type under which the element holds the copy.</param>
-    /// <param name="Size">The size of the copy, read from the element.</param>
-    private sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, ElementSize Size);
 }

@@ -13,7 +13,7 @@ internal static class WrongAmount
         if (updates.Find(update => update.Node.Contains(fault.Node)) is not { } wrong
             || ReportingStatements.NamedPlace(fault) is not { } place
             || (wrong.Account is TraceAccount && !PlainSizes.Has(place.Type))
-            || CopyUpdates.SizeOf(fault, place.Name, place.Type, fault.Source.MayBeNull(place.Name, wrong.Node.SpanStart)) is not { } size)
+            || CopyUpdates.SizeOf(fault, place.Name, place.Type, MissingCopies.Refine(fault, place).MayBeNull) is not { } size)
             yield break;
         var same = updates.FindAll(update => update.Node.SpanStart >= place.Position && update.Account.Name == wrong.Account.Name && update.Amount.IsEquivalentTo(wrong.Amount, topLevel: false));
 

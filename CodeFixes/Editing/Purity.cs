@@ -35,7 +35,7 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
                 node switch
                 {
                     InvocationExpressionSyntax call => !written.Contains(NameOf(call))
-                        && !IsAccounting(call)
+                        && !edit.Restated.Contains(call) && !IsAccounting(call)
                         && !IsPureCall(call, 0),
                     IdentifierNameSyntax name => !written.Contains(name.Identifier.ValueText) && !IsPureQuery(name, 0),
                     _ => false,
@@ -104,8 +104,16 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
         || reference.GetSyntax(cancellationToken) is not VariableDeclaratorSyntax { Initializer.Value: var query }
         || IsPure(query, query, depth + 1);
 
+    private bool IsAccounting(InvocationExpressionSyntax call) => IsCounterUpdate(call) || IsReportOrRelease(call);
+
+    private bool IsCounterUpdate(InvocationExpressionSyntax call) =>
+        call is { Parent: ExpressionStatementSyntax, ArgumentList.Arguments: [var target, _] }
+        && SymbolOf(call) is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) }
+        && SymbolOf(target.Expression) is IFieldSymbol counter
+        && source.Contracts.For(counter).Counts;
+
     /// <summary>A call that may refuse is a decision of the program, and so is not only accounting.</summary>
-    private bool IsAccounting(InvocationExpressionSyntax call) =>
+    private bool IsReportOrRelease(InvocationExpressionSyntax call) =>
         SymbolOf(call) is IMethodSymbol method
         && (
             method.IsDisposal()

@@ -30,6 +30,12 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether a missing release of the copy counts against the edit even if it was missing before.</summary>
     public bool MustNotLeak { get; set; }
 
+    /// <summary>Whether the edit subtracts the sizes of elements that leave a collection. That is right on a path that has stored them.</summary>
+    public bool FollowsCollection { get; set; }
+
+    /// <summary>The calls whose effect the new code has in another way.</summary>
+    public HashSet<SyntaxNode> Restated { get; } = [];
+
     /// <summary>In the order of the text; empty where two of them overlap: such an edit cannot be made.</summary>
     public ImmutableArray<TextChange> Changes
     {

@@ -10,6 +10,9 @@ namespace MemTrace.CodeFixes.Editing;
 /// <param name="Returns">Whether that is the result of its function.</param>
 internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyntax Expression, bool Returns)
 {
+    /// <summary>The statement that returns where <see cref="Expression"/> is not evaluated, or null.</summary>
+    public NewStatement? Guard { get; private init; }
+
     /// <summary>The host around an expression. Null if it is part of anything else, such as the condition of a loop.</summary>
     public static StatementHost? Of(ExpressionSyntax part, Fault fault)
     {
@@ -31,15 +34,28 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
         };
     }
 
-    /// <summary>The host as a statement, with other text for some of its parts.</summary>
-    public NewStatement Rewritten(Func<ExpressionSyntax, string?> replace)
+    /// <summary>Narrows <c>return test ? a : b</c> to the arm that has a part. Any other host stays as it is.</summary>
+    public StatementHost InArmOf(ExpressionSyntax part)
     {
-        var text = Expressions.Rewrite(Node is StatementSyntax ? Node : Expression, replace, isVerbatim: true);
-        return NewStatement.Line(Node is StatementSyntax ? text : $"{(Returns ? "return " : "")}{text};");
+        if (!Returns || Expression is not ConditionalExpressionSyntax choice || choice.Condition.Contains(part))
+            return this;
+        var (arm, test, other) = choice.WhenTrue.Contains(part)
+            ? (choice.WhenTrue, Negation.Of(choice.Condition), choice.WhenFalse)
+            : (choice.WhenFalse, choice.Condition.ToString(), choice.WhenTrue);
+        var exit = NewStatement.Line(other is ThrowExpressionSyntax ? $"{other};" : $"return {other};");
+        return this with { Expression = arm, Guard = NewStatement.Block($"if ({test})", exit) };
     }
 
-    public SourceEdit Replace(NewStatement[] statements, SourceEdit? edit = null) =>
-        Node is StatementSyntax statement
-            ? (edit ?? new(Fault.Source)).ReplaceStatement(statement, statements)
-            : (edit ?? new(Fault.Source)).ToBlock(Node, statements);
+    /// <summary>The host as a statement, with other text for some of its parts.</summary>
+    public NewStatement Rewritten(Func<ExpressionSyntax, string?> replace) =>
+        NewStatement.Line(Node is LocalDeclarationStatementSyntax
+            ? Expressions.Rewrite(Node, replace, isVerbatim: true)
+            : $"{(Returns ? "return " : "")}{Expressions.Rewrite(Expression, replace, isVerbatim: true)};");
+
+    public SourceEdit Replace(NewStatement[] statements, SourceEdit? edit = null)
+    {
+        edit ??= new(Fault.Source);
+        statements = Guard is null ? statements : [Guard, .. statements];
+        return Node is StatementSyntax statement ? edit.ReplaceStatement(statement, statements) : edit.ToBlock(Node, statements);
+    }
 }

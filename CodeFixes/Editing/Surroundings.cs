@@ -13,7 +13,7 @@ namespace MemTrace.CodeFixes.Editing;
 internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
 {
     private readonly Dictionary<ExpressionSyntax, string> _replaced = [];
-    private readonly StatementHost? _host = StatementHost.Of(operation, fault);
+    private readonly StatementHost? _host = StatementHost.Of(operation, fault)?.InArmOf(operation);
     private readonly bool _isTest = fault.TypeOf(operation)?.SpecialType == SpecialType.System_Boolean;
     private string? _lastArgument;
 
@@ -69,7 +69,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     public bool TryWrite(SourceEdit edit)
     {
         var anchor = _host?.Node ?? operation.FirstAncestorOrSelf<StatementSyntax>();
-        var runsFirst = anchor is not null && Effects.CanRunBefore(operation, anchor, fault.Source.Model);
+        var runsFirst = anchor is not null && Effects.CanRunBefore(operation, _host?.Guard is null ? anchor : _host.Expression, fault.Source.Model);
         if (anchor is null || (!runsFirst && (Before.Count > 0 || _host is not null)))
             return false;
         if (Instead is not null && !IsDiscarded)
@@ -100,9 +100,11 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         var same = host.Rewritten(part => part == operation ? Text : null);
         if (StatementsFor(host, Instead ?? same) is not { } statements)
             return false;
+        if (Instead is not null)
+            edit.Restated.Add(operation);
         if (Before.Count == 0 && statements is [var only] && only == same)
             ReplaceOperation(edit);
-        else if (host.Node is StatementSyntax { Parent: BlockSyntax } statement && statements.FirstOrDefault() == same)
+        else if (host is { Guard: null, Node: StatementSyntax { Parent: BlockSyntax } statement } && statements.FirstOrDefault() == same)
         {
             WriteInPlace(edit, statement);
             if (statements is [_, var next])

@@ -13,12 +13,17 @@ internal static class TracePreference
             return only;
         var identities = new TraceIdentities(fault);
         var used = MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null)
-            .Select(call => identities.NameOf(call, (IMethodSymbol)fault.SymbolOf(call)!))
-            .Concat(fault.Updates.Select(update => update.Account.Name));
+            .Where(IsUse).Select(call => identities.NameOf(call, (IMethodSymbol)fault.SymbolOf(call)!))
+            .Concat(fault.Updates.Where(update => IsUse(update.Node)).Select(update => update.Account.Name));
         var candidates = traces.Intersect(used).ToList();
         if (candidates.Count == 0)
             candidates = [.. traces.Except(traces.SelectMany(ParentsOf))];
         return candidates is [var preferred] ? preferred : null;
+
+        // The body of a reporting method only implements that method.
+        bool IsUse(SyntaxNode update) =>
+            fault.Source.Model.GetEnclosingSymbol(update.SpanStart, fault.CancellationToken) is not IMethodSymbol member
+            || fault.Source.Contracts.For(member) is { Reports: false, Releases: false };
 
         IEnumerable<TraceName> ParentsOf(TraceName trace) =>
             fault.Source.Model.LookupSymbols(fault.Acquisition.SpanStart, name: trace.Text).SelectMany(identities.ParentsOf);

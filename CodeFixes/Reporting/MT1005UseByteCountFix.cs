@@ -28,6 +28,10 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         var allowsBytes = WholeReport.AllowsBytes(fault);
         if (allowsBytes)
             yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));
+        // The amount is right, but one path subtracts it without adding it.
+        foreach (var proposal in new CopyUpdates(fault).Releases.Exists(release => release.Node.Contains(fault.Node)) ? ScopedCount.Proposals(fault) : [])
+            yield return proposal;
+
         // A copy that has a release should be reported itself. A checked conversion would only hide that.
         if (allowsBytes || !fault.HasReleaseHalf)
             yield return new FixProposal("Make the conversion 'checked'", "MemTrace.MT1005.Checked", Checks(fault)) { NeedsReview = true };
