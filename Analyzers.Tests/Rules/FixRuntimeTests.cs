@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Runtime.Loader;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 
@@ -98,11 +97,7 @@ public sealed class FixRuntimeTests
 
     private static async Task<Action<EntryCache, MemoryTrace, long, Action>> LoadAsync(FixWorkspace workspace)
     {
-        Compilation compilation = (await workspace.Document(0).Project.GetCompilationAsync())!;
-        using var image = new MemoryStream();
-        Assert.True(compilation.Emit(image).Success, await workspace.TextAsync());
-        image.Position = 0;
-        Assembly assembly = new AssemblyLoadContext(name: null, isCollectible: true).LoadFromStream(image);
+        Assembly assembly = await workspace.LoadAsync();
         return assembly
             .GetType("Apply")!
             .GetMethod("Run")!

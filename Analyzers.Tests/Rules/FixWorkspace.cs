@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Reflection;
+using System.Runtime.Loader;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
@@ -98,6 +100,16 @@ internal sealed class FixWorkspace
     {
         var compilation = (await Project.GetCompilationAsync())!;
         return [.. compilation.GetDiagnostics().Where(problem => problem.Severity >= DiagnosticSeverity.Warning && problem.Location.SourceTree?.FilePath != "/Vocabulary.cs")];
+    }
+
+    /// <summary>Compiles the project, so that a test can run it.</summary>
+    public async Task<Assembly> LoadAsync()
+    {
+        var compilation = (await Project.GetCompilationAsync())!;
+        using var image = new MemoryStream();
+        Assert.True(compilation.Emit(image).Success, await TextAsync());
+        image.Position = 0;
+        return new AssemblyLoadContext(name: null, isCollectible: true).LoadFromStream(image);
     }
 
     /// <summary>What the light bulb offers for a finding.</summary>

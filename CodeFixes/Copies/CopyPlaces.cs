@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -180,7 +181,7 @@ internal sealed class CopyPlaces(Fault fault)
     private IEnumerable<CopyPlace> OfPattern(IsPatternExpressionSyntax test)
     {
         var designation = test.Pattern.DescendantNodesAndSelf().OfType<SingleVariableDesignationSyntax>()
-            .FirstOrDefault(candidate => _model.GetDeclaredSymbol(candidate, fault.CancellationToken) is ILocalSymbol local && fault.Source.Shapes.Of(local.Type).HasCopies);
+            .FirstOrDefault(candidate => _model.GetDeclaredSymbol(candidate, fault.CancellationToken) is ILocalSymbol local && (fault.Source.Shapes.Of(local.Type).HasCopies || PlainSizes.Has(local.Type)));
         if (designation is null)
             return OfNested(test.Expression);
         var symbol = (ILocalSymbol)_model.GetDeclaredSymbol(designation, fault.CancellationToken)!;

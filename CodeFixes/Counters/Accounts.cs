@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -19,7 +18,7 @@ internal static class Accounts
     public static List<Account> For(Fault fault, ITypeSymbol copy, ISymbol? store)
     {
         var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
-        var counters = search.Counters().Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol, store));
+        var counters = search.Counters().Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol));
         var traces = search.ForNumbers(copy).Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
         var used = fault.Updates.Where(update => update.Account is CounterAccount or TraceAccount { IsOwn: true } && IsOfType(fault, update.Account, update.Node));
         return
@@ -35,15 +34,12 @@ internal static class Accounts
         fault.Traces.Choose(accounts.ConvertAll(account => account.Name)) is { } name ? accounts.Find(account => account.Name == name) : null;
 
     /// <summary>A counter that has no update yet. It gets <c>Interlocked</c> where the class shows that it expects several threads.</summary>
-    public static CounterAccount Counter(Fault fault, string target, bool isField, ISymbol? store)
+    public static CounterAccount Counter(Fault fault, string target, bool isField)
     {
         var counter = new CounterAccount(NameOfCounter(target), target, null);
         var isReadAtomically = UsesIn(fault.Type, counter).Any(use => use.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 });
-        var isShared = store is null
-            ? fault.Type.DescendantNodes().Any(node => node is AwaitExpressionSyntax or LockStatementSyntax)
-            : CollectionChanges.IsConcurrent(store.HeldType());
         var model = fault.Source.Model;
-        return isField && (isReadAtomically || isShared)
+        return isField && (isReadAtomically || ExpectsThreads(fault))
             ? counter with { Interlocked = model.Compilation.GetTypeByMetadataName(typeof(Interlocked).FullName)?.ToMinimalDisplayString(model, fault.Node.SpanStart) }
             : counter;
     }
@@ -94,6 +90,11 @@ internal static class Accounts
                 && (change.Form == ChangeForm.Clear || measured.Contains(change.Store, SymbolEqualityComparer.Default))
                 && IsReadIn(fault, account, Bodies.Member(change.Node).Span));
     }
+
+    /// <summary>Asynchronous calls may overlap, unless the class changes fields that would not survive that either.</summary>
+    private static bool ExpectsThreads(Fault fault) =>
+        fault.Changes.Exists(change => change.IsShared)
+        || fault.Type.DescendantNodes().Any(node => node is LockStatementSyntax || (node is AwaitExpressionSyntax && fault.Changes.Count == 0));
 
     private static IEnumerable<ExpressionSyntax> UsesIn(SyntaxNode code, Account account) =>
         code.DescendantNodes().OfType<ExpressionSyntax>()

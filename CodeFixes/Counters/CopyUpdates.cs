@@ -28,6 +28,7 @@ internal sealed class CopyUpdates
     public bool CanMove =>
         _fault.Calls.Reports.Concat(_fault.Calls.Releases).All(call => All.Exists(update => update.Node == call.Node))
         && All.TrueForAll(update => update.Statement is not null && Bodies.Around(update.Node) == Bodies.Around(_fault.Acquisition))
+        && All.TrueForAll(update => new Purity(_fault.Source, _fault.CancellationToken).IsPure(update.Amount))
         && All.Select(update => (update.Account.Name, AmountOf(update))).Distinct().Count() <= 1;
 
     /// <summary>An expression for the bytes of a copy that needs no release of its own. Null if there is none.</summary>

@@ -1,7 +1,9 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
@@ -14,6 +16,13 @@ internal static class PlainSizes
 
     /// <summary>Whether a later read may give another size, or fail as it does for a closed stream.</summary>
     public static bool CanChange(ITypeSymbol type) => !Has(type) || type is INamedTypeSymbol { IsReferenceType: true, SpecialType: not SpecialType.System_String };
+
+    /// <summary>Whether an amount reads a stream that its member closes, or passes to code that may. A later read would throw.</summary>
+    public static bool MayBeOfClosedStream(Fault fault, ExpressionSyntax amount) =>
+        amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Select(fault.SymbolOf).OfType<ILocalSymbol>()
+            .Where(local => ByteHolders.IsOne(local.Type) && local.Type.IsReferenceType && CopyPlaces.IsDisposable(local.Type))
+            .SelectMany(stream => Expressions.UsesOf(fault, stream))
+            .Any(use => use.Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: not ("Dispose" or "DisposeAsync" or "Close") });
 
     /// <summary>An expression for the bytes of a value. Null for any other type.</summary>
     public static string? Of(string value, ITypeSymbol type, bool mayBeNull = false)

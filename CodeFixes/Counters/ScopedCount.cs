@@ -29,7 +29,7 @@ internal static class ScopedCount
 
     /// <summary>Whether an amount is the same wherever the copy is in scope.</summary>
     public static bool IsRepeatable(Fault fault, ExpressionSyntax amount) =>
-        new Purity(fault.Source, fault.CancellationToken).IsPure(amount)
+        new Purity(fault.Source, fault.CancellationToken).IsPure(amount) && !PlainSizes.MayBeOfClosedStream(fault, amount)
         && amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().All(name =>
             fault.SymbolOf(name) is not { } symbol || !Expressions.IsVariable(fault, symbol) || LocalUses.IsReadOnly(fault, symbol.Name));
 

@@ -88,7 +88,7 @@ internal static class StoredCount
             || store.ContainingType.IsValueType || store.ContainingType.IsRecord)
             return [];
         var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);
-        var edits = Edits(fault, stored, fields, Accounts.Counter(fault, name, isField: true, store))
+        var edits = Edits(fault, stored, fields, Accounts.Counter(fault, name, isField: true))
             .Select(edit => edit.AddField(declaration, MemoryAttributeKind.Counts, MemoryPortion.All, $"{(store.IsStatic ? "static " : "")}long {name}"));
         return [new($"Count the bytes in '{store.Name}' with a new field", Key, edits)];
     }

@@ -69,8 +69,8 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     public bool TryWrite(SourceEdit edit)
     {
         var anchor = _host?.Node ?? operation.FirstAncestorOrSelf<StatementSyntax>();
-        var runsFirst = anchor is not null && Effects.CanRunBefore(operation, _host?.Guard is null ? anchor : _host.Expression, fault.Source.Model);
-        if (anchor is null || (!runsFirst && (Before.Count > 0 || _host is not null)))
+        var staysInCondition = Before.Count == 0 && _host is null;
+        if (anchor is null || !(staysInCondition || CanRunFirstIn(_host?.Guard is null ? anchor : _host.Expression)))
             return false;
         if (Instead is not null && !IsDiscarded)
             return false;
@@ -81,6 +81,18 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         WriteInPlace(edit, (StatementSyntax)anchor);
         return true;
     }
+
+    /// <summary>The code before the operation must not read what it changes, directly or through a property of the class.</summary>
+    private bool CanRunFirstIn(SyntaxNode code)
+    {
+        var fields = operation.DescendantNodes().OfType<IdentifierNameSyntax>().Select(fault.SymbolOf).OfType<IFieldSymbol>();
+        var earlier = code.DescendantNodes().OfType<IdentifierNameSyntax>()
+            .Where(name => name.SpanStart < operation.SpanStart && !Expressions.IsWritten(name)).Select(fault.SymbolOf);
+        return Effects.CanRunBefore(operation, code, fault.Source.Model)
+            && !earlier.Any(read => fields.Contains(read, SymbolEqualityComparer.Default) || IsOwnProperty(read));
+    }
+
+    private bool IsOwnProperty(ISymbol? symbol) => symbol is IPropertySymbol && symbol.Locations.Any(declared => fault.Type.Contains(fault.NodeAt(declared)));
 
     private void WriteInPlace(SourceEdit edit, StatementSyntax statement)
     {

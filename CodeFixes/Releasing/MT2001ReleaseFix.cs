@@ -41,6 +41,13 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
         }
 
         yield return new FixProposal($"Release {fault.CopyName} on the path that misses it", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
+
+        // This one also works for a size that cannot be read again, because it keeps the size in a local.
+        if (new CopyUpdates(fault).Reports.Exists(report => !ScopedCount.IsRepeatable(fault, report.Amount)))
+        {
+            foreach (var proposal in ScopedCount.Proposals(fault))
+                yield return proposal;
+        }
     }
 
     /// <summary>Whether a <c>using</c> statement further down releases the copy. A release on every path would be the second one there.</summary>

@@ -15,7 +15,7 @@ internal static class NumberRelease
     /// <summary>Statements that subtract the reported number. For the content of a field, they subtract its size as the class does elsewhere.</summary>
     public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place)
     {
-        if (fault.Calls.Reports is [{ IsAmount: true } report])
+        if (fault.Calls.Reports is [{ IsAmount: true } report] && !PlainSizes.MayBeOfClosedStream(fault, report.Argument!.Expression))
             return Counterparts(fault, report.Method)
                 .Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
         if (new CopyUpdates(fault).Reports is [{ Account: CounterAccount counter } added])

@@ -1,0 +1,50 @@
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+/// <summary>Fixes faults around a user's own cache and counter, and runs the code before and after.</summary>
+public sealed class OwnCacheFixTests
+{
+    public static TheoryData<FixCase> Fixable => FixCases.Of("OwnCache");
+
+    public static TheoryData<FixCase> Unsafe => FixCases.Of("OwnCacheUnsafe");
+
+    [Theory]
+    [MemberData(nameof(Fixable))]
+    public async Task OneRun_CorrectsTheCount_AndKeepsTheResults(FixCase named)
+    {
+        FixWorkspace workspace = await OpenAsync(named);
+        OwnCacheRun faulty = await OwnCacheRun.OfAsync(workspace);
+
+        await workspace.FormatAllAsync();
+
+        TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
+        Assert.DoesNotContain(await workspace.FindingsAsync(), IsFaultOrDoubt);
+        OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
+        Assert.Empty(corrected.Miscounts);
+        Assert.Equal(faulty.Results, corrected.Results);
+    }
+
+    [Theory]
+    [MemberData(nameof(Unsafe))]
+    public async Task NoSafeEdit_ChangesNothing(FixCase named)
+    {
+        FixWorkspace workspace = await OpenAsync(named);
+        string before = await workspace.TextAsync();
+
+        await workspace.FormatAllAsync();
+
+        Assert.Equal(before, await workspace.TextAsync());
+    }
+
+    private static async Task<FixWorkspace> OpenAsync(FixCase named)
+    {
+        FixCase item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([.. item.Sources, OwnCacheRun.Library]);
+        Assert.Contains(await workspace.FindingsAsync(), finding => finding.Severity == DiagnosticSeverity.Warning);
+        return workspace;
+    }
+
+    private static bool IsFaultOrDoubt(Diagnostic finding) =>
+        finding.Severity == DiagnosticSeverity.Warning || finding.Id == "MT5001";
+}
