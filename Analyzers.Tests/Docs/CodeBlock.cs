@@ -41,6 +41,10 @@ internal sealed partial record CodeBlock(string Page, int Line, string Heading, 
 
     public static CodeBlock Named(string name) => All.Single(block => block.Name == name);
 
+    /// <summary>The code of the blocks under a heading, in order.</summary>
+    public static string[] Under(string page, string heading) =>
+        [.. All.Where(block => block.Page == page && block.Heading == heading).Select(block => block.Text)];
+
     /// <summary>Compiles C# as a project with implicit usings that references the runtime.</summary>
     public static CSharpCompilation Compile(string source)
     {

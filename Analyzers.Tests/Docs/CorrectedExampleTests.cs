@@ -47,9 +47,9 @@ public sealed class CorrectedExampleTests
     }
 
     [Fact]
-    public void FirstExampleOfGettingStarted_LeavesNothingInTheTrace()
+    public void FirstExampleOfTheRuntime_LeavesNothingInTheTrace()
     {
-        string source = CodeBlock.All.First(block => block.Page == "docs/getting-started.md").Text;
+        string source = CodeBlock.All.First(block => block.Page == "docs/runtime.md").Text;
         Compilation program = CodeBlock.Compile(source + "cache.Dispose(); return (int)root.TotalBytes;");
 
         MethodInfo main = ExampleRun.Load(program).EntryPoint!;

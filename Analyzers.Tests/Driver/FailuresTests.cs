@@ -36,7 +36,7 @@ public class FailuresTests
     [Fact]
     public async Task Failed_inference_leaves_the_file_undecided()
     {
-        const int Depth = 1_000;
+        const int Depth = 4_000;
         var chain = Enumerable
             .Range(0, Depth)
             .Select(level => $"void Pass{level}(Batch batch) => Pass{level + 1}(batch);");

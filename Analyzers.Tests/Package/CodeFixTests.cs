@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Rules;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -9,6 +10,7 @@ public sealed class CodeFixTests(Consumers consumers)
     [Fact]
     public async Task DotNetFormat_AFaultOfEachFixableRule_IsFixedAndTheRebuildIsClean()
     {
+        LongTests.SkipUnlessEnabled();
         string[] rules = [.. FaultySources.ByRule.Keys.Order(StringComparer.Ordinal)];
         Assert.Equal(rules, AnalyzerRules.All.Select(rule => rule.Id).Where(id => FixWorkspace.FixOf(id) is not null));
         Assert.Equal(

@@ -1,11 +1,13 @@
+using MemTrace.Analyzers.Generator;
+
 namespace MemTrace.Analyzers.Tests.Package;
 
 public sealed class CompilerVersionTests
 {
     [Theory]
     [InlineData("roslyn4.8", "Default", "warning", "4.8")]
-    [InlineData("roslyn4.13", "Enforce", "error", "4.13")]
-    [InlineData("roslyn4.13", "Strict", "error", "4.13")]
+    [InlineData("roslyn4.10", "Enforce", "error", "4.10")]
+    [InlineData("roslyn4.10", "Strict", "error", "4.10")]
     [InlineData("", "All", "warning", "3 or earlier")]
     public async Task OldCompiler_IsNamedInTheMessage(string version, string mode, string severity, string shown)
     {
@@ -13,20 +15,26 @@ public sealed class CompilerVersionTests
 
         Assert.Equal(severity + " MEMTRACE02", message.Code);
         Assert.Contains(
-            $"the compiler is Roslyn {shown}, and MemTrace needs 4.14",
+            $"the compiler is Roslyn {shown}, and MemTrace needs 4.11",
             message.Text,
             StringComparison.Ordinal
         );
     }
 
     [Theory]
-    [InlineData("roslyn4.14", "Enforce", "")]
+    [InlineData("roslyn4.11", "Enforce", "")]
     [InlineData("roslyn10.0", "Enforce", "")]
     [InlineData("roslyn4.8", "None", "")]
     [InlineData("roslyn4.8", "Enforce", "<DesignTimeBuild>true</DesignTimeBuild>")]
     [InlineData("", "Enforce", "<Language>F#</Language>")]
     public async Task NewCompilerOrNothingToCheck_IsSilent(string version, string mode, string properties) =>
         Assert.Empty(await BuildAsync(version, mode, properties));
+
+    [Fact]
+    public Task AttributesForOldCompilers_AreThoseOfTheRuntime() =>
+        GeneratedText.IsCurrentAsync(Path.Combine(Repository.Folder, "CodeFixes/buildTransitive/Attributes.g.cs"), _ =>
+            AttributeSources.OfAll()
+        );
 
     private static Task<BuildMessage[]> BuildAsync(string version, string mode, string properties = "") =>
         BareProject.BuildAsync(

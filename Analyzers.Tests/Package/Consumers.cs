@@ -23,7 +23,7 @@ public sealed class Consumers : IAsyncLifetime
     /// <summary>Sets <c>MemTraceGenerateAttributes</c> to false.</summary>
     public const string OptedOut = nameof(OptedOut);
 
-    /// <summary>Claims to have the compiler of the .NET 8 SDK.</summary>
+    /// <summary>Claims to have the compiler of the .NET SDK 8.0.100.</summary>
     public const string OldCompiler = nameof(OldCompiler);
 
     /// <summary>Uses the repository with the README's project reference.</summary>
@@ -58,6 +58,14 @@ public sealed class Consumers : IAsyncLifetime
 
     public string Folder(string consumer) => Path.Combine(_user.Path, consumer);
 
+    /// <summary>Adds a consumer of <c>MemTrace.Analyzers</c> that is not part of the shared build.</summary>
+    internal void Add(string consumer, string properties, params IEnumerable<(string Name, string Content)> files)
+    {
+        string project = ConsumerSources.Project($"{AnalyzersReference}<PropertyGroup>{properties}</PropertyGroup>");
+        foreach ((string name, string content) in files.Append((consumer + ".csproj", project)))
+            _user.Write($"{consumer}/{name}", content);
+    }
+
     /// <summary>Runs the SDK in a consumer's folder.</summary>
     internal Task<DotNetResult> RunAsync(string consumer, params IEnumerable<string> arguments) => _user.RunAsync(consumer, arguments);
 
@@ -73,7 +81,9 @@ public sealed class Consumers : IAsyncLifetime
         string path = Path.Combine(Folder(consumer), log);
         Assert.True(File.Exists(path), _build.Output);
         Assert.All(Messages(consumer), message => Assert.Matches(" (MT|MEMTRACE)", message.Code));
-        return SarifLog.Read(path);
+        IReadOnlyList<SarifResult> findings = SarifLog.Read(path);
+        Assert.DoesNotContain(findings, finding => finding.Message.Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
+        return findings;
     }
 
     public async ValueTask InitializeAsync()
@@ -108,13 +118,13 @@ public sealed class Consumers : IAsyncLifetime
     private void LayOut()
     {
         _user.Write("Directory.Build.props", ConsumerSources.BuildProperties(CompilerServer));
-        LayOut(Readme, "", ("ApplyPath.cs", ReadmeTests.Example));
+        LayOut(Readme, "", ("ApplyPath.cs", ReadmeTests.Example("ApplyPath")), ("Sender.cs", ReadmeTests.Example("Sender")));
         LayOut(RuntimeOnly, RuntimeReference, s_leak);
         LayOut(Transitive, """<ItemGroup><ProjectReference Include="../Readme/Readme.csproj" /></ItemGroup>""", ("Leak.cs", "namespace Transitive;\n" + ConsumerSources.LeakingApply));
         LayOut(
             Faulty, RuntimeReference,
             [.. FaultySources.ByRule.Select(fault => (fault.Key + ".cs", fault.Value)), (".editorconfig", FaultySources.EditorConfiguration)]);
-        LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.11")}</Project>"));
+        LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.8")}</Project>"));
         LayOut(OptedOut, AnalyzersReference + Property("MemTraceGenerateAttributes", "false"), ("Uses.cs", ConsumerSources.OwnVocabulary));
         LayOut(Pools, AnalyzersReference + Property("MemTracePools", "True"), ("Client.cs", AdoptionTests.Client), ("Outbox.cs", AdoptionTests.Outbox(annotated: false)));
         foreach (string mode in (string[])["Default", "Enforce"])

@@ -15,6 +15,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "analyzers/dotnet/cs/MemTrace.Analyzers.dll",
             "analyzers/dotnet/cs/MemTrace.CodeFixes.dll",
             "buildTransitive/AnnotationFileNames.targets",
+            "buildTransitive/Attributes.g.cs",
+            "buildTransitive/CompileInputs.targets",
             "buildTransitive/CompilerVersion.targets",
             "buildTransitive/MemTrace.Analyzers.targets",
             "buildTransitive/pools/Pools.globalconfig",

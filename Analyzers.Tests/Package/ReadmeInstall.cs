@@ -1,30 +1,28 @@
-using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Tests.Docs;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>The code blocks of the README's Install section, in the order in which it gives them.</summary>
-internal static partial class ReadmeInstall
+/// <summary>The commands of the README and of the installation page.</summary>
+internal static class ReadmeInstall
 {
-    private static readonly string[] s_blocks =
-    [
-        .. CodeBlock()
-            .Matches(Section().Match(File.ReadAllText(Path.Combine(Repository.Folder, "README.md"))).Value)
-            .Select(block => block.Groups[1].Value),
-    ];
+    private static readonly string[] s_analyzers = CodeBlock.Under("README.md", "Install");
+    private static readonly string[] s_runtime = CodeBlock.Under("docs/install.md", "The runtime");
 
     /// <summary>What a project file needs to use the repository as its clone.</summary>
     public static string ProjectReference =>
-        s_blocks[3].Replace("../MemTrace/", Repository.Folder + "/", StringComparison.Ordinal);
+        CodeBlock
+            .Under("docs/install.md", "A clone, without packages")[0]
+            .Replace("../MemTrace/", Repository.Folder + "/", StringComparison.Ordinal);
 
-    public static string[] AddRuntime(UserFolder user) => Assert.Single(Commands(s_blocks[1], user));
+    public static string[] AddRuntime(UserFolder user) => Assert.Single(Commands(s_runtime[1], user));
 
-    public static string[] AddAnalyzers(UserFolder user) => Assert.Single(Commands(s_blocks[2], user));
+    public static string[] AddAnalyzers(UserFolder user) => Assert.Single(Commands(s_analyzers[1], user));
 
     /// <summary>Runs the commands that pack the packages and add their folder as a source.</summary>
     public static async Task<PackageFeed> CreateFeedAsync(UserFolder user)
     {
-        foreach (string[] command in Commands(s_blocks[0], user))
+        foreach (string[] command in Commands(s_analyzers[0] + s_runtime[0], user))
         {
             // Packing reuses this build's output, because a release build takes longer than all package tests.
             DotNetResult result =
@@ -55,10 +53,4 @@ internal static partial class ReadmeInstall
             ];
         }
     }
-
-    [GeneratedRegex(@"^## Install\n.*?(?=^## |\z)", RegexOptions.Singleline | RegexOptions.Multiline)]
-    private static partial Regex Section();
-
-    [GeneratedRegex(@"^```\w+\n(.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
-    private static partial Regex CodeBlock();
 }

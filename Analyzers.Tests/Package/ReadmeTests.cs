@@ -10,12 +10,14 @@ public sealed partial class ReadmeTests(Consumers consumers)
 {
     private static readonly string s_readme = File.ReadAllText(Path.Combine(Repository.Folder, "README.md"));
 
-    [Fact]
-    public void Readme_Example_GetsTheFindingThatItShows()
+    [Theory]
+    [InlineData("Sender.cs")]
+    [InlineData("ApplyPath.cs")]
+    public void Readme_Example_GetsTheFindingThatItShows(string file)
     {
-        SarifResult finding = Assert.Single(consumers.Findings(Consumers.Readme));
+        SarifResult finding = Assert.Single(consumers.Findings(Consumers.Readme), found => found.Location.FileName == file);
 
-        string shown = FindingLine().Match(s_readme).Value;
+        string shown = s_readme.Split('\n').Single(line => line.StartsWith(file, StringComparison.Ordinal));
         Assert.Equal(
             $"{finding.Location.FileName}({finding.Location.Line},{finding.Location.Column}): {finding.Level} {finding.RuleId}: {finding.Message}",
             shown);
@@ -34,12 +36,10 @@ public sealed partial class ReadmeTests(Consumers consumers)
             finding.GetProperty("relatedLocations").EnumerateArray().Select((_, index) => texts.GetProperty($"step{index + 1}").GetString()));
     }
 
-    /// <summary>The code of the example.</summary>
-    public static string Example { get; } = CodeBlock().Match(s_readme).Groups[1].Value;
+    /// <summary>The code of the example that declares a class.</summary>
+    public static string Example(string className) =>
+        CodeBlock().Matches(s_readme).Select(block => block.Groups[1].Value).Single(code => code.Contains("class " + className, StringComparison.Ordinal));
 
     [GeneratedRegex("^```csharp\n(.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex CodeBlock();
-
-    [GeneratedRegex("^ApplyPath\\.cs\\(.*$", RegexOptions.Multiline)]
-    private static partial Regex FindingLine();
 }

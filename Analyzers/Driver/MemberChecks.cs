@@ -178,7 +178,7 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
     private bool MayRelease(Callee callee) =>
         callee.IsFollowable
         && context.Flows.OfArgument(callee, 0) is { Weight: <= MaxHelperWeight } flow
-        && (flow.Parts & Effect.Settles) != 0;
+        && ((flow.Parts | flow.Length) & Effect.Settles) != 0;
 
     private bool MayChangeOwner(Callee callee) =>
         callee is MethodCallee { Method: var method }

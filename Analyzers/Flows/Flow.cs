@@ -13,6 +13,9 @@ internal sealed class Flow
     /// <summary>What happens to its entries, its sizes and the copies in its fields.</summary>
     public Effect Parts { get; set; }
 
+    /// <summary>Whether its length is reported or released. That alone does not show that it is a copy, or who owns it.</summary>
+    public Effect Length { get; set; }
+
     /// <summary>The portions that may be reported.</summary>
     public Portion Reported { get; set; }
 
@@ -44,7 +47,7 @@ internal sealed class Flow
     /// <summary>Something happens to the copies in its fields.</summary>
     public bool AffectsContent =>
         (Whole & (Effect.Changes | Effect.Disposes | Effect.Empties | Effect.CallsOverride)) != 0
-        || (Parts & ~Effect.Borrows) != 0;
+        || ((Parts | Length) & ~Effect.Borrows) != 0;
 
     /// <summary>Whether an owner that holds a copy may be in another state afterwards. One that is refilled is as full as it was.</summary>
     public bool ChangesFullOwner
@@ -52,7 +55,8 @@ internal sealed class Flow
         get
         {
             var isPassedOn = (Whole & ~(Effect.Borrows | Effect.Changes | Effect.Fills | Effect.Empties)) != 0;
-            var touchesContent = (Whole & Effect.Changes) != 0 || (Parts & ~(Effect.Borrows | Effect.Measures)) != 0;
+            var touchesContent =
+                (Whole & Effect.Changes) != 0 || ((Parts | Length) & ~(Effect.Borrows | Effect.Measures)) != 0;
             return isPassedOn || (touchesContent && (Whole & Effect.Fills) == 0);
         }
     }
@@ -61,6 +65,7 @@ internal sealed class Flow
     public long Extent =>
         (long)Whole
         + (long)Parts
+        + (long)Length
         + (long)Reported
         + Refilled.Count
         + Functions.Count
@@ -69,7 +74,7 @@ internal sealed class Flow
         + Holders.Values.Sum(relation => (int)relation);
 
     /// <summary>Whether any of the effects happens to the value or to a part.</summary>
-    public bool Has(Effect effects) => ((Whole | Parts) & effects) != 0;
+    public bool Has(Effect effects) => ((Whole | Parts | Length) & effects) != 0;
 }
 
 /// <summary>What the value of a register has to do with the value that is followed.</summary>

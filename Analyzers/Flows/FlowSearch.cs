@@ -146,8 +146,10 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             Events.Add(_position);
         if (relation == Relation.Whole)
             flow.Whole |= effects;
+        else if (relation == Relation.Part)
+            flow.Parts |= effects;
         else
-            flow.Parts |= relation == Relation.Part ? effects : effects & Effect.Settles;
+            flow.Length |= effects & Effect.Settles;
     }
 
     /// <summary>Handles an instruction that gets a related value.</summary>
@@ -429,6 +431,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             );
         Note(callee.Whole & ~local, relation);
         Note(callee.Parts & ~local, ofParts);
+        Note(callee.Length, Relation.Length);
         if ((callee.Whole & Effect.Returns) != 0)
             Alias(call.Result, relation);
         if ((callee.Parts & Effect.Returns) != 0)

@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Generator;
 [Generator(LanguageNames.CSharp)]
 public sealed class AttributeGenerator : IIncrementalGenerator
 {
+    /// <summary>The types are hidden from friend assemblies. Otherwise a friend uses those of the project that it references.</summary>
+    internal bool HidesTypes { get; init; } = AttributeSources.CanBeHidden;
+
     /// <inheritdoc/>
     public void Initialize(IncrementalGeneratorInitializationContext context)
     {
@@ -21,13 +24,13 @@ public sealed class AttributeGenerator : IIncrementalGenerator
         // Only names leave this step, so an edit that changes none of them generates nothing again.
         var missing = context
             .CompilationProvider.Combine(isEnabled)
-            .SelectMany(static (input, _) => input.Right ? MissingTypes((CSharpCompilation)input.Left) : []);
-        context.RegisterSourceOutput(missing, static (output, name) =>
-            output.AddSource(name + ".g.cs", AttributeSources.Of(name))
+            .SelectMany((input, _) => input.Right ? MissingTypes((CSharpCompilation)input.Left) : []);
+        context.RegisterSourceOutput(missing, (output, name) =>
+            output.AddSource(name + ".g.cs", AttributeSources.Of(name, HidesTypes))
         );
     }
 
-    private static ImmutableArray<string> MissingTypes(CSharpCompilation compilation)
+    private ImmutableArray<string> MissingTypes(CSharpCompilation compilation)
     {
         var roots = compilation.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace).ToArray();
         var existing = roots
@@ -50,8 +53,15 @@ public sealed class AttributeGenerator : IIncrementalGenerator
             return [];
         }
 
-        var missing = AttributeSources.Names.RemoveRange(existing.Select(static type => type.Name).Distinct());
-        return missing.IsEmpty || compilation.Assembly.GetTypeByMetadataName(AttributeSources.Embedded) is not null
+        // A name that two references declare is ambiguous, unless this project declares it too.
+        var usable = existing
+            .GroupBy(static type => type.Name)
+            .Where(same => same.Count() == 1 || same.Any(type => IsOwn(type, compilation)));
+        var missing = AttributeSources.Names.RemoveRange(usable.Select(static same => same.Key));
+        return
+            missing.IsEmpty
+            || !HidesTypes
+            || compilation.Assembly.GetTypeByMetadataName(AttributeSources.Embedded) is not null
             ? missing
             : missing.Add(AttributeSources.Embedded);
     }
@@ -59,9 +69,12 @@ public sealed class AttributeGenerator : IIncrementalGenerator
     private static bool IsInScope(INamedTypeSymbol type, Compilation compilation) =>
         type is { Arity: 0, IsFileLocal: false }
         && (
-            SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly)
+            IsOwn(type, compilation)
             || (compilation.IsSymbolAccessibleWithin(type, compilation.Assembly) && !IsEmbedded(type))
         );
+
+    private static bool IsOwn(INamedTypeSymbol type, Compilation compilation) =>
+        SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly);
 
     private static bool IsEmbedded(INamedTypeSymbol type) =>
         type.GetAttributes()

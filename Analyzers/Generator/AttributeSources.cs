@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Generator;
 
@@ -40,19 +41,25 @@ internal static class AttributeSources
             .OrderBy(static name => name, StringComparer.Ordinal),
     ];
 
-    /// <summary>The source of one of <see cref="Names"/>, or of <see cref="Embedded"/>.</summary>
-    public static string Of(string name)
-    {
-        if (name == Embedded)
-            return Header + EmbeddedSource;
+    /// <summary>Older compilers reserve the name of <see cref="Embedded"/> for themselves (CS8336).</summary>
+    public static bool CanBeHidden { get; } = typeof(Compilation).Assembly.GetName().Version >= new Version(4, 14);
 
+    /// <summary>The source of one of <see cref="Names"/>, or of <see cref="Embedded"/>.</summary>
+    public static string Of(string name, bool isHidden) =>
+        Header + (name == Embedded ? EmbeddedSource : Declaration(name, isHidden));
+
+    /// <summary>All types in one file, for a compiler that cannot run the generator.</summary>
+    public static string OfAll() => Header + string.Concat(Names.Select(name => Declaration(name, isHidden: false)));
+
+    private static string Declaration(string name, bool isHidden)
+    {
         using var reader = new StreamReader(Assembly.GetManifestResourceStream(ResourcePrefix + name)!);
 
         // Inside the namespace, the using directive wins over a global type that is named Attribute.
         var source = reader
             .ReadToEnd()
             .Replace("namespace MemTrace;", "namespace MemTrace\n{\nusing global::System;")
-            .Replace("\npublic ", $"\n[global::{Embedded}]\ninternal ");
-        return Header + source + "}\n";
+            .Replace("\npublic ", isHidden ? $"\n[global::{Embedded}]\ninternal " : "\ninternal ");
+        return source + "}\n";
     }
 }

@@ -143,6 +143,9 @@ internal sealed class FieldInference(
         || HasOwnStruct(field.HeldType())
         || IsSpanOrMemory(field.HeldType());
 
+    private bool IsForCopiesWithByteCount(ISymbol field) =>
+        context.Contracts.IsReportable(context.Shapes.Of(field.HeldType()).Innermost.Type);
+
     /// <summary>A view cannot be released, so only the type that has it can know what is behind it.</summary>
     private void AddUsers(ISymbol field, FieldFacts facts)
     {
@@ -171,7 +174,10 @@ internal sealed class FieldInference(
         // What a constructor reads from a field is what it has just put there.
         var isBeingBuilt =
             user.Method.MethodKind == MethodKind.Constructor && IsInOwnType(user.Method, field) && !field.IsStatic;
-        var settles = (content.Whole & (Effect.Settles | Effect.Empties)) != 0 && !isBeingBuilt;
+
+        // Any array may have its length counted. Where a type has a byte count, its length is a mistake for that.
+        var isMiscounted = content.Length != Effect.None && IsForCopiesWithByteCount(field);
+        var settles = (isMiscounted || (content.Whole & (Effect.Settles | Effect.Empties)) != 0) && !isBeingBuilt;
         var isMoved = (content.Whole & Effect.Changes) != 0 || user.Clears(field);
         var targets = content.Fields.Cast<ISymbol>().Where(other => !SymbolFacts.Same(other, field)).ToList();
         facts.IsSettled |= settles || (isMoved && targets.Exists(IsOwned));
