@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Counters;
@@ -83,6 +84,10 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
         var proposals = fix.ProposalsFor(source, diagnostic, cancellationToken)
             .Where(proposal => !proposal.NeedsReview);
 
+        // If a field's content cannot be counted after all, [OwnsMemory] would only move the finding to that field.
+        if (IsCountedInstead(source, diagnostic))
+            proposals = proposals.Where(proposal => proposal.Key != Ownership.Key);
+
         // The key of an ambiguous proposal names its trace, so it never equals this key.
         return key is null
             ? proposals.TakeWhile(proposal => !proposal.IsAmbiguous)
@@ -95,13 +100,16 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
             from file in selection
             from finding in file.Findings
             let fault = Fault.TryCreate(file.Source, finding, cancellationToken)
-            where fault is not null && !Ownership.NeedsReview(fault) && !IsCountedInstead(fault)
+            where fault is not null && !Ownership.NeedsReview(fault) && !IsCountedInstead(file.Source, finding)
             select fault
         );
 
     /// <summary>A field whose content is counted needs no attribute.</summary>
-    private bool IsCountedInstead(Fault fault) =>
-        key is null && fault.IsKept && Proposals(fault.Source, fault.Diagnostic).FirstOrDefault()?.Key == StoredCount.Key;
+    private bool IsCountedInstead(AnalyzedDocument source, Diagnostic finding) =>
+        key is null
+        && finding.Properties.ContainsKey(FindingProperties.Keeper)
+        && fix.ProposalsFor(source, finding, cancellationToken).FirstOrDefault() is { } best
+        && FixProposal.KeyWithoutTrace(best.Key) == StoredCount.Key;
 }
 
 /// <summary>The findings to fix in one file.</summary>

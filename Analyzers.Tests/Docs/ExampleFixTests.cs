@@ -6,10 +6,18 @@ namespace MemTrace.Analyzers.Tests.Docs;
 public sealed class ExampleFixTests
 {
     public static TheoryData<string> FaultyExamples =>
-        [.. CodeBlock.All
-            .Where(block => block is { Language: "csharp", Page: "README.md" or "docs/counters.md" or "docs/pools.md" })
-            .Where(block => ExpectedFindings.In(block.Text).Length > 0)
-            .Select(block => block.Name)];
+        [
+            .. CodeBlock
+                .All.Where(block =>
+                    block
+                        is {
+                            Language: "csharp",
+                            Page: "README.md" or "docs/getting-started.md" or "docs/counters.md" or "docs/pools.md"
+                        }
+                )
+                .Where(block => ExpectedFindings.In(block.Text).Length > 0)
+                .Select(block => block.Name),
+        ];
 
     [Theory]
     [MemberData(nameof(FaultyExamples))]

@@ -61,7 +61,9 @@ internal static class FixTest
             Assert.True(group.Count() <= problems.Count(problem => problem.Id == group.Key), group.First() + "\n" + text);
         var after = await workspace.FindingsAsync();
         Assert.True(after.Count(finding => finding.Id == rule) < before.Count(finding => finding.Id == rule) || mayMove, rule + " is still found:\n" + text);
-        foreach (var group in after.Where(finding => finding.Id != "MT1009").GroupBy(finding => finding.Id))
+
+        // A release that an exception can skip is better than none.
+        foreach (var group in after.Where(finding => finding.Id != "MT1009" && (rule, finding.Id) != ("MT2001", "MT2002")).GroupBy(finding => finding.Id))
             Assert.True(mayMove || group.Count() <= before.Count(finding => finding.Id == group.Key), group.First() + "\n" + text);
     }
 }

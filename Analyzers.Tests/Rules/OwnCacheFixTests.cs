@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -5,7 +6,8 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>Fixes faults around a user's own cache and counter, and runs the code before and after.</summary>
 public sealed class OwnCacheFixTests
 {
-    public static TheoryData<FixCase> Fixable => FixCases.Of("OwnCache");
+    public static TheoryData<FixCase> Fixable =>
+        [.. FixCaseFile.Read("OwnCache"), .. LongTests.AreEnabled ? FixCaseFile.Read("OwnCacheVariants") : []];
 
     public static TheoryData<FixCase> Unsafe => FixCases.Of("OwnCacheUnsafe");
 

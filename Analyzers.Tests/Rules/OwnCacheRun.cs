@@ -57,14 +57,19 @@ internal sealed class OwnCacheRun
 
     private long Counted =>
         _trace.TotalBytes
-        + _subject.GetType().GetFields(Declared | BindingFlags.NonPublic)
+        + _subject
+            .GetType()
+            .GetFields(Declared | BindingFlags.NonPublic)
             .Where(counter => counter.IsDefined(typeof(CountsMemoryAttribute)))
             .Sum(counter => (long)counter.GetValue(_subject)!);
 
     public static async Task<OwnCacheRun> OfAsync(FixWorkspace workspace)
     {
         Type type = (await workspace.LoadAsync()).GetType("C")!;
-        MethodInfo[] methods = [.. type.GetMethods(Declared | BindingFlags.Public).Where(method => !method.IsSpecialName)];
+        MethodInfo[] methods =
+        [
+            .. type.GetMethods(Declared | BindingFlags.Public).Where(method => !method.IsSpecialName),
+        ];
         var run = new OwnCacheRun(type);
         for (int i = 0; i < Calls; i++)
             await run.CallAsync(methods[run._random.Next(methods.Length)]);
@@ -100,16 +105,17 @@ internal sealed class OwnCacheRun
     private object?[] ArgumentsOf(MethodBase method) =>
         [.. method.GetParameters().Select(parameter => parameter.IsOut ? null : ValueOf(parameter.ParameterType))];
 
-    private object ValueOf(Type type) => type.Name switch
-    {
-        nameof(String) => new string('k', _random.Next(1, 5)),
-        nameof(Boolean) => _random.Next(2) == 0,
-        nameof(Int32) => _random.Next(4),
-        nameof(CancellationToken) => new CancellationToken(canceled: _random.Next(3) == 0),
-        nameof(MemoryTrace) => _trace,
-        nameof(Stream) => new Peer(OnWrite),
-        _ => type == typeof(byte[]) ? new byte[_random.Next(1, 50)] : Create(type),
-    };
+    private object ValueOf(Type type) =>
+        type.Name switch
+        {
+            nameof(String) => new string('k', _random.Next(1, 5)),
+            nameof(Boolean) => _random.Next(2) == 0,
+            nameof(Int32) => _random.Next(4),
+            nameof(CancellationToken) => new CancellationToken(canceled: _random.Next(3) == 0),
+            nameof(MemoryTrace) => _trace,
+            nameof(Stream) => new Peer(OnWrite),
+            _ => type == typeof(byte[]) ? new byte[_random.Next(1, 50)] : Create(type),
+        };
 
     private sealed class Peer(Action<int> onWrite) : MemoryStream
     {

@@ -179,7 +179,9 @@ internal sealed class DocumentFixer(
             .ReleasesOfKeptCopies(cancellationToken)
             .Where(release => !old.Remove(changes.OldStart(release)))
             .Select(Objection.ToReleaseOfKeptCopy)
-            .Where(objection => !Suspects(batch, changes, objection).TrueForAll(site => site.Candidate!.Edit.FollowsCollection));
+            .Where(objection =>
+                !Suspects(batch, changes, objection).TrueForAll(site => site.Candidate!.Edit.FollowsCollection)
+            );
     }
 
     /// <summary>

@@ -10,7 +10,13 @@ namespace MemTrace.CodeFixes.Collections;
 /// <param name="Store">The field.</param>
 /// <param name="Receiver">The field as the code writes it.</param>
 /// <param name="ValueType">The type of the elements, or of a dictionary's values.</param>
-internal sealed record CollectionChange(ChangeForm Form, ExpressionSyntax Node, ISymbol Store, ExpressionSyntax Receiver, ITypeSymbol ValueType)
+internal sealed record CollectionChange(
+    ChangeForm Form,
+    ExpressionSyntax Node,
+    ISymbol Store,
+    ExpressionSyntax Receiver,
+    ITypeSymbol ValueType
+)
 {
     /// <summary>The key or index, if there is one.</summary>
     public ExpressionSyntax? Key { get; init; }
@@ -25,15 +31,22 @@ internal sealed record CollectionChange(ChangeForm Form, ExpressionSyntax Node, 
     public bool HasKeys { get; init; }
 
     /// <summary>Whether correct code may see an insertion fail, for a key that is taken or a collection that is full or closed.</summary>
-    public bool MayFail => MayRefuse || Node is AwaitExpressionSyntax || (Form == ChangeForm.Insert && Key is not null) || Store.HeldType().Name == "BlockingCollection";
+    public bool MayFail =>
+        MayRefuse
+        || Node is AwaitExpressionSyntax
+        || (Form == ChangeForm.Insert && Key is not null)
+        || Store.HeldType().Name == "BlockingCollection";
 
     /// <summary>Whether other threads may change the collection at the same time.</summary>
-    public bool IsShared => CollectionChanges.IsConcurrent(Store.HeldType()) && !Node.Ancestors().OfType<LockStatementSyntax>().Any();
+    public bool IsShared =>
+        CollectionChanges.IsConcurrent(Store.HeldType()) && !Node.Ancestors().OfType<LockStatementSyntax>().Any();
 
     /// <summary>Whether <see cref="Value"/> is a collection, a count or a predicate, and no element.</summary>
     public bool IsBulk => Form is ChangeForm.InsertRange or ChangeForm.RemoveRange or ChangeForm.RemoveWhere;
 
-    public bool Inserts => Form is ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.Replace or ChangeForm.Assign && Value is not null;
+    public bool Inserts =>
+        Form is ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.Replace or ChangeForm.Assign
+        && Value is not null;
 
     public bool Removes => Form is not (ChangeForm.Insert or ChangeForm.InsertRange);
 }

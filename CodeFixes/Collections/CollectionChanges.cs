@@ -15,7 +15,10 @@ internal static class CollectionChanges
 {
     private static readonly (ChangeForm Form, string[] Methods)[] s_forms =
     [
-        (ChangeForm.Insert, ["Add", "TryAdd", "Insert", "Enqueue", "Push", "AddFirst", "AddLast", "TryWrite", "WriteAsync"]),
+        (
+            ChangeForm.Insert,
+            ["Add", "TryAdd", "Insert", "Enqueue", "Push", "AddFirst", "AddLast", "TryWrite", "WriteAsync"]
+        ),
         (ChangeForm.Remove, ["Remove", "TryRemove", "TryDequeue", "TryPop", "TryTake", "TryRead"]),
         (ChangeForm.InsertRange, ["AddRange"]),
         (ChangeForm.RemoveRange, ["RemoveRange"]),
@@ -30,37 +33,58 @@ internal static class CollectionChanges
 
     /// <summary>The changes in the type around a finding, in the order of the text.</summary>
     public static List<CollectionChange> AllIn(Fault fault) =>
-    [
-        .. fault.Type.DescendantNodes().Select(node => node switch
-        {
-            InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } call => OfCall(fault, call, member.Expression),
-            AssignmentExpressionSyntax { OperatorToken.Text: "=", Parent: not InitializerExpressionSyntax } assignment => OfAssignment(fault, assignment),
-            _ => null,
-        }).OfType<CollectionChange>(),
-    ];
+        [
+            .. fault
+                .Type.DescendantNodes()
+                .Select(node =>
+                    node switch
+                    {
+                        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } call => OfCall(
+                            fault,
+                            call,
+                            member.Expression
+                        ),
+                        AssignmentExpressionSyntax
+                        {
+                            OperatorToken.Text: "=",
+                            Parent: not InitializerExpressionSyntax
+                        } assignment => OfAssignment(fault, assignment),
+                        _ => null,
+                    }
+                )
+                .OfType<CollectionChange>(),
+        ];
 
     /// <summary>The method with which a concurrent collection removes one element.</summary>
     public static string? RemovalOf(ITypeSymbol type) =>
-        Array.Find(s_forms, row => row.Form == ChangeForm.Remove).Methods.FirstOrDefault(name => !type.GetMembers(name).IsEmpty);
+        Array
+            .Find(s_forms, row => row.Form == ChangeForm.Remove)
+            .Methods.FirstOrDefault(name => !type.GetMembers(name).IsEmpty);
 
     public static bool IsConcurrent(ITypeSymbol type) => type.ContainingNamespace?.Name is "Concurrent" or "Channels";
 
     /// <summary>A list of bytes is one value, and no collection of copies.</summary>
-    public static bool IsCollection(ITypeSymbol type) => !type.IsInSource() && ModelTable.Shipped.HasTag("counts", type.Name, "*") && !PlainSizes.Has(type);
+    public static bool IsCollection(ITypeSymbol type) =>
+        !type.IsInSource() && ModelTable.Shipped.HasTag("counts", type.Name, "*") && !PlainSizes.Has(type);
 
     /// <summary>Whether the expression is another way to the collection before its dot, as a channel's reader is.</summary>
     public static bool IsView(Fault fault, MemberAccessExpressionSyntax access) =>
-        fault.SymbolOf(access) is IPropertySymbol view && view.IsLibrary() && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
+        fault.SymbolOf(access) is IPropertySymbol view
+        && view.IsLibrary()
+        && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
 
     private static CollectionChange? OfCall(Fault fault, InvocationExpressionSyntax call, ExpressionSyntax receiver)
     {
-        if (fault.SymbolOf(call) is not IMethodSymbol { ContainingNamespace.Name: not "Linq" } method
+        if (
+            fault.SymbolOf(call) is not IMethodSymbol { ContainingNamespace.Name: not "Linq" } method
             || !method.IsLibrary()
             || Array.Find(s_forms, row => row.Methods.Contains(method.Name)) is not (var form, not null)
-            || call.ArgumentList.Arguments.Any(argument => argument.NameColon is not null))
+            || call.ArgumentList.Arguments.Any(argument => argument.NameColon is not null)
+        )
             return null;
         var node = ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken);
-        node = call.Ancestors().OfType<AwaitExpressionSyntax>().FirstOrDefault(node.Contains) ?? (form == ChangeForm.Drain ? node : call);
+        node = call.Ancestors().OfType<AwaitExpressionSyntax>().FirstOrDefault(node.Contains)
+            ?? (form == ChangeForm.Drain ? node : call);
         var isPending = method.ReturnType.Name == nameof(ValueTask) && node == call;
         if (isPending || OfCollection(fault, form, node, receiver) is not { } change)
             return null;
@@ -68,7 +92,9 @@ internal static class CollectionChanges
         var arguments = call.ArgumentList.Arguments.Select(argument => argument.Expression).ToList();
         var canNameElements = form switch
         {
-            ChangeForm.InsertRange => arguments is [var items] && fault.TypeOf(items) is { } type && (type is IArrayTypeSymbol || IsCollection(type)),
+            ChangeForm.InsertRange => arguments is [var items]
+                && fault.TypeOf(items) is { } type
+                && (type is IArrayTypeSymbol || IsCollection(type)),
             ChangeForm.RemoveWhere => arguments is [SimpleLambdaExpressionSyntax { ExpressionBody: not null }],
             _ => true,
         };
@@ -83,7 +109,9 @@ internal static class CollectionChanges
             Value = form switch
             {
                 ChangeForm.Take => node,
-                ChangeForm.Drain => node.Parent is ForEachStatementSyntax loop ? SyntaxFactory.IdentifierName(loop.Identifier.Text) : null,
+                ChangeForm.Drain => node.Parent is ForEachStatementSyntax loop
+                    ? SyntaxFactory.IdentifierName(loop.Identifier.Text)
+                    : null,
                 ChangeForm.RemoveAt => SyntaxFactory.ParseExpression($"{receiver}[{arguments[0]}]"),
                 _ => arguments.ElementAtOrDefault(hasKey ? 1 : 0),
             },
@@ -93,38 +121,68 @@ internal static class CollectionChanges
 
     private static CollectionChange? OfAssignment(Fault fault, AssignmentExpressionSyntax assignment)
     {
-        var isEmpty = assignment.Right.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression || assignment.Right is CollectionExpressionSyntax { Elements: [] };
+        var isEmpty =
+            assignment.Right.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression
+            || assignment.Right is CollectionExpressionSyntax { Elements: [] };
         if (assignment.Left is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var key] } element)
             return OfCollection(fault, ChangeForm.Replace, assignment, element.Expression) is { } change
-                ? change with { Key = key.Expression, Value = assignment.Right }
+                ? change with
+                {
+                    Key = key.Expression,
+                    Value = assignment.Right,
+                }
                 : null;
         if (OfCollection(fault, ChangeForm.Clear, assignment, assignment.Left) is { IsShared: false } swap)
             return IsSwap(fault, swap.Store, assignment) ? swap : null;
 
         // The default value of an immutable array has no length.
-        return FieldOf(fault, assignment.Left) is { } store && PlainSizes.Has(store.HeldType()) && store.HeldType().Name != "ImmutableArray"
-            ? new(ChangeForm.Assign, assignment, store, assignment.Left, store.HeldType()) { Value = isEmpty ? null : assignment.Right }
+        return
+            FieldOf(fault, assignment.Left) is { } store
+            && PlainSizes.Has(store.HeldType())
+            && store.HeldType().Name != "ImmutableArray"
+            ? new(ChangeForm.Assign, assignment, store, assignment.Left, store.HeldType())
+            {
+                Value = isEmpty ? null : assignment.Right,
+            }
             : null;
     }
 
     /// <summary>Whether an empty collection takes the place of another. A field without an initializer may have had none.</summary>
     private static bool IsSwap(Fault fault, ISymbol store, AssignmentExpressionSyntax assignment) =>
-        assignment.Right is not LiteralExpressionSyntax && StoreUses.IsNewAndEmpty(fault, assignment.Right)
-        && store.Locations.Any(declared => fault.NodeAt(declared) is VariableDeclaratorSyntax { Initializer.Value: BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax });
+        assignment.Right is not LiteralExpressionSyntax
+        && StoreUses.IsNewAndEmpty(fault, assignment.Right)
+        && store.Locations.Any(declared =>
+            fault.NodeAt(declared)
+                is VariableDeclaratorSyntax
+                {
+                    Initializer.Value: BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax
+                }
+        );
 
-    private static CollectionChange? OfCollection(Fault fault, ChangeForm form, ExpressionSyntax node, ExpressionSyntax receiver)
+    private static CollectionChange? OfCollection(
+        Fault fault,
+        ChangeForm form,
+        ExpressionSyntax node,
+        ExpressionSyntax receiver
+    )
     {
-        if (FieldOf(fault, receiver) is not { } store || store.HeldType() is not INamedTypeSymbol { TypeArguments: [var first, ..] } type || !IsCollection(type))
+        if (
+            FieldOf(fault, receiver) is not { } store
+            || store.HeldType() is not INamedTypeSymbol { TypeArguments: [var first, ..] } type
+            || !IsCollection(type)
+        )
             return null;
         var hasKeys = type.TypeArguments.Length == 2 && TypeShapes.SequenceElement(type) is not null;
         return new(form, node, store, receiver, hasKeys ? type.TypeArguments[1] : first) { HasKeys = hasKeys };
     }
 
-    private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) => receiver switch
-    {
-        MemberAccessExpressionSyntax view when IsView(fault, view) => FieldOf(fault, view.Expression),
-        IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
-            when fault.SymbolOf(receiver) is { Kind: SymbolKind.Field or SymbolKind.Property } member => member,
-        _ => null,
-    };
+    private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) =>
+        receiver switch
+        {
+            MemberAccessExpressionSyntax view when IsView(fault, view) => FieldOf(fault, view.Expression),
+            IdentifierNameSyntax
+            or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
+                when fault.SymbolOf(receiver) is { Kind: SymbolKind.Field or SymbolKind.Property } member => member,
+            _ => null,
+        };
 }

@@ -17,8 +17,24 @@ internal static class StoreUses
     /// <summary>The methods of collections that change no element, and that the models do not call pure.</summary>
     private static readonly string[] s_readers =
     [
-        "TryGetValue", "GetValueOrDefault", "Peek", "TryPeek", "ToArray", "CopyTo", "GetEnumerator", "Find", "FindIndex", "Exists", "ForEach", "Sort",
-        "WaitToReadAsync", "WaitToWriteAsync", "Complete", "TryComplete", "CompleteAdding", "Dispose",
+        "TryGetValue",
+        "GetValueOrDefault",
+        "Peek",
+        "TryPeek",
+        "ToArray",
+        "CopyTo",
+        "GetEnumerator",
+        "Find",
+        "FindIndex",
+        "Exists",
+        "ForEach",
+        "Sort",
+        "WaitToReadAsync",
+        "WaitToWriteAsync",
+        "Complete",
+        "TryComplete",
+        "CompleteAdding",
+        "Dispose",
     ];
 
     /// <param name="fault">The finding.</param>
@@ -28,51 +44,88 @@ internal static class StoreUses
     {
         var isCollection = CollectionChanges.IsCollection(store.HeldType());
         var writer = !isCollection && !canResize && store is IPropertySymbol { SetMethod: { } setter } ? setter : store;
-        if (writer.DeclaredAccessibility != Accessibility.Private || store.ContainingType.DeclaringSyntaxReferences.Length > 1
-            || fault.NodeAt(store.Locations[0]) is not { } declaration || !fault.Type.Contains(declaration))
+        if (
+            writer.DeclaredAccessibility != Accessibility.Private
+            || store.ContainingType.DeclaringSyntaxReferences.Length > 1
+            || fault.NodeAt(store.Locations[0]) is not { } declaration
+            || !fault.Type.Contains(declaration)
+        )
             return false;
         var changes = fault.ChangesOf(store).ToList();
-        return declaration.ChildNodes().OfType<EqualsValueClauseSyntax>().All(first => IsNewAndEmpty(fault, first.Value))
-            && Expressions.UsesOf(fault, store).All(use =>
-                changes.Exists(change => change.Receiver.Contains(use))
-                || IsInitialization(fault, use) || changes.Exists(change => IsSavedBefore(use, change))
-                || ((isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use)) && (!canResize || LocalUses.IsTransient(fault, use))));
+        return declaration
+                .ChildNodes()
+                .OfType<EqualsValueClauseSyntax>()
+                .All(first => IsNewAndEmpty(fault, first.Value))
+            && Expressions
+                .UsesOf(fault, store)
+                .All(use =>
+                    changes.Exists(change => change.Receiver.Contains(use))
+                    || IsInitialization(fault, use)
+                    || changes.Exists(change => IsSavedBefore(use, change))
+                    || (
+                        (isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use))
+                        && (!canResize || LocalUses.IsTransient(fault, use))
+                    )
+                );
     }
 
     /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>
     private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
         change is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax swap }
-        && use.Parent is EqualsValueClauseSyntax or AssignmentExpressionSyntax && !Expressions.IsWritten(use)
-        && use.FirstAncestorOrSelf<StatementSyntax>() is { } statement && EarlyRelease.Following(statement).FirstOrDefault() == swap.Parent;
+        && use.Parent is EqualsValueClauseSyntax or AssignmentExpressionSyntax
+        && !Expressions.IsWritten(use)
+        && use.FirstAncestorOrSelf<StatementSyntax>() is { } statement
+        && EarlyRelease.Following(statement).FirstOrDefault() == swap.Parent;
 
     private static bool IsInitialization(Fault fault, ExpressionSyntax use) =>
-        use.Parent is AssignmentExpressionSyntax assignment && Bodies.Around(use) is ConstructorDeclarationSyntax && IsNewAndEmpty(fault, assignment.Right);
+        use.Parent is AssignmentExpressionSyntax assignment
+        && Bodies.Around(use) is ConstructorDeclarationSyntax
+        && IsNewAndEmpty(fault, assignment.Right);
 
-    public static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) => value switch
-    {
-        CollectionExpressionSyntax list => list.Elements.Count == 0,
-        LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression) || literal.Token.ValueText.Length == 0,
-        BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } =>
-            list.Arguments.All(argument => fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null),
-        _ => fault.SymbolOf(value) is { } member && member.IsLibrary() && (member.Name == "Empty" || (member.ContainingType.Name == "Channel" && !MayDrop(fault, value))),
-    };
+    public static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) =>
+        value switch
+        {
+            CollectionExpressionSyntax list => list.Elements.Count == 0,
+            LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression)
+                || literal.Token.ValueText.Length == 0,
+            BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } => list.Arguments.All(
+                argument => fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
+            ),
+            _ => fault.SymbolOf(value) is { } member
+                && member.IsLibrary()
+                && (member.Name == "Empty" || (member.ContainingType.Name == "Channel" && !MayDrop(fault, value))),
+        };
 
     /// <summary>A channel drops elements by itself if its options say so. Options that are made elsewhere may.</summary>
     private static bool MayDrop(Fault fault, ExpressionSyntax channel) =>
-        channel.DescendantNodes().Any(node => node switch
-        {
-            ArgumentSyntax { Expression: not BaseObjectCreationExpressionSyntax } argument => fault.TypeOf(argument.Expression)?.Name == "BoundedChannelOptions",
-            AssignmentExpressionSyntax option => fault.SymbolOf(option.Left)?.Name == "FullMode" && fault.SymbolOf(option.Right)?.Name != "Wait",
-            _ => false,
-        });
+        channel
+            .DescendantNodes()
+            .Any(node =>
+                node switch
+                {
+                    ArgumentSyntax { Expression: not BaseObjectCreationExpressionSyntax } argument => fault
+                        .TypeOf(argument.Expression)
+                        ?.Name == "BoundedChannelOptions",
+                    AssignmentExpressionSyntax option => fault.SymbolOf(option.Left)?.Name == "FullMode"
+                        && fault.SymbolOf(option.Right)?.Name != "Wait",
+                    _ => false,
+                }
+            );
 
-    public static bool OnlyReads(Fault fault, ExpressionSyntax use) => use.Parent switch
-    {
-        MemberAccessExpressionSyntax view when CollectionChanges.IsView(fault, view) => OnlyReads(fault, view),
-        MemberAccessExpressionSyntax access => fault.SymbolOf(access) is { } member && member.IsLibrary()
-            && (member is IPropertySymbol || s_readers.Contains(member.Name) || ModelTable.Shipped.HasTag("pure", member.ContainingType.Name, member.Name)),
-        ElementAccessExpressionSyntax element => !Expressions.IsWritten(element),
-        CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
-        _ => fault.Source.Model.GetTypeInfo(use, fault.CancellationToken).ConvertedType is { } type && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),
-    };
+    public static bool OnlyReads(Fault fault, ExpressionSyntax use) =>
+        use.Parent switch
+        {
+            MemberAccessExpressionSyntax view when CollectionChanges.IsView(fault, view) => OnlyReads(fault, view),
+            MemberAccessExpressionSyntax access => fault.SymbolOf(access) is { } member
+                && member.IsLibrary()
+                && (
+                    member is IPropertySymbol
+                    || s_readers.Contains(member.Name)
+                    || ModelTable.Shipped.HasTag("pure", member.ContainingType.Name, member.Name)
+                ),
+            ElementAccessExpressionSyntax element => !Expressions.IsWritten(element),
+            CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
+            _ => fault.Source.Model.GetTypeInfo(use, fault.CancellationToken).ConvertedType is { } type
+                && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),
+        };
 }

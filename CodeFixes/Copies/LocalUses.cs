@@ -41,7 +41,11 @@ internal static class LocalUses
         || !Of(fault, fault.Local)
             .All(use =>
                 Bodies.Around(use) == Bodies.Around(fault.Acquisition)
-                && (fault.Calls.Releases.Any(release => release.Host.Contains(use)) || IsTransient(fault, use) || IsInserted(fault, use))
+                && (
+                    fault.Calls.Releases.Any(release => release.Host.Contains(use))
+                    || IsTransient(fault, use)
+                    || IsInserted(fault, use)
+                )
             );
 
     /// <summary>
@@ -69,7 +73,8 @@ internal static class LocalUses
         && fault.SymbolOf(call) is IMethodSymbol method
         && method.IsLibrary()
         && ModelTable.Shipped.HasTag("reads", method.ContainingType.Name, method.Name)
-        && fault.TypeOf(ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken)) is { } result
+        && fault.TypeOf(ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken))
+            is { } result
         && (result.SpecialType == SpecialType.System_Void || PlainTypes.IsScalar(result));
 
     /// <summary>The analysis knows on which paths a collection takes the copy, and the check allows no release on those.</summary>

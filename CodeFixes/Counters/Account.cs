@@ -24,7 +24,8 @@ internal abstract record Account(TraceName Name)
 
     protected abstract string Subtraction(string amount);
 
-    protected NewStatement Locked(string statement) => Lock is null ? Line(statement) : Block($"lock ({Lock})", Line(statement));
+    protected NewStatement Locked(string statement) =>
+        Lock is null ? Line(statement) : Block($"lock ({Lock})", Line(statement));
 }
 
 /// <summary>A <c>[CountsMemory]</c> number.</summary>
@@ -33,7 +34,8 @@ internal abstract record Account(TraceName Name)
 /// <param name="Interlocked">The name of that class as the code writes it. Null for assignments.</param>
 internal sealed record CounterAccount(TraceName Name, string Target, string? Interlocked) : Account(Name)
 {
-    public NewStatement Reset() => Locked(Interlocked is null ? $"{Target} = 0;" : $"{Interlocked}.Exchange(ref {Target}, 0);");
+    public NewStatement Reset() =>
+        Locked(Interlocked is null ? $"{Target} = 0;" : $"{Interlocked}.Exchange(ref {Target}, 0);");
 
     protected override string Addition(string amount) =>
         Interlocked is null ? $"{Target} += {amount};" : $"{Interlocked}.Add(ref {Target}, {amount});";
@@ -67,10 +69,14 @@ internal sealed record TraceAccount(TraceName Name, string Receiver, string Repo
 
         List<string> NamesOf(Func<ParameterContract, bool> fits)
         {
-            var names = method.ContainingType.GetMembers().OfType<IMethodSymbol>()
+            var names = method
+                .ContainingType.GetMembers()
+                .OfType<IMethodSymbol>()
                 .Where(other => other.Parameters is [var amount, ..] && NumericTypes.IsNumeric(amount.Type))
                 .Where(other => fits(fault.Source.Contracts.For(other).Parameter(0)))
-                .Select(other => other.Name).Distinct().ToList();
+                .Select(other => other.Name)
+                .Distinct()
+                .ToList();
             return names.Contains(method.Name) ? [method.Name] : names;
         }
     }

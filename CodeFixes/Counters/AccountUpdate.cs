@@ -21,12 +21,22 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
 
     /// <summary>The updates in the type around a finding, in the order of the text.</summary>
     public static List<AccountUpdate> AllIn(Fault fault) =>
-        [.. fault.Type.DescendantNodes().Select(node => Of(fault, node)).OfType<AccountUpdate>().SelectMany(update => AtCallers(fault, update)).OrderBy(update => update.Node.SpanStart)];
+        [
+            .. fault
+                .Type.DescendantNodes()
+                .Select(node => Of(fault, node))
+                .OfType<AccountUpdate>()
+                .SelectMany(update => AtCallers(fault, update))
+                .OrderBy(update => update.Node.SpanStart),
+        ];
 
     /// <summary>Whether a use of an account only updates it. Code that tests the result of an update reads the account too.</summary>
     public static bool IsTarget(Fault fault, ExpressionSyntax use) =>
-        use.Ancestors().Any(outer => outer.Parent is ExpressionStatementSyntax or ArrowExpressionClauseSyntax
-            && Of(fault, (outer as ConditionalAccessExpressionSyntax)?.WhenNotNull ?? outer) is not null);
+        use.Ancestors()
+            .Any(outer =>
+                outer.Parent is ExpressionStatementSyntax or ArrowExpressionClauseSyntax
+                && Of(fault, (outer as ConditionalAccessExpressionSyntax)?.WhenNotNull ?? outer) is not null
+            );
 
     public SourceEdit ReplaceAmount(SourceEdit edit, string amount) =>
         edit.Replace(Amount, Amount.Parent is PrefixUnaryExpressionSyntax ? Expressions.AsOperand(amount) : amount);
@@ -34,10 +44,26 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
     /// <summary>A private helper that only adds or subtracts its parameter stands for that update at each of its calls.</summary>
     private static IEnumerable<AccountUpdate> AtCallers(Fault fault, AccountUpdate update)
     {
-        var isWholeBody = update.Node.Parent is ArrowExpressionClauseSyntax || update.Statement?.Parent is BlockSyntax { Statements.Count: 1, Parent: MethodDeclarationSyntax };
-        if (!isWholeBody || fault.SymbolOf(update.Amount) is not IParameterSymbol { ContainingSymbol: IMethodSymbol { DeclaredAccessibility: Accessibility.Private, Parameters: [_] } helper })
+        var isWholeBody =
+            update.Node.Parent is ArrowExpressionClauseSyntax
+            || update.Statement?.Parent is BlockSyntax { Statements.Count: 1, Parent: MethodDeclarationSyntax };
+        if (
+            !isWholeBody
+            || fault.SymbolOf(update.Amount)
+                is not IParameterSymbol
+                {
+                    ContainingSymbol: IMethodSymbol
+                    {
+                        DeclaredAccessibility: Accessibility.Private,
+                        Parameters: [_]
+                    } helper
+                }
+        )
             return [update];
-        return from call in Expressions.UsesOf(fault, helper).Select(use => use.Parent).OfType<InvocationExpressionSyntax>()
+        return from call in Expressions
+                .UsesOf(fault, helper)
+                .Select(use => use.Parent)
+                .OfType<InvocationExpressionSyntax>()
             where Of(fault, call) is null
             from amount in call.ArgumentList.Arguments
             select Signed(update.Account, call, amount.Expression, update.Adds);
@@ -48,23 +74,34 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             ? new(account, node, (negated as ParenthesizedExpressionSyntax)?.Expression ?? negated, !adds)
             : new(account, node, amount, adds);
 
-    private static AccountUpdate? Of(Fault fault, SyntaxNode node) => node switch
-    {
-        AssignmentExpressionSyntax { OperatorToken.Text: "+=" or "-=" } update =>
-            OfCounter(fault, update.Left, interlocked: null) is { } counter
+    private static AccountUpdate? Of(Fault fault, SyntaxNode node) =>
+        node switch
+        {
+            AssignmentExpressionSyntax { OperatorToken.Text: "+=" or "-=" } update => OfCounter(
+                fault,
+                update.Left,
+                interlocked: null
+            )
+                is { } counter
                 ? new(counter, update, update.Right, update.IsKind(SyntaxKind.AddAssignmentExpression))
                 : null,
-        InvocationExpressionSyntax call when fault.SymbolOf(call) is IMethodSymbol method =>
-            method is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) }
+            InvocationExpressionSyntax call when fault.SymbolOf(call) is IMethodSymbol method => method
+                is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) }
                 ? OfInterlocked(fault, call)
                 : OfTrace(fault, call, method),
-        _ => null,
-    };
+            _ => null,
+        };
 
     private static AccountUpdate? OfInterlocked(Fault fault, InvocationExpressionSyntax call)
     {
-        if (call is not { Expression: MemberAccessExpressionSyntax method, ArgumentList.Arguments: [var target, var amount] }
-            || OfCounter(fault, target.Expression, method.Expression.ToString()) is not { } counter)
+        if (
+            call
+                is not {
+                    Expression: MemberAccessExpressionSyntax method,
+                    ArgumentList.Arguments: [var target, var amount]
+                }
+            || OfCounter(fault, target.Expression, method.Expression.ToString()) is not { } counter
+        )
             return null;
         return Signed(counter, call, amount.Expression, adds: true);
     }
@@ -77,11 +114,20 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
     private static AccountUpdate? OfTrace(Fault fault, InvocationExpressionSyntax call, IMethodSymbol method)
     {
         var contract = fault.Source.Contracts.For(method).Parameter(0);
-        if (contract is { Reports: not { When: null }, Releases: false }
+        if (
+            contract is { Reports: not { When: null }, Releases: false }
             || call.ArgumentList.Arguments is not [var amount]
-            || !NumericTypes.IsNumeric(method.Parameters[0].Type))
+            || !NumericTypes.IsNumeric(method.Parameters[0].Type)
+        )
             return null;
-        return TraceAccount.Of(fault, new TraceIdentities(fault).NameOf(call, method), NumberRelease.ReceiverOf(call), method) is { } trace
+        return
+            TraceAccount.Of(
+                fault,
+                new TraceIdentities(fault).NameOf(call, method),
+                NumberRelease.ReceiverOf(call),
+                method
+            )
+                is { } trace
             ? new(trace, call, amount.Expression, Adds: !contract.Releases)
             : null;
     }

@@ -18,12 +18,21 @@ internal static class Accounts
     public static List<Account> For(Fault fault, ITypeSymbol copy, ISymbol? store)
     {
         var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
-        var counters = search.Counters().Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol));
-        var traces = search.ForNumbers(copy).Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
-        var used = fault.Updates.Where(update => update.Account is CounterAccount or TraceAccount { IsOwn: true } && IsOfType(fault, update.Account, update.Node));
+        var counters = search
+            .Counters()
+            .Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol));
+        var traces = search
+            .ForNumbers(copy)
+            .Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
+        var used = fault.Updates.Where(update =>
+            update.Account is CounterAccount or TraceAccount { IsOwn: true }
+            && IsOfType(fault, update.Account, update.Node)
+        );
         return
         [
-            .. used.Select(update => update.Account).Concat(counters).Concat(traces.OfType<Account>())
+            .. used.Select(update => update.Account)
+                .Concat(counters)
+                .Concat(traces.OfType<Account>())
                 .GroupBy(account => account.Name, (_, forms) => forms.First())
                 .Where(account => !ControlsOtherCollection(fault, account, store)),
         ];
@@ -31,16 +40,24 @@ internal static class Accounts
 
     /// <summary>The account that the user chose, or the only one.</summary>
     public static Account? Choose(Fault fault, List<Account> accounts) =>
-        fault.Traces.Choose(accounts.ConvertAll(account => account.Name)) is { } name ? accounts.Find(account => account.Name == name) : null;
+        fault.Traces.Choose(accounts.ConvertAll(account => account.Name)) is { } name
+            ? accounts.Find(account => account.Name == name)
+            : null;
 
     /// <summary>A counter that has no update yet. It gets <c>Interlocked</c> where the class shows that it expects several threads.</summary>
     public static CounterAccount Counter(Fault fault, string target, bool isField)
     {
         var counter = new CounterAccount(NameOfCounter(target), target, null);
-        var isReadAtomically = UsesIn(fault.Type, counter).Any(use => use.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 });
+        var isReadAtomically = UsesIn(fault.Type, counter)
+            .Any(use => use.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 });
         var model = fault.Source.Model;
         return isField && (isReadAtomically || ExpectsThreads(fault))
-            ? counter with { Interlocked = model.Compilation.GetTypeByMetadataName(typeof(Interlocked).FullName)?.ToMinimalDisplayString(model, fault.Node.SpanStart) }
+            ? counter with
+            {
+                Interlocked = model
+                    .Compilation.GetTypeByMetadataName(typeof(Interlocked).FullName)
+                    ?.ToMinimalDisplayString(model, fault.Node.SpanStart),
+            }
             : counter;
     }
 
@@ -51,15 +68,18 @@ internal static class Accounts
         return locks is [{ } gate] && gate != LockAround(place) ? account with { Lock = gate } : account;
     }
 
-    private static string? LockAround(SyntaxNode code) => code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
+    private static string? LockAround(SyntaxNode code) =>
+        code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
 
-    public static bool IsCounter(Fault fault, ISymbol symbol) => symbol is IFieldSymbol or IPropertySymbol && fault.Source.Contracts.For(symbol).Counts;
+    public static bool IsCounter(Fault fault, ISymbol symbol) =>
+        symbol is IFieldSymbol or IPropertySymbol && fault.Source.Contracts.For(symbol).Counts;
 
     public static TraceName NameOfCounter(string target) => new(TraceName.OfReceiver(target, target).Text);
 
     /// <summary>Whether the name that an account has at a place means the same in every member of the type.</summary>
     public static bool IsOfType(Fault fault, Account account, SyntaxNode place) =>
-        !fault.Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(account.Name.Text).ValueText)
+        !fault
+            .Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(account.Name.Text).ValueText)
             .Any(symbol => Expressions.IsVariable(fault, symbol));
 
     /// <summary>Whether code in the span, or a member that it uses, looks at the account. An update must not move across such code.</summary>
@@ -69,7 +89,10 @@ internal static class Accounts
         var readers = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
         for (var i = 0; i < reads.Count; i++)
         {
-            if (fault.Source.Model.GetDeclaredSymbol(Bodies.Member(reads[i]), fault.CancellationToken) is { } reader && readers.Add(reader))
+            if (
+                fault.Source.Model.GetDeclaredSymbol(Bodies.Member(reads[i]), fault.CancellationToken) is { } reader
+                && readers.Add(reader)
+            )
                 reads.AddRange(Expressions.UsesOf(fault, reader));
         }
 
@@ -85,18 +108,26 @@ internal static class Accounts
         var measured = new Pairing(fault, account).Stores.ToList();
         return account is CounterAccount
             && !measured.Contains(store, SymbolEqualityComparer.Default)
-            && fault.Changes.Any(change => change.Removes
+            && fault.Changes.Any(change =>
+                change.Removes
                 && !SymbolEqualityComparer.Default.Equals(change.Store, store)
                 && (change.Form == ChangeForm.Clear || measured.Contains(change.Store, SymbolEqualityComparer.Default))
-                && IsReadIn(fault, account, Bodies.Member(change.Node).Span));
+                && IsReadIn(fault, account, Bodies.Member(change.Node).Span)
+            );
     }
 
     /// <summary>Asynchronous calls may overlap, unless the class changes fields that would not survive that either.</summary>
     private static bool ExpectsThreads(Fault fault) =>
         fault.Changes.Exists(change => change.IsShared)
-        || fault.Type.DescendantNodes().Any(node => node is LockStatementSyntax || (node is AwaitExpressionSyntax && fault.Changes.Count == 0));
+        || fault
+            .Type.DescendantNodes()
+            .Any(node => node is LockStatementSyntax || (node is AwaitExpressionSyntax && fault.Changes.Count == 0));
 
     private static IEnumerable<ExpressionSyntax> UsesIn(SyntaxNode code, Account account) =>
-        code.DescendantNodes().OfType<ExpressionSyntax>()
-            .Where(use => use is IdentifierNameSyntax or MemberAccessExpressionSyntax && NameOfCounter(use.ToString()).Text == account.Name.Text);
+        code.DescendantNodes()
+            .OfType<ExpressionSyntax>()
+            .Where(use =>
+                use is IdentifierNameSyntax or MemberAccessExpressionSyntax
+                && NameOfCounter(use.ToString()).Text == account.Name.Text
+            );
 }

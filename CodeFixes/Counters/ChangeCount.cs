@@ -8,10 +8,17 @@ namespace MemTrace.CodeFixes.Counters;
 internal static class ChangeCount
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault, Func<Account, bool> isMeant) =>
-        from change in fault.Changes.Where(change => change.Node.Contains(fault.Node)).OrderBy(change => change.Node.Span.Length).Take(1)
+        from change in fault
+            .Changes.Where(change => change.Node.Contains(fault.Node))
+            .OrderBy(change => change.Node.Span.Length)
+            .Take(1)
         from account in fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account)
         where isMeant(account)
-        select new FixProposal($"Update '{account.Name.Text}'", "MemTrace.MT2008.Update", Edits(fault, change, new(fault, account)));
+        select new FixProposal(
+            $"Update '{account.Name.Text}'",
+            "MemTrace.MT2008.Update",
+            Edits(fault, change, new(fault, account))
+        );
 
     private static IEnumerable<SourceEdit> Edits(Fault fault, CollectionChange change, Pairing pairing)
     {
@@ -26,7 +33,8 @@ internal static class ChangeCount
             writer => writer.TryComplete(change),
             writer => !hasNoUpdate && writer.TryCorrect(change),
             writer => writer.TryRecount(change),
-            writer => (mayGuess || hasNoUpdate) && writer.TryCount(change, change.Inserts && hasNoUpdate, change.Removes),
+            writer =>
+                (mayGuess || hasNoUpdate) && writer.TryCount(change, change.Inserts && hasNoUpdate, change.Removes),
         ];
         return from size in sizes
             from way in ways

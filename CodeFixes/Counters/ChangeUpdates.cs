@@ -8,7 +8,13 @@ using static MemTrace.CodeFixes.Editing.NewStatement;
 namespace MemTrace.CodeFixes.Counters;
 
 /// <summary>The statements that count one change. They give its key and its element a name where these have none.</summary>
-internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Account account, ElementSize size, Func<string, string> newName)
+internal sealed class ChangeUpdates(
+    Fault fault,
+    CollectionChange change,
+    Account account,
+    ElementSize size,
+    Func<string, string> newName
+)
 {
     public Surroundings Code { get; } = new(fault, change.Node);
 
@@ -19,7 +25,10 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         if (change.Form == ChangeForm.InsertRange)
         {
             var each = newName("added");
-            Code.OnSuccess = Block($"foreach (var {each} in {Named(change.Value!, "items")})", account.Add(SizeOf(each)));
+            Code.OnSuccess = Block(
+                $"foreach (var {each} in {Named(change.Value!, "items")})",
+                account.Add(SizeOf(each))
+            );
             return;
         }
 
@@ -76,8 +85,14 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
     private NewStatement AtomicReplacement()
     {
         var (store, key, value, old) = (change.Receiver, Key(), Element(), newName("old"));
-        return Block($"while (!{store}.TryAdd({key}, {value}))",
-            Block($"if ({store}.TryGetValue({key}, out var {old}) && {store}.TryUpdate({key}, {value}, {old}))", Subtraction(old), Line("break;")));
+        return Block(
+            $"while (!{store}.TryAdd({key}, {value}))",
+            Block(
+                $"if ({store}.TryGetValue({key}, out var {old}) && {store}.TryUpdate({key}, {value}, {old}))",
+                Subtraction(old),
+                Line("break;")
+            )
+        );
     }
 
     /// <summary>A reset would lose what another thread has just added.</summary>
@@ -87,7 +102,10 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         var remove = CollectionChanges.RemovalOf(change.Store.HeldType());
         var subtraction = account.Subtract(size.For(key, old));
         return change.HasKeys
-            ? Block($"foreach (var {key} in {store}.Keys)", Block($"if ({store}.{remove}({key}, out var {old}))", subtraction))
+            ? Block(
+                $"foreach (var {key} in {store}.Keys)",
+                Block($"if ({store}.{remove}({key}, out var {old}))", subtraction)
+            )
             : Block($"while ({store}.{remove}(out var {old}))", subtraction);
     }
 
@@ -95,9 +113,15 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
     private void SubtractInPredicate(SimpleLambdaExpressionSyntax predicate)
     {
         var layout = fault.Source.Layout;
-        var body = Block($"{predicate.Parameter} =>",
-            Block($"if ({predicate.Body})", Subtraction(predicate.Parameter.Identifier.Text), Line("return true;")), Line("return false;"));
-        Code.Replace(predicate, string.Join(layout.EndOfLine, body.Lines(layout.IndentAt(predicate.SpanStart), layout)).TrimStart());
+        var body = Block(
+            $"{predicate.Parameter} =>",
+            Block($"if ({predicate.Body})", Subtraction(predicate.Parameter.Identifier.Text), Line("return true;")),
+            Line("return false;")
+        );
+        Code.Replace(
+            predicate,
+            string.Join(layout.EndOfLine, body.Lines(layout.IndentAt(predicate.SpanStart), layout)).TrimStart()
+        );
     }
 
     /// <summary>For a change that does not tell what it removes.</summary>
@@ -106,13 +130,25 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         var (store, old) = (change.Receiver, newName("old"));
         return change.Form switch
         {
-            ChangeForm.Clear => Block($"foreach (var {old} in {store})", account.Subtract(size.For($"{old}.Key", change.HasKeys ? $"{old}.Value" : old))),
-            ChangeForm.RemoveRange => Block($"foreach (var {old} in {store}.GetRange({Key()}, {Named(change.Value!, "count")}))", Subtraction(old)),
+            ChangeForm.Clear => Block(
+                $"foreach (var {old} in {store})",
+                account.Subtract(size.For($"{old}.Key", change.HasKeys ? $"{old}.Value" : old))
+            ),
+            ChangeForm.RemoveRange => Block(
+                $"foreach (var {old} in {store}.GetRange({Key()}, {Named(change.Value!, "count")}))",
+                Subtraction(old)
+            ),
             ChangeForm.RemoveFirst => Block($"if ({store}.First is {{ }} {old})", Subtraction($"{old}.Value")),
             ChangeForm.RemoveLast => Block($"if ({store}.Last is {{ }} {old})", Subtraction($"{old}.Value")),
-            ChangeForm.Assign when change.ValueType.IsReferenceType => Block($"if ({store} is not null)", Subtraction($"{store}")),
+            ChangeForm.Assign when change.ValueType.IsReferenceType => Block(
+                $"if ({store} is not null)",
+                Subtraction($"{store}")
+            ),
             ChangeForm.Assign => Subtraction($"{store}"),
-            ChangeForm.Replace when change.HasKeys => Block($"if ({store}.TryGetValue({Key()}, out var {old}))", Subtraction(old)),
+            ChangeForm.Replace when change.HasKeys => Block(
+                $"if ({store}.TryGetValue({Key()}, out var {old}))",
+                Subtraction(old)
+            ),
             _ => Subtraction($"{store}[{(Effects.IsPure(change.Key!) ? change.Key : Key())}]"),
         };
     }
@@ -145,7 +181,9 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         }
 
         // The compiler does not know what a result in a variable says about the argument.
-        var isUnproven = !Code.IsTestedInPlace && change.ValueType is { IsReferenceType: true, NullableAnnotation: NullableAnnotation.NotAnnotated };
+        var isUnproven =
+            !Code.IsTestedInPlace
+            && change.ValueType is { IsReferenceType: true, NullableAnnotation: NullableAnnotation.NotAnnotated };
         return name + (isUnproven ? "!" : "");
     }
 
@@ -154,22 +192,31 @@ internal sealed class ChangeUpdates(Fault fault, CollectionChange change, Accoun
         // The key is computed before the element.
         if (change.Key is { } key && !IsStable(change.Value!))
             _ = Named(key, "key");
-        var element = Named(change.Value!, change.Value == fault.Value ? "copy" : "item");
+        var isCopy =
+            change.Value == fault.Value
+            || (change is { Inserts: true, Value: InvocationExpressionSyntax } && PlainSizes.Has(change.ValueType));
+        var element = Named(change.Value!, isCopy ? "copy" : "item");
         var isNode = !change.HasKeys && fault.TypeOf(change.Value!)?.Name == "LinkedListNode";
         return isNode ? element + ".Value" : element;
     }
 
     private string Key() => Named(change.Key!, "key");
 
-    private string Named(ExpressionSyntax code, string stem) => IsStable(code) ? code.ToString() : Code.Name(code, () => newName(stem));
+    private string Named(ExpressionSyntax code, string stem) =>
+        IsStable(code) ? code.ToString() : Code.Name(code, () => newName(stem));
 
     /// <summary>Whether an expression can be repeated before and after the change, with the same value and type.</summary>
     private bool IsStable(ExpressionSyntax code) =>
-        code is IdentifierNameSyntax or MemberAccessExpressionSyntax or ElementAccessExpressionSyntax or LiteralExpressionSyntax
+        code
+            is IdentifierNameSyntax
+                or MemberAccessExpressionSyntax
+                or ElementAccessExpressionSyntax
+                or LiteralExpressionSyntax
         && Effects.IsPure(code)
         && !code.DescendantTokens().Any(token => token.ValueText == change.Store.Name);
 
-    private string SizeOf(string element) => size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);
+    private string SizeOf(string element) =>
+        size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);
 
     private NewStatement Subtraction(string element) => account.Subtract(SizeOf(element));
 }

@@ -19,15 +19,30 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
 
     /// <summary>Adds the updates that a change does not have.</summary>
     public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
-        TryCount(change, change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(), change.Removes && !IsSubtracted(change), timing);
+        TryCount(
+            change,
+            change.Inserts && !pairing.UpdatesOf(change, adds: true).Any(),
+            change.Removes && !IsSubtracted(change),
+            timing
+        );
 
     /// <summary>Replaces an update that does not run exactly when the change happens.</summary>
     public bool TryRecount(CollectionChange change, AddTiming timing = AddTiming.OnSuccess)
     {
-        if (pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old } update] || old.Contains(change.Node) || pairing.MayCountSomethingElse(update))
+        if (
+            pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old } update]
+            || old.Contains(change.Node)
+            || pairing.MayCountSomethingElse(update)
+        )
             return false;
-        var between = TextSpan.FromBounds(Math.Min(old.Span.End, change.Node.Span.End), Math.Max(old.SpanStart, change.Node.SpanStart));
-        if (Accounts.IsReadIn(fault, pairing.Account, between) || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change)), timing))
+        var between = TextSpan.FromBounds(
+            Math.Min(old.Span.End, change.Node.Span.End),
+            Math.Max(old.SpanStart, change.Node.SpanStart)
+        );
+        if (
+            Accounts.IsReadIn(fault, pairing.Account, between)
+            || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change)), timing)
+        )
             return false;
         DeadCode.Remove(Edit, fault.Source, Bodies.Member(old), [old], [], fault.CancellationToken);
         return true;
@@ -38,9 +53,15 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     {
         if (pairing.UpdatesOf(change, adds: false).ToList() is not [var update])
             return false;
-        var element = update.Amount.DescendantNodesAndSelf().OfType<ExpressionSyntax>()
+        var element = update
+            .Amount.DescendantNodesAndSelf()
+            .OfType<ExpressionSyntax>()
             .FirstOrDefault(part => SymbolEqualityComparer.Default.Equals(fault.TypeOf(part), change.ValueType));
-        if (element is null || (!Effects.IsPure(element) && size.Uses(ElementSize.Value) != 1) || (change.Key is { } key && !Effects.IsPure(key)))
+        if (
+            element is null
+            || (!Effects.IsPure(element) && size.Uses(ElementSize.Value) != 1)
+            || (change.Key is { } key && !Effects.IsPure(key))
+        )
             return false;
         update.ReplaceAmount(Edit, size.For(change.Key?.ToString(), element.ToString()));
         return true;
@@ -63,17 +84,31 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         if (adds)
             updates.Add(timing);
         if (subtracts)
-            updates.Subtract(mayReset: IsCountedAlready && pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store));
+            updates.Subtract(
+                mayReset: IsCountedAlready && pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store)
+            );
         return updates.Code.TryWrite(Edit);
     }
 
     /// <summary>A counter that is static, or in another object, also counts the collections of other instances.</summary>
     private bool IsOwnCounter(ISymbol store) =>
-        store.ContainingType.GetMembers(pairing.Account.Name.Text) is [var counter] && counter.IsStatic == store.IsStatic;
+        store.ContainingType.GetMembers(pairing.Account.Name.Text) is [var counter]
+        && counter.IsStatic == store.IsStatic;
 
     private bool IsSubtracted(CollectionChange change) =>
-        pairing.UpdatesOf(change, adds: false).Any() || (change.Form == ChangeForm.Clear && Bodies.Around(change.Node).DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Any(name => name.Identifier.ValueText == pairing.Account.Name.Text && Expressions.IsWritten(name) && !fault.Updates.Exists(update => update.Node.Contains(name))));
+        pairing.UpdatesOf(change, adds: false).Any()
+        || (
+            change.Form == ChangeForm.Clear
+            && Bodies
+                .Around(change.Node)
+                .DescendantNodes()
+                .OfType<IdentifierNameSyntax>()
+                .Any(name =>
+                    name.Identifier.ValueText == pairing.Account.Name.Text
+                    && Expressions.IsWritten(name)
+                    && !fault.Updates.Exists(update => update.Node.Contains(name))
+                )
+        );
 
     private string NewName(string stem, CollectionChange change)
     {

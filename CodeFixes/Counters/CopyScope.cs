@@ -14,9 +14,15 @@ internal static class CopyScope
     /// <summary>The statements that may use the copy from a place on. None in an expression body.</summary>
     public static List<StatementSyntax> From(Fault fault, CopyPlace place)
     {
-        if (fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin || Bodies.Around(origin) != Bodies.Around(fault.Acquisition))
+        if (
+            fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin
+            || Bodies.Around(origin) != Bodies.Around(fault.Acquisition)
+        )
             return [];
-        var next = origin.DescendantNodesAndSelf().OfType<StatementSyntax>().Concat(EarlyRelease.Following(origin))
+        var next = origin
+            .DescendantNodesAndSelf()
+            .OfType<StatementSyntax>()
+            .Concat(EarlyRelease.Following(origin))
             .FirstOrDefault(statement => statement.SpanStart >= place.Position);
         return next switch
         {
@@ -32,23 +38,39 @@ internal static class CopyScope
     {
         var function = Bodies.Around(fault.Acquisition);
         var end = (scope.LastOrDefault() ?? function).Span.End;
-        var uses = function.DescendantNodes().OfType<IdentifierNameSyntax>().Where(fault.Calls.Reads).Prepend(fault.Acquisition).ToList();
-        return uses.Exists(use => use.SpanStart > end || (!LocalUses.IsTransient(fault, use) && use.Ancestors().Any(MayHold)));
+        var uses = function
+            .DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Where(fault.Calls.Reads)
+            .Prepend(fault.Acquisition)
+            .ToList();
+        return uses.Exists(use =>
+            use.SpanStart > end || (!LocalUses.IsTransient(fault, use) && use.Ancestors().Any(MayHold))
+        );
 
-        bool MayHold(SyntaxNode outer) => outer switch
-        {
-            InvocationExpressionSyntax call => IsPendingTask(fault, call) || IsUsedLater(LocalCollectionOf(fault, call)),
-            AssignmentExpressionSyntax store => fault.TypeOf(store) is { } type && !PlainTypes.IsScalar(type)
-                && store.Left.GetFirstToken().Parent is IdentifierNameSyntax target && IsUsedLater(fault.SymbolOf(target) as ILocalSymbol),
-            _ => false,
-        };
+        bool MayHold(SyntaxNode outer) =>
+            outer switch
+            {
+                InvocationExpressionSyntax call => IsPendingTask(fault, call)
+                    || IsUsedLater(LocalCollectionOf(fault, call)),
+                AssignmentExpressionSyntax store => fault.TypeOf(store) is { } type
+                    && !PlainTypes.IsScalar(type)
+                    && store.Left.GetFirstToken().Parent is IdentifierNameSyntax target
+                    && IsUsedLater(fault.SymbolOf(target) as ILocalSymbol),
+                _ => false,
+            };
 
-        bool IsUsedLater(ILocalSymbol? holder) => holder is not null && Expressions.UsesOf(fault, holder).Any(use => use.SpanStart > end);
+        bool IsUsedLater(ILocalSymbol? holder) =>
+            holder is not null && Expressions.UsesOf(fault, holder).Any(use => use.SpanStart > end);
     }
 
     /// <summary>The local collection whose method is called, or null.</summary>
     public static ILocalSymbol? LocalCollectionOf(Fault fault, InvocationExpressionSyntax call) =>
-        call.Expression is MemberAccessExpressionSyntax member && fault.SymbolOf(member.Expression) is ILocalSymbol local && CollectionChanges.IsCollection(local.Type) ? local : null;
+        call.Expression is MemberAccessExpressionSyntax member
+        && fault.SymbolOf(member.Expression) is ILocalSymbol local
+        && CollectionChanges.IsCollection(local.Type)
+            ? local
+            : null;
 
     /// <summary>A task that goes into a local is judged by the uses of that local.</summary>
     private static bool IsPendingTask(Fault fault, InvocationExpressionSyntax call) =>

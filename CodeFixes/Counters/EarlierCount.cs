@@ -15,23 +15,29 @@ internal static class EarlierCount
     public static IEnumerable<SourceEdit> Edits(Fault fault)
     {
         var updates = new CopyUpdates(fault);
-        if (updates is { CanMove: true, Reports: [var report] }
+        if (
+            updates is { CanMove: true, Reports: [var report] }
             && ScopedCount.IsRepeatable(fault, report.Amount)
-            && Until(fault, report.Node, report.Account, updates.AmountOf(report)) is { } edit)
+            && Until(fault, report.Node, report.Account, updates.AmountOf(report)) is { } edit
+        )
             yield return updates.Remove(edit, [report]);
     }
 
     /// <summary>An edit that leaves the amount counted on the paths that reach some code. Null if there is no safe one.</summary>
     public static SourceEdit? Until(Fault fault, SyntaxNode goal, Account account, string amount)
     {
-        if (ReportingStatements.NamedPlace(fault) is not { } named
+        if (
+            ReportingStatements.NamedPlace(fault) is not { } named
             || MissingCopies.Refine(fault, named) is not { MayBeNull: false } place
             || !PlainSizes.Has(place.Type)
             || place.Position > goal.SpanStart
-            || Accounts.IsReadIn(fault, account, TextSpan.FromBounds(place.Position, goal.SpanStart)))
+            || Accounts.IsReadIn(fault, account, TextSpan.FromBounds(place.Position, goal.SpanStart))
+        )
             return null;
         var edit = place.Write([Accounts.LockedAt(fault, account, fault.Acquisition).Add(amount)]);
-        var isOnlyTotal = !account.CanSubtract || (fault.KeptOn == KeptOn.NoPath && fault.UpdatesOf(account).All(update => update.Adds));
+        var isOnlyTotal =
+            !account.CanSubtract
+            || (fault.KeptOn == KeptOn.NoPath && fault.UpdatesOf(account).All(update => update.Adds));
         var purity = new Purity(fault.Source, fault.CancellationToken);
         return isOnlyTotal || CopyScope.From(fault, place).TrueForAll(TryPass) ? edit : null;
 
@@ -48,14 +54,19 @@ internal static class EarlierCount
                 case LockStatementSyntax guard:
                     return TryPass(guard.Statement);
                 case IfStatementSyntax test when test.Contains(goal):
-                    var (taken, other) = test.Statement.Contains(goal) ? (test.Statement, test.Else?.Statement) : (test.Else!.Statement, test.Statement);
+                    var (taken, other) = test.Statement.Contains(goal)
+                        ? (test.Statement, test.Else?.Statement)
+                        : (test.Else!.Statement, test.Statement);
                     Leave(edit, test, other, SubtractionAt(test));
                     return purity.IsPure(test.Condition) && TryPass(taken);
-                case IfStatementSyntax { Else: null } exit when StatementsOf(exit.Statement) is [.., var last] && IsJump(last):
+                case IfStatementSyntax { Else: null } exit
+                    when StatementsOf(exit.Statement) is [.., var last] && IsJump(last):
                     Leave(edit, exit, exit.Statement, SubtractionAt(exit));
                     return purity.IsPure(exit.Condition);
                 default:
-                    return statement.Contains(goal) || purity.IsPure(statement) || fault.UpdatesOf(account).Any(update => update.Statement == statement);
+                    return statement.Contains(goal)
+                        || purity.IsPure(statement)
+                        || fault.UpdatesOf(account).Any(update => update.Statement == statement);
             }
         }
 
@@ -63,7 +74,12 @@ internal static class EarlierCount
     }
 
     /// <summary>Subtracts in the branch of a test that drops the copy: at once, or after the calls in that branch.</summary>
-    private static void Leave(SourceEdit edit, IfStatementSyntax test, StatementSyntax? branch, NewStatement subtraction)
+    private static void Leave(
+        SourceEdit edit,
+        IfStatementSyntax test,
+        StatementSyntax? branch,
+        NewStatement subtraction
+    )
     {
         if (branch is null)
             edit.AddElse(test, subtraction);
@@ -75,7 +91,8 @@ internal static class EarlierCount
             edit.ReplaceStatement(branch, Try(Line(branch.ToString()), "finally", subtraction));
     }
 
-    private static SyntaxList<StatementSyntax> StatementsOf(StatementSyntax body) => (body as BlockSyntax)?.Statements ?? new(body);
+    private static SyntaxList<StatementSyntax> StatementsOf(StatementSyntax body) =>
+        (body as BlockSyntax)?.Statements ?? new(body);
 
     private static bool IsJump(StatementSyntax statement) =>
         statement is ReturnStatementSyntax or ThrowStatementSyntax or ContinueStatementSyntax or BreakStatementSyntax;

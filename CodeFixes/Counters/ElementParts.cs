@@ -15,8 +15,15 @@ internal static class ElementParts
     {
         if (change.IsBulk)
             return [];
-        var value = change.Value is DeclarationExpressionSyntax declared ? SyntaxFactory.IdentifierName(declared.Designation.ToString()) : change.Value;
-        return Within(fault, change.Key, ElementSize.Key).Concat(change.Inserts ? Within(fault, value, ElementSize.Value) : value is null ? [] : [new(value, ElementSize.Value)]);
+        var value = change.Value is DeclarationExpressionSyntax declared
+            ? SyntaxFactory.IdentifierName(declared.Designation.ToString())
+            : change.Value;
+        return Within(fault, change.Key, ElementSize.Key)
+            .Concat(
+                change.Inserts ? Within(fault, value, ElementSize.Value)
+                : value is null ? []
+                : [new(value, ElementSize.Value)]
+            );
     }
 
     private static IEnumerable<ElementPart> Within(Fault fault, ExpressionSyntax? code, string path)
@@ -33,20 +40,40 @@ internal static class ElementParts
     private static IEnumerable<(string Name, ExpressionSyntax? Code)> MembersOf(Fault fault, ExpressionSyntax code) =>
         (code, fault.Source.Model.GetTypeInfo(code, fault.CancellationToken).ConvertedType) switch
         {
-            (TupleExpressionSyntax tuple, INamedTypeSymbol { IsTupleType: true } type) =>
-                type.TupleElements.Zip(tuple.Arguments, (element, argument) => (element.Name, (ExpressionSyntax?)argument.Expression)),
+            (TupleExpressionSyntax tuple, INamedTypeSymbol { IsTupleType: true } type) => type.TupleElements.Zip(
+                tuple.Arguments,
+                (element, argument) => (element.Name, (ExpressionSyntax?)argument.Expression)
+            ),
             (BaseObjectCreationExpressionSyntax creation, { } type) => MembersOf(fault, creation, type),
-            (InvocationExpressionSyntax { ArgumentList.Arguments: [.., var item] }, { MetadataName: "LinkedListNode`1" }) => [("Value", item.Expression)],
+            (
+                InvocationExpressionSyntax { ArgumentList.Arguments: [.., var item] },
+                { MetadataName: "LinkedListNode`1" }
+            ) => [("Value", item.Expression)],
             _ => [],
         };
 
     /// <summary>A constructor is presumed to store an argument in the member of that name. The check of the fix follows the constructor.</summary>
-    private static IEnumerable<(string, ExpressionSyntax?)> MembersOf(Fault fault, BaseObjectCreationExpressionSyntax creation, ITypeSymbol type)
+    private static IEnumerable<(string, ExpressionSyntax?)> MembersOf(
+        Fault fault,
+        BaseObjectCreationExpressionSyntax creation,
+        ITypeSymbol type
+    )
     {
-        var members = fault.Source.Model.LookupSymbols(creation.SpanStart, type).Where(member => member is IFieldSymbol or IPropertySymbol);
-        foreach (var argument in (fault.Source.Model.GetOperation(creation, fault.CancellationToken) as IObjectCreationOperation)?.Arguments ?? [])
+        var members = fault
+            .Source.Model.LookupSymbols(creation.SpanStart, type)
+            .Where(member => member is IFieldSymbol or IPropertySymbol);
+        foreach (
+            var argument in (
+                fault.Source.Model.GetOperation(creation, fault.CancellationToken) as IObjectCreationOperation
+            )?.Arguments
+                ?? []
+        )
         {
-            foreach (var member in members.Where(member => member.Name.Equals(argument.Parameter?.Name, StringComparison.OrdinalIgnoreCase)))
+            foreach (
+                var member in members.Where(member =>
+                    member.Name.Equals(argument.Parameter?.Name, StringComparison.OrdinalIgnoreCase)
+                )
+            )
                 yield return (member.Name, (argument.Syntax as ArgumentSyntax)?.Expression);
         }
 

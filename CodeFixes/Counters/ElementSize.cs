@@ -30,8 +30,13 @@ internal sealed record ElementSize(string Text)
                 return Value;
             if (Expressions.ValueOf(fault, code) is { } value)
                 return Expressions.Rewrite(value, Generalize);
-            var isOtherVariable = fault.SymbolOf(code) is { } symbol && Expressions.IsVariable(fault, symbol) && !symbol.Locations.Any(declared => amount.Span.Contains(declared.SourceSpan));
-            var hasEffect = code is InvocationExpressionSyntax call ? !purity.IsPureCall(call) : Effects.HasEffect(code);
+            var isOtherVariable =
+                fault.SymbolOf(code) is { } symbol
+                && Expressions.IsVariable(fault, symbol)
+                && !symbol.Locations.Any(declared => amount.Span.Contains(declared.SourceSpan));
+            var hasEffect = code is InvocationExpressionSyntax call
+                ? !purity.IsPureCall(call)
+                : Effects.HasEffect(code);
             isFunction &= !isOtherVariable && !hasEffect;
             return null;
         }
@@ -42,11 +47,16 @@ internal sealed record ElementSize(string Text)
     {
         if (!SymbolEqualityComparer.Default.Equals(fault.TypeOf(code), change.ValueType))
             return false;
-        var origin = code.GetFirstToken().Parent is IdentifierNameSyntax first && fault.SymbolOf(first) is ILocalSymbol local ? fault.NodeAt(local.Locations[0]) : code;
+        var origin =
+            code.GetFirstToken().Parent is IdentifierNameSyntax first && fault.SymbolOf(first) is ILocalSymbol local
+                ? fault.NodeAt(local.Locations[0])
+                : code;
         var read = origin switch
         {
             ForEachStatementSyntax loop => loop.Expression,
-            SingleVariableDesignationSyntax => origin.Ancestors().FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
+            SingleVariableDesignationSyntax => origin
+                .Ancestors()
+                .FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
             _ => origin,
         };
         return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains);
@@ -56,5 +66,10 @@ internal sealed record ElementSize(string Text)
     public int Uses(string part) => SyntaxFactory.ParseTokens(Text).Count(token => token.Text == part);
 
     public string For(string? key, string value) =>
-        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch { Key => key, Value => value, _ => null });
+        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch
+            {
+                Key => key,
+                Value => value,
+                _ => null,
+            });
 }

@@ -9,5 +9,7 @@ namespace MemTrace.CodeFixes.Counters;
 public sealed class MT2008UpdateCounterFix() : MemTraceFix("MT2008")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
-        ChangeCount.Proposals(fault, account => account.Name.Text.Split('.')[^1] == fault.Local || account is TraceAccount { IsOwn: true });
+        ChangeCount.Proposals(fault, account =>
+            account.Name.Text.Split('.')[^1] == fault.Local || account is TraceAccount { IsOwn: true }
+        );
 }

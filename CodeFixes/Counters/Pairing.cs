@@ -14,21 +14,27 @@ internal sealed class Pairing(Fault fault, Account account)
     private readonly List<(AccountUpdate Update, CollectionChange Change)> _pairs =
     [
         .. from update in fault.UpdatesOf(account)
-           from change in fault.Changes
-           where (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
-           orderby change.Node.AncestorsAndSelf().First(outer => outer.Contains(update.Node)).Span.Length, Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
-           group change by (Update: update, change.Store.Name) into near
-           select (near.Key.Update, near.First()),
+        from change in fault.Changes
+        where
+            (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
+        orderby change.Node.AncestorsAndSelf().First(outer => outer.Contains(update.Node)).Span.Length, Math.Abs(
+            change.Node.SpanStart - update.Node.SpanStart
+        )
+        group change by (Update: update, change.Store.Name) into near
+        select (near.Key.Update, near.First()),
     ];
 
     public Account Account => account;
 
     /// <summary>The fields whose elements give the amounts of updates.</summary>
-    public IEnumerable<ISymbol> Stores => _pairs.Where(pair => SizeOf(pair) is not null).Select(pair => pair.Change.Store);
+    public IEnumerable<ISymbol> Stores =>
+        _pairs.Where(pair => SizeOf(pair) is not null).Select(pair => pair.Change.Store);
 
     /// <summary>Whether a subtraction has neither a removal nor an addition in its member.</summary>
     public bool HasLooseSubtraction =>
-        fault.UpdatesOf(account).GroupBy(update => Bodies.Member(update.Node))
+        fault
+            .UpdatesOf(account)
+            .GroupBy(update => Bodies.Member(update.Node))
             .Any(member => !member.Any(update => update.Adds || _pairs.Exists(pair => pair.Update == update)));
 
     /// <summary>The updates for a change. One that is known to have the size of another element is not among them.</summary>
@@ -40,21 +46,34 @@ internal sealed class Pairing(Fault fault, Account account)
 
     /// <summary>The sizes that the code uses for the elements of a field. Those of insertions come first, because they are right.</summary>
     public IEnumerable<ElementSize> SizesIn(ISymbol store) =>
-        _pairs.Where(pair => SymbolFacts.Same(pair.Change.Store, store)).OrderByDescending(pair => pair.Update.Adds)
-            .Select(SizeOf).OfType<ElementSize>().Distinct();
+        _pairs
+            .Where(pair => SymbolFacts.Same(pair.Change.Store, store))
+            .OrderByDescending(pair => pair.Update.Adds)
+            .Select(SizeOf)
+            .OfType<ElementSize>()
+            .Distinct();
 
     /// <summary>Whether every addition is for an element of the field, so that nothing is counted once it is empty.</summary>
     public bool CountsOnly(ISymbol store) =>
-        fault.UpdatesOf(account).Where(update => update.Adds)
+        fault
+            .UpdatesOf(account)
+            .Where(update => update.Adds)
             .All(update => fault.ChangesOf(store).Any(change => UpdatesOf(change, adds: true).Contains(update)));
 
-    public bool KnowsEachSizeIn(ISymbol store) => _pairs.TrueForAll(pair => !SymbolFacts.Same(pair.Change.Store, store) || IsSize(pair.Update));
+    public bool KnowsEachSizeIn(ISymbol store) =>
+        _pairs.TrueForAll(pair => !SymbolFacts.Same(pair.Change.Store, store) || IsSize(pair.Update));
 
     /// <summary>An amount that is no element's size is a mistake only if the opposite updates are all such sizes, and so cannot undo it.</summary>
     public bool MayCountSomethingElse(AccountUpdate update) =>
-        !IsSize(update) && !(fault.UpdatesOf(account).Where(other => other.Adds != update.Adds).ToList() is [_, ..] opposite && opposite.TrueForAll(IsSize));
+        !IsSize(update)
+        && !(
+            fault.UpdatesOf(account).Where(other => other.Adds != update.Adds).ToList() is [_, ..] opposite
+            && opposite.TrueForAll(IsSize)
+        );
 
-    private bool IsSize(AccountUpdate update) => _pairs.Exists(pair => pair.Update == update && SizeOf(pair) is not null);
+    private bool IsSize(AccountUpdate update) =>
+        _pairs.Exists(pair => pair.Update == update && SizeOf(pair) is not null);
 
-    private ElementSize? SizeOf((AccountUpdate Update, CollectionChange Change) pair) => ElementSize.From(fault, pair.Change, pair.Update.Amount);
+    private ElementSize? SizeOf((AccountUpdate Update, CollectionChange Change) pair) =>
+        ElementSize.From(fault, pair.Change, pair.Update.Amount);
 }

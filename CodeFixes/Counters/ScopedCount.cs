@@ -19,19 +19,43 @@ internal static class ScopedCount
     public static IEnumerable<SourceEdit> Releases(Fault fault)
     {
         var updates = new CopyUpdates(fault);
-        if (fault.KeptOn != KeptOn.NoPath || updates is not { CanMove: true, Reports: [{ Account: CounterAccount } report] } || !IsRepeatable(fault, report.Amount))
+        if (
+            fault.KeptOn != KeptOn.NoPath
+            || updates is not { CanMove: true, Reports: [{ Account: CounterAccount } report] }
+            || !IsRepeatable(fault, report.Amount)
+        )
             yield break;
-        var start = report.Statement!.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault(guard => !guard.Contains(fault.Acquisition)) ?? (StatementSyntax)report.Statement;
+        var start = report
+            .Statement!.Ancestors()
+            .OfType<LockStatementSyntax>()
+            .FirstOrDefault(guard => !guard.Contains(fault.Acquisition))
+            ?? (StatementSyntax)report.Statement;
         var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.Amount.ToString());
-        if (Guard(fault, updates.Remove(new(fault.Source), updates.Releases), [.. EarlyRelease.Following(start)], updates, release) is { } edit)
+        if (
+            Guard(
+                fault,
+                updates.Remove(new(fault.Source), updates.Releases),
+                [.. EarlyRelease.Following(start)],
+                updates,
+                release
+            ) is
+            { } edit
+        )
             yield return edit;
     }
 
     /// <summary>Whether an amount is the same wherever the copy is in scope.</summary>
     public static bool IsRepeatable(Fault fault, ExpressionSyntax amount) =>
-        new Purity(fault.Source, fault.CancellationToken).IsPure(amount) && !PlainSizes.MayBeOfClosedStream(fault, amount)
-        && amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().All(name =>
-            fault.SymbolOf(name) is not { } symbol || !Expressions.IsVariable(fault, symbol) || LocalUses.IsReadOnly(fault, symbol.Name));
+        new Purity(fault.Source, fault.CancellationToken).IsPure(amount)
+        && !PlainSizes.MayBeOfClosedStream(fault, amount)
+        && amount
+            .DescendantNodesAndSelf()
+            .OfType<IdentifierNameSyntax>()
+            .All(name =>
+                fault.SymbolOf(name) is not { } symbol
+                || !Expressions.IsVariable(fault, symbol)
+                || LocalUses.IsReadOnly(fault, symbol.Name)
+            );
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)
     {
@@ -39,10 +63,14 @@ internal static class ScopedCount
 
         // A number that this member adds and never subtracts may be subtracted by other code.
         var isSubtractedElsewhere = updates is { Reports: [_, ..], Releases: [] };
-        var isKept = fault.KeptOn != KeptOn.NoPath || fault.IsKept || fault.Changes.Exists(change => change.Node == fault.Acquisition);
+        var isKept =
+            fault.KeptOn != KeptOn.NoPath
+            || fault.IsKept
+            || fault.Changes.Exists(change => change.Node == fault.Acquisition);
         if (isKept || isSubtractedElsewhere || !updates.CanMove)
             return [];
-        return CopyPlaces.Of(fault)
+        return CopyPlaces
+            .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
             .Select(place => At(fault, MissingCopies.Refine(fault, place), updates))
             .OfType<SourceEdit>();
@@ -50,7 +78,10 @@ internal static class ScopedCount
 
     private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates)
     {
-        if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount || AccountFor(fault, place, updates) is not { } account)
+        if (
+            CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount
+            || AccountFor(fault, place, updates) is not { } account
+        )
             return null;
         var scope = CopyScope.From(fault, place);
         if (CopyScope.IsOutlived(fault, scope))
@@ -72,7 +103,13 @@ internal static class ScopedCount
 
         report.Add(account.Add(amount));
         return scope is [{ Parent: BlockSyntax or SwitchSectionSyntax }, ..]
-            ? Guard(fault, updates.Remove(place.Write([.. report]), updates.All), scope, updates, account.Subtract(amount))
+            ? Guard(
+                fault,
+                updates.Remove(place.Write([.. report]), updates.All),
+                scope,
+                updates,
+                account.Subtract(amount)
+            )
             : GuardAlone(fault, place, scope.FirstOrDefault(), report, account.Subtract(amount));
     }
 
@@ -81,22 +118,40 @@ internal static class ScopedCount
     {
         var accounts = updates.All is [var known, ..] ? [known.Account] : Accounts.For(fault, place.Type, store: null);
         var isOwnJob = PlainSizes.Has(place.Type) || accounts.TrueForAll(account => account is CounterAccount);
-        return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen ? Accounts.LockedAt(fault, chosen, fault.Acquisition) : null;
+        return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen
+            ? Accounts.LockedAt(fault, chosen, fault.Acquisition)
+            : null;
     }
 
     /// <summary>Puts statements into <c>try</c>. Work that came after the last release stays after it.</summary>
-    private static SourceEdit? Guard(Fault fault, SourceEdit edit, List<StatementSyntax> scope, CopyUpdates updates, NewStatement release)
+    private static SourceEdit? Guard(
+        Fault fault,
+        SourceEdit edit,
+        List<StatementSyntax> scope,
+        CopyUpdates updates,
+        NewStatement release
+    )
     {
         var left = scope.FindAll(statement => !edit.Removes(statement));
         if (updates.Releases is [.., var last])
         {
             if (last.Node.FirstAncestorOrSelf<FinallyClauseSyntax>() is { } handler)
                 return left.FirstOrDefault() == handler.Parent ? edit.InsertAtStart(handler.Block, release) : null;
-            var isWorkAfter = EarlyRelease.Is(fault, last.Statement!) || left.Exists(statement => statement.SpanStart > last.Node.SpanStart && Accounts.IsReadIn(fault, last.Account, statement.Span));
-            
+            var isWorkAfter =
+                EarlyRelease.Is(fault, last.Statement!)
+                || left.Exists(statement =>
+                    statement.SpanStart > last.Node.SpanStart && Accounts.IsReadIn(fault, last.Account, statement.Span)
+                );
+
             // A shorter block would also dispose its 'using' declarations sooner.
-            var hasUsing = left.Exists(statement => statement is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 });
-            if (isWorkAfter && !hasUsing && scope.Exists(statement => edit.Removes(statement) && statement.Contains(last.Node)))
+            var hasUsing = left.Exists(statement =>
+                statement is LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 }
+            );
+            if (
+                isWorkAfter
+                && !hasUsing
+                && scope.Exists(statement => edit.Removes(statement) && statement.Contains(last.Node))
+            )
                 left.RemoveAll(statement => statement.SpanStart > last.Node.SpanStart);
         }
 
@@ -104,15 +159,28 @@ internal static class ScopedCount
     }
 
     /// <summary>The same for an expression body, or a statement that has no block around it.</summary>
-    private static SourceEdit? GuardAlone(Fault fault, CopyPlace place, StatementSyntax? use, List<NewStatement> report, NewStatement release)
+    private static SourceEdit? GuardAlone(
+        Fault fault,
+        CopyPlace place,
+        StatementSyntax? use,
+        List<NewStatement> report,
+        NewStatement release
+    )
     {
         if (place.Symbol is not null)
             return use is ExpressionStatementSyntax or ReturnStatementSyntax
-                ? new SourceEdit(fault.Source).ReplaceStatement(use, [.. report, Try(Line(use.ToString()), "finally", release)])
+                ? new SourceEdit(fault.Source).ReplaceStatement(
+                    use,
+                    [.. report, Try(Line(use.ToString()), "finally", release)]
+                )
                 : null;
         if (fault.Value is not { } value || StatementHost.Of(value, fault) is not { } host)
             return null;
         var guarded = host.Rewritten(part => part == value ? place.Name : null);
-        return host.Replace([Expressions.Declaration(fault, place.Name, value), .. report, Try(guarded, "finally", release)]);
+        return host.Replace([
+            Expressions.Declaration(fault, place.Name, value),
+            .. report,
+            Try(guarded, "finally", release),
+        ]);
     }
 }

@@ -14,7 +14,8 @@ namespace MemTrace.CodeFixes.Counters;
 internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, ElementSize Size)
 {
     /// <summary>The insertions in the copy's function and in its helpers.</summary>
-    public static List<StoredCopy> AllOf(Fault fault) => [.. Recipients.Of(fault).Prepend(fault).SelectMany(InFunction)];
+    public static List<StoredCopy> AllOf(Fault fault) =>
+        [.. Recipients.Of(fault).Prepend(fault).SelectMany(InFunction)];
 
     /// <summary>The fields that get the copy, and those that their elements move to. Null if it may be in two of them at once.</summary>
     public static List<ISymbol>? FieldsOf(Fault fault, List<StoredCopy> insertions)
@@ -25,7 +26,8 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Ele
         var fields = changes.Select(change => change.Store).Distinct<ISymbol>(SymbolEqualityComparer.Default).ToList();
         for (var i = 0; i < fields.Count; i++)
         {
-            var targets = from removal in fault.ChangesOf(fields[i])
+            var targets =
+                from removal in fault.ChangesOf(fields[i])
                 from insertion in fault.Changes
                 where IsMove(fault, removal, insertion)
                 select insertion.Store;
@@ -36,10 +38,13 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Ele
     }
 
     private static bool AreAlternatives(CollectionChange first, CollectionChange second) =>
-        first.Node.Ancestors().First(outer => outer.Contains(second.Node)) is IfStatementSyntax or SwitchStatementSyntax;
+        first.Node.Ancestors().First(outer => outer.Contains(second.Node))
+            is IfStatementSyntax
+                or SwitchStatementSyntax;
 
     private static bool IsMove(Fault fault, CollectionChange removal, CollectionChange insertion) =>
-        !removal.Inserts && insertion is { Inserts: true, Value: { } element }
+        !removal.Inserts
+        && insertion is { Inserts: true, Value: { } element }
         && Bodies.Around(removal.Node) == Bodies.Around(insertion.Node)
         && ElementSize.From(fault, removal, element) is { Text: ElementSize.Value };
 
@@ -47,13 +52,19 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Ele
         from change in fault.Changes
         where change.Inserts && Bodies.Around(change.Node) == Bodies.Around(fault.Acquisition)
         from part in ElementParts.Of(fault, change).Where(part => IsCopy(fault, part.Code)).Take(1)
-        let type = part.Path == ElementSize.Value ? change.ValueType : fault.Source.Model.GetTypeInfo(part.Code, fault.CancellationToken).ConvertedType
+        let type = part.Path == ElementSize.Value
+            ? change.ValueType
+            : fault.Source.Model.GetTypeInfo(part.Code, fault.CancellationToken).ConvertedType
         let size = type is null ? null : CopyUpdates.SizeOf(fault, part.Path, type, MayHoldNull(fault, change, type))
         where size is not null && !(PlainSizes.CanChange(type) && IsUsedAfter(fault, part.Code, change))
         select new StoredCopy(change, type, new(size));
 
     private static bool IsCopy(Fault fault, ExpressionSyntax code) =>
-        code == fault.Value || (code is IdentifierNameSyntax name && (name.Identifier.ValueText == fault.Local || IsDestination(fault, name)));
+        code == fault.Value
+        || (
+            code is IdentifierNameSyntax name
+            && (name.Identifier.ValueText == fault.Local || IsDestination(fault, name))
+        );
 
     /// <summary>A call such as <c>CopyTo</c> makes the copy in a buffer that the member has created.</summary>
     private static bool IsDestination(Fault fault, IdentifierNameSyntax name) =>
@@ -63,11 +74,21 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Ele
 
     /// <summary>Without nullable annotations, any other insertion may store null.</summary>
     private static bool MayHoldNull(Fault fault, CollectionChange change, ITypeSymbol type) =>
-        type.IsReferenceType && type.NullableAnnotation != NullableAnnotation.NotAnnotated
-        && (MissingCopies.MayBeNull(fault) || fault.ChangesOf(change.Store).Any(other => other.Inserts && other != change));
+        type.IsReferenceType
+        && type.NullableAnnotation != NullableAnnotation.NotAnnotated
+        && (
+            MissingCopies.MayBeNull(fault)
+            || fault.ChangesOf(change.Store).Any(other => other.Inserts && other != change)
+        );
 
     /// <summary>The member could change the size that it has just counted.</summary>
     private static bool IsUsedAfter(Fault fault, ExpressionSyntax copy, CollectionChange change) =>
-        copy is IdentifierNameSyntax && fault.SymbolOf(copy) is { } variable
-        && (variable is ILocalSymbol { IsUsing: true } || Expressions.UsesOf(fault, variable).Any(use => use.SpanStart > change.Node.Span.End && !LocalUses.IsTransient(fault, use)));
+        copy is IdentifierNameSyntax
+        && fault.SymbolOf(copy) is { } variable
+        && (
+            variable is ILocalSymbol { IsUsing: true }
+            || Expressions
+                .UsesOf(fault, variable)
+                .Any(use => use.SpanStart > change.Node.Span.End && !LocalUses.IsTransient(fault, use))
+        );
 }

@@ -24,11 +24,20 @@ internal static class StoredCount
             return WithNewCounter(fault, stored, fields);
 
         // A trace reports a copy with [MemoryBytes] members through ReportWriter.
-        accounts.RemoveAll(account => !Accounts.IsOfType(fault, account, fault.Acquisition) || (account is TraceAccount && !PlainSizes.Has(stored.Type)));
-        if (accounts.FindAll(account => new Pairing(fault, account).Stores.Contains(store, SymbolEqualityComparer.Default)) is [_, ..] measuring)
+        accounts.RemoveAll(account =>
+            !Accounts.IsOfType(fault, account, fault.Acquisition)
+            || (account is TraceAccount && !PlainSizes.Has(stored.Type))
+        );
+        if (
+            accounts.FindAll(account =>
+                new Pairing(fault, account).Stores.Contains(store, SymbolEqualityComparer.Default)
+            )
+            is [_, ..] measuring
+        )
             accounts = measuring;
         return TraceChoice.Proposals(fault, Key, $" while it is in '{store.Name}'", chosen =>
-            Accounts.Choose(chosen, accounts) is { } account ? Edits(fault, stored, fields, account) : []);
+            Accounts.Choose(chosen, accounts) is { } account ? Edits(fault, stored, fields, account) : []
+        );
     }
 
     private static IEnumerable<SourceEdit> Edits(Fault fault, StoredCopy stored, List<ISymbol> fields, Account account)
@@ -39,11 +48,18 @@ internal static class StoredCount
         var changes = fields.SelectMany(fault.ChangesOf).ToList();
 
         // An element that goes straight from one field to another stays counted.
-        var moves = changes.Where(change => change is { Form: ChangeForm.Insert, MayFail: false }).Select(change => change.Value).Intersect(changes.Select(change => change.Node)).ToList();
+        var moves = changes
+            .Where(change => change is { Form: ChangeForm.Insert, MayFail: false })
+            .Select(change => change.Value)
+            .Intersect(changes.Select(change => change.Node))
+            .ToList();
         changes.RemoveAll(change => moves.Contains(change.Value));
 
         // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
-        if (pairing.HasLooseSubtraction && changes.Exists(change => change.Removes && !pairing.UpdatesOf(change, adds: false).Any()))
+        if (
+            pairing.HasLooseSubtraction
+            && changes.Exists(change => change.Removes && !pairing.UpdatesOf(change, adds: false).Any())
+        )
             yield break;
 
         // The check does not notice if a trace loses another amount than it got.
@@ -60,7 +76,12 @@ internal static class StoredCount
     }
 
     /// <summary>Writers that have counted the copy's own insertion. The later ones also count a copy that is refused or dropped.</summary>
-    private static IEnumerable<ChangeWriter> Insertions(Fault fault, StoredCopy stored, Pairing pairing, ElementSize size)
+    private static IEnumerable<ChangeWriter> Insertions(
+        Fault fault,
+        StoredCopy stored,
+        Pairing pairing,
+        ElementSize size
+    )
     {
         var change = stored.Change;
         foreach (var timing in (AddTiming[])[AddTiming.OnSuccess, AddTiming.BeforeAttempt, AddTiming.Earlier])
@@ -83,13 +104,24 @@ internal static class StoredCount
         var store = stored.Change.Store;
 
         // A new field would take part in the equality of a record or a struct.
-        if (!PlainSizes.Has(stored.Type) || !fault.Source.Model.Compilation.Assembly.HasMemoryAttributes()
+        if (
+            !PlainSizes.Has(stored.Type)
+            || !fault.Source.Model.Compilation.Assembly.HasMemoryAttributes()
             || fault.NodeAt(store.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is not { } declaration
-            || store.ContainingType.IsValueType || store.ContainingType.IsRecord)
+            || store.ContainingType.IsValueType
+            || store.ContainingType.IsRecord
+        )
             return [];
         var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);
         var edits = Edits(fault, stored, fields, Accounts.Counter(fault, name, isField: true))
-            .Select(edit => edit.AddField(declaration, MemoryAttributeKind.Counts, MemoryPortion.All, $"{(store.IsStatic ? "static " : "")}long {name}"));
+            .Select(edit =>
+                edit.AddField(
+                    declaration,
+                    MemoryAttributeKind.Counts,
+                    MemoryPortion.All,
+                    $"{(store.IsStatic ? "static " : "")}long {name}"
+                )
+            );
         return [new($"Count the bytes in '{store.Name}' with a new field", Key, edits)];
     }
 }

@@ -22,15 +22,25 @@ internal static class Expressions
             var isMemberName = (node.Parent as MemberAccessExpressionSyntax)?.Name == node;
             if (node is ExpressionSyntax part && !isMemberName && replace(part) is { } other)
                 return isVerbatim || node == code || node.Parent is ArgumentSyntax ? other : AsOperand(other);
-            return node.ChildNodes().Reverse().Aggregate(node.ToString(), (text, child) =>
-                text.Remove(child.SpanStart - node.SpanStart, child.Span.Length).Insert(child.SpanStart - node.SpanStart, TextOf(child)));
+            return node.ChildNodes()
+                .Reverse()
+                .Aggregate(node.ToString(), (text, child) =>
+                    text.Remove(child.SpanStart - node.SpanStart, child.Span.Length)
+                        .Insert(child.SpanStart - node.SpanStart, TextOf(child))
+                );
         }
     }
 
     /// <summary>The expression, in parentheses if an operator could split it.</summary>
     public static string AsOperand(string expression) =>
-        SyntaxFactory.ParseExpression(expression) is IdentifierNameSyntax or LiteralExpressionSyntax or MemberAccessExpressionSyntax or InvocationExpressionSyntax
-            or ElementAccessExpressionSyntax or ParenthesizedExpressionSyntax or PostfixUnaryExpressionSyntax
+        SyntaxFactory.ParseExpression(expression)
+            is IdentifierNameSyntax
+                or LiteralExpressionSyntax
+                or MemberAccessExpressionSyntax
+                or InvocationExpressionSyntax
+                or ElementAccessExpressionSyntax
+                or ParenthesizedExpressionSyntax
+                or PostfixUnaryExpressionSyntax
             ? expression
             : $"({expression})";
 
@@ -41,9 +51,15 @@ internal static class Expressions
         var type = isConverted ? info.ConvertedType : info.Type;
         if (info.Nullability.FlowState == NullableFlowState.NotNull)
             type = type?.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
-        var hasOwnType = value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax) && SymbolEqualityComparer.Default.Equals(info.Type, type);
-        var usesVar = hasOwnType && fault.Type.DescendantNodes().OfType<VariableDeclarationSyntax>().Any(other => other.Type.IsVar);
-        return Line($"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value)};");
+        var hasOwnType =
+            value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax)
+            && SymbolEqualityComparer.Default.Equals(info.Type, type);
+        var usesVar =
+            hasOwnType
+            && fault.Type.DescendantNodes().OfType<VariableDeclarationSyntax>().Any(other => other.Type.IsVar);
+        return Line(
+            $"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value)};"
+        );
     }
 
     /// <summary>The initializer of a local that is never written again. Null for any other code.</summary>
@@ -58,25 +74,39 @@ internal static class Expressions
 
     /// <summary>The same, if it can be computed once more.</summary>
     public static ExpressionSyntax? PureValueOf(Fault fault, ExpressionSyntax code) =>
-        ValueOf(fault, code) is { } value && new Purity(fault.Source, fault.CancellationToken).IsPure(value) ? value : null;
+        ValueOf(fault, code) is { } value && new Purity(fault.Source, fault.CancellationToken).IsPure(value)
+            ? value
+            : null;
 
     /// <summary>The expressions that name a symbol in the type around a finding.</summary>
     public static IEnumerable<ExpressionSyntax> UsesOf(Fault fault, ISymbol symbol) =>
-        fault.Type.DescendantNodes().OfType<IdentifierNameSyntax>()
+        fault
+            .Type.DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
             .Where(name => name.Identifier.ValueText == symbol.Name && SymbolFacts.Same(fault.SymbolOf(name), symbol))
-            .Select(name => name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : (ExpressionSyntax)name);
+            .Select(name =>
+                name.Parent is MemberAccessExpressionSyntax access && access.Name == name
+                    ? access
+                    : (ExpressionSyntax)name
+            );
 
-    public static bool IsWritten(ExpressionSyntax use) => use.Parent switch
-    {
-        MemberAccessExpressionSyntax access => access.Name == use && IsWritten(access),
-        AssignmentExpressionSyntax assignment => assignment.Left == use,
-        ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsWritten(tuple),
-        ArgumentSyntax argument => argument.RefKindKeyword.RawKind != 0,
-        PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax => Effects.HasEffect(use.Parent),
-        _ => use.Parent is RefExpressionSyntax,
-    };
+    public static bool IsWritten(ExpressionSyntax use) =>
+        use.Parent switch
+        {
+            MemberAccessExpressionSyntax access => access.Name == use && IsWritten(access),
+            AssignmentExpressionSyntax assignment => assignment.Left == use,
+            ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsWritten(tuple),
+            ArgumentSyntax argument => argument.RefKindKeyword.RawKind != 0,
+            PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax => Effects.HasEffect(use.Parent),
+            _ => use.Parent is RefExpressionSyntax,
+        };
 
     /// <summary>Whether a symbol belongs to one call. A parameter of a primary constructor belongs to its object.</summary>
     public static bool IsVariable(Fault fault, ISymbol symbol) =>
-        symbol is ILocalSymbol || (symbol is IParameterSymbol && symbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken).Parent?.Parent is not TypeDeclarationSyntax);
+        symbol is ILocalSymbol
+        || (
+            symbol is IParameterSymbol
+            && symbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken).Parent?.Parent
+                is not TypeDeclarationSyntax
+        );
 }

@@ -35,7 +35,8 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
                 node switch
                 {
                     InvocationExpressionSyntax call => !written.Contains(NameOf(call))
-                        && !edit.Restated.Contains(call) && !IsAccounting(call)
+                        && !edit.Restated.Contains(call)
+                        && !IsAccounting(call)
                         && !IsPureCall(call, 0),
                     IdentifierNameSyntax name => !written.Contains(name.Identifier.ValueText) && !IsPureQuery(name, 0),
                     _ => false,
@@ -70,7 +71,8 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
         if (source.Contracts.For(method) is { Bytes: not null } or { SharesReceiver: true })
             return true;
         if (method.IsLibrary())
-            return IsPureLibraryMethod(method) && call.ArgumentList.Arguments.All(argument => IsPureCallback(argument, depth));
+            return IsPureLibraryMethod(method)
+                && call.ArgumentList.Arguments.All(argument => IsPureCallback(argument, depth));
         return HasPureBody(method, depth);
     }
 
@@ -78,24 +80,35 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
     private static bool IsPureLibraryMethod(IMethodSymbol method)
     {
         var mayWrite = method.ReturnsVoid || method.Parameters.Any(IsDestination);
-        return !mayWrite && (method.ContainingType.Name == nameof(MemoryExtensions) || ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name));
+        return !mayWrite
+            && (
+                method.ContainingType.Name == nameof(MemoryExtensions)
+                || ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name)
+            );
     }
 
     /// <summary>A method that only reads a span takes a <c>ReadOnlySpan</c>. The array that a method reads comes first, or is <c>params</c>.</summary>
     private static bool IsDestination(IParameterSymbol parameter) =>
-        parameter is { RefKind: RefKind.Ref or RefKind.Out } or { Type.MetadataName: "Span`1" } or { Type: IArrayTypeSymbol, Ordinal: > 0, IsParams: false };
+        parameter
+            is { RefKind: RefKind.Ref or RefKind.Out }
+                or { Type.MetadataName: "Span`1" }
+                or { Type: IArrayTypeSymbol, Ordinal: > 0, IsParams: false };
 
     /// <summary>A lambda is judged with the code around it. Any other delegate runs code that is elsewhere.</summary>
     private bool IsPureCallback(ArgumentSyntax argument, int depth) =>
         argument.Expression is AnonymousFunctionExpressionSyntax
-        || source.Beside(argument.SyntaxTree)?.Model.GetTypeInfo(argument.Expression, cancellationToken).ConvertedType is not { TypeKind: TypeKind.Delegate }
-        || (SymbolOf(argument.Expression) is IMethodSymbol callback && (source.Contracts.For(callback).Bytes is not null || HasPureBody(callback, depth)));
+        || source.Beside(argument.SyntaxTree)?.Model.GetTypeInfo(argument.Expression, cancellationToken).ConvertedType
+            is not { TypeKind: TypeKind.Delegate }
+        || (
+            SymbolOf(argument.Expression) is IMethodSymbol callback
+            && (source.Contracts.For(callback).Bytes is not null || HasPureBody(callback, depth))
+        );
 
     private bool HasPureBody(IMethodSymbol method, int depth) =>
         method is { IsVirtual: false, IsOverride: false, DeclaringSyntaxReferences: [var reference] }
-            && source.Contracts.For(method) == MemberContract.None
-            && Bodies.Of(reference.GetSyntax(cancellationToken)) is { } body
-            && IsPure(body, body, depth + 1);
+        && source.Contracts.For(method) == MemberContract.None
+        && Bodies.Of(reference.GetSyntax(cancellationToken)) is { } body
+        && IsPure(body, body, depth + 1);
 
     /// <summary>A variable with a lazy sequence runs the code that defines it each time that it is enumerated.</summary>
     private bool IsPureQuery(IdentifierNameSyntax name, int depth) =>

@@ -48,14 +48,18 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
 
     /// <summary>The host as a statement, with other text for some of its parts.</summary>
     public NewStatement Rewritten(Func<ExpressionSyntax, string?> replace) =>
-        NewStatement.Line(Node is LocalDeclarationStatementSyntax
-            ? Expressions.Rewrite(Node, replace, isVerbatim: true)
-            : $"{(Returns ? "return " : "")}{Expressions.Rewrite(Expression, replace, isVerbatim: true)};");
+        NewStatement.Line(
+            Node is LocalDeclarationStatementSyntax
+                ? Expressions.Rewrite(Node, replace, isVerbatim: true)
+                : $"{(Returns ? "return " : "")}{Expressions.Rewrite(Expression, replace, isVerbatim: true)};"
+        );
 
     public SourceEdit Replace(NewStatement[] statements, SourceEdit? edit = null)
     {
         edit ??= new(Fault.Source);
         statements = Guard is null ? statements : [Guard, .. statements];
-        return Node is StatementSyntax statement ? edit.ReplaceStatement(statement, statements) : edit.ToBlock(Node, statements);
+        return Node is StatementSyntax statement
+            ? edit.ReplaceStatement(statement, statements)
+            : edit.ToBlock(Node, statements);
     }
 }

@@ -28,27 +28,46 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     public NewStatement? Instead { get; set; }
 
     /// <summary>The new local that gets the result, or null.</summary>
-    public string? Variable => operation.Parent?.Parent is VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Variables.Count: 1 } } variable ? variable.Identifier.Text : null;
+    public string? Variable =>
+        operation.Parent?.Parent
+            is VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Variables.Count: 1 } } variable
+            ? variable.Identifier.Text
+            : null;
 
     /// <summary>Whether the new statement runs under a test of the operation itself, and not of a variable with its result.</summary>
     public bool IsTestedInPlace => _host is null || IsDiscarded || ReturnedValues is not null;
 
     private bool IsDiscarded =>
         _host is { Returns: false, Node: not LocalDeclarationStatementSyntax }
-        && (_host.Expression == operation || (_host.Expression is AssignmentExpressionSyntax discard && discard.Right == operation && fault.SymbolOf(discard.Left) is IDiscardSymbol));
+        && (
+            _host.Expression == operation
+            || (
+                _host.Expression is AssignmentExpressionSyntax discard
+                && discard.Right == operation
+                && fault.SymbolOf(discard.Left) is IDiscardSymbol
+            )
+        );
 
     /// <summary>What the function returns for each result, if the operation decides just that.</summary>
-    private (string WhenTrue, string WhenFalse)? ReturnedValues => (_host is { Returns: true } ? _host.Expression : null) switch
-    {
-        ConditionalExpressionSyntax choice when choice.Condition == operation => ($"{choice.WhenTrue}", $"{choice.WhenFalse}"),
-        var result => result == operation ? ("true", "false") : null,
-    };
+    private (string WhenTrue, string WhenFalse)? ReturnedValues =>
+        (_host is { Returns: true } ? _host.Expression : null) switch
+        {
+            ConditionalExpressionSyntax choice when choice.Condition == operation => (
+                $"{choice.WhenTrue}",
+                $"{choice.WhenFalse}"
+            ),
+            var result => result == operation ? ("true", "false") : null,
+        };
 
     private string Text
     {
         get
         {
-            var text = Expressions.Rewrite(operation, part => _replaced.TryGetValue(part, out var name) ? name : null, isVerbatim: true);
+            var text = Expressions.Rewrite(
+                operation,
+                part => _replaced.TryGetValue(part, out var name) ? name : null,
+                isVerbatim: true
+            );
             return _lastArgument is null ? text : text.Insert(text.Length - 1, ", " + _lastArgument);
         }
     }
@@ -57,7 +76,9 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     public string Name(ExpressionSyntax part, Func<string> newName)
     {
         if (!_replaced.TryGetValue(part, out var name))
-            Before.Add(Expressions.Declaration(fault, _replaced[part] = name = newName(), part, isConverted: part != operation));
+            Before.Add(
+                Expressions.Declaration(fault, _replaced[part] = name = newName(), part, isConverted: part != operation)
+            );
         return name;
     }
 
@@ -85,14 +106,21 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     /// <summary>The code before the operation must not read what it changes, directly or through a property of the class.</summary>
     private bool CanRunFirstIn(SyntaxNode code)
     {
-        var fields = operation.DescendantNodes().OfType<IdentifierNameSyntax>().Select(fault.SymbolOf).OfType<IFieldSymbol>();
-        var earlier = code.DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Where(name => name.SpanStart < operation.SpanStart && !Expressions.IsWritten(name)).Select(fault.SymbolOf);
+        var fields = operation
+            .DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Select(fault.SymbolOf)
+            .OfType<IFieldSymbol>();
+        var earlier = code.DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Where(name => name.SpanStart < operation.SpanStart && !Expressions.IsWritten(name))
+            .Select(fault.SymbolOf);
         return Effects.CanRunBefore(operation, code, fault.Source.Model)
             && !earlier.Any(read => fields.Contains(read, SymbolEqualityComparer.Default) || IsOwnProperty(read));
     }
 
-    private bool IsOwnProperty(ISymbol? symbol) => symbol is IPropertySymbol && symbol.Locations.Any(declared => fault.Type.Contains(fault.NodeAt(declared)));
+    private bool IsOwnProperty(ISymbol? symbol) =>
+        symbol is IPropertySymbol && symbol.Locations.Any(declared => fault.Type.Contains(fault.NodeAt(declared)));
 
     private void WriteInPlace(SourceEdit edit, StatementSyntax statement)
     {
@@ -116,7 +144,10 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             edit.Restated.Add(operation);
         if (Before.Count == 0 && statements is [var only] && only == same)
             ReplaceOperation(edit);
-        else if (host is { Guard: null, Node: StatementSyntax { Parent: BlockSyntax } statement } && statements.FirstOrDefault() == same)
+        else if (
+            host is { Guard: null, Node: StatementSyntax { Parent: BlockSyntax } statement }
+            && statements.FirstOrDefault() == same
+        )
         {
             WriteInPlace(edit, statement);
             if (statements is [_, var next])
@@ -142,7 +173,12 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
                 ? [Block($"if (!{Text})", Line($"return {whenFalse};")), next, Line($"return {whenTrue};")]
                 : [Block($"if ({Text})", Line($"return {whenTrue};")), next, Line($"return {whenFalse};")];
         var result = NewNames.For("result", operation);
-        return [Line($"var {result} = {Text};"), After(result), host.Rewritten(part => part == operation ? result : null)];
+        return
+        [
+            Line($"var {result} = {Text};"),
+            After(result),
+            host.Rewritten(part => part == operation ? result : null),
+        ];
 
         NewStatement After(string test) => _isTest ? Block($"if ({(OnFailure is null ? "" : "!")}{test})", next) : next;
     }
@@ -157,7 +193,8 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             (ForStatementSyntax loop, true) when loop.Condition == test => edit.InsertAtStart(loop.Statement, next),
             (IfStatementSyntax branch, true) => edit.InsertAtStart(branch.Statement, next),
             (IfStatementSyntax { Else: { } otherwise }, false) => edit.InsertAtStart(otherwise.Statement, next),
-            (IfStatementSyntax guard, false) => fault.Source.Model.AnalyzeControlFlow(guard.Statement) is { EndPointIsReachable: false }
+            (IfStatementSyntax guard, false) => fault.Source.Model.AnalyzeControlFlow(guard.Statement)
+                is { EndPointIsReachable: false }
                 ? edit.InsertAfter(guard, next)
                 : edit.AddElse(guard, next),
             _ => null,
@@ -166,11 +203,17 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     }
 
     /// <summary>The outermost condition, and the value that it has exactly when the test ran and had the given value.</summary>
-    private static (SyntaxNode Test, bool Value) Widened(SyntaxNode test, bool value) => test.Parent switch
-    {
-        ParenthesizedExpressionSyntax outer => Widened(outer, value),
-        PrefixUnaryExpressionSyntax { OperatorToken.Text: "!" } not => Widened(not, !value),
-        BinaryExpressionSyntax both when both.Right == test && both.IsKind(value ? SyntaxKind.LogicalAndExpression : SyntaxKind.LogicalOrExpression) => Widened(both, value),
-        _ => (test, value),
-    };
+    private static (SyntaxNode Test, bool Value) Widened(SyntaxNode test, bool value) =>
+        test.Parent switch
+        {
+            ParenthesizedExpressionSyntax outer => Widened(outer, value),
+            PrefixUnaryExpressionSyntax { OperatorToken.Text: "!" } not => Widened(not, !value),
+            BinaryExpressionSyntax both
+                when both.Right == test
+                    && both.IsKind(value ? SyntaxKind.LogicalAndExpression : SyntaxKind.LogicalOrExpression) => Widened(
+                both,
+                value
+            ),
+            _ => (test, value),
+        };
 }

@@ -97,7 +97,9 @@ internal static class EarlyRelease
         {
             LocalFunctionStatementSyntax or ThrowStatementSyntax => false,
             YieldStatementSyntax yield => yield.Expression is not null,
-            _ when fault.Updates.Exists(update => update is { Adds: false, Account: CounterAccount } && update.Statement == statement) => false,
+            _ when fault.Updates.Exists(update =>
+                    update is { Adds: false, Account: CounterAccount } && update.Statement == statement
+                ) => false,
             GotoStatementSyntax or LockStatementSyntax => true,
             _ => IsLoop(statement) || !Effects.IsPure(statement, call => IsRelease(fault, call)),
         };

@@ -14,7 +14,10 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        if (fault.Node is not InvocationExpressionSyntax release || TraceIdentities.ReceiverOf(release) is not { } wrong)
+        if (
+            fault.Node is not InvocationExpressionSyntax release
+            || TraceIdentities.ReceiverOf(release) is not { } wrong
+        )
             return [];
         // The content of a field is reported by another member.
         var reports = fault.Calls.Reports.IsEmpty

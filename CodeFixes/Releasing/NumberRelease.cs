@@ -15,12 +15,22 @@ internal static class NumberRelease
     /// <summary>Statements that subtract the reported number. For the content of a field, they subtract its size as the class does elsewhere.</summary>
     public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place)
     {
-        if (fault.Calls.Reports is [{ IsAmount: true } report] && !PlainSizes.MayBeOfClosedStream(fault, report.Argument!.Expression))
+        if (
+            fault.Calls.Reports is [{ IsAmount: true } report]
+            && !PlainSizes.MayBeOfClosedStream(fault, report.Argument!.Expression)
+        )
             return Counterparts(fault, report.Method)
                 .Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
         if (new CopyUpdates(fault).Reports is [{ Account: CounterAccount counter } added])
             return ScopedCount.IsRepeatable(fault, added.Amount)
-                ? [[Accounts.LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!).Subtract($"{added.Amount}")]]
+                ?
+                [
+                    [
+                        Accounts
+                            .LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!)
+                            .Subtract($"{added.Amount}"),
+                    ],
+                ]
                 : [];
         if (fault.HasReleaseHalf || !fault.Calls.Reports.IsEmpty)
             return [];

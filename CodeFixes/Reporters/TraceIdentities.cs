@@ -19,19 +19,25 @@ internal sealed class TraceIdentities(Fault fault)
         TraceName.OfReceiver(receiver.ToString(), Of(receiver) ?? receiver.ToString());
 
     /// <summary>The trace of a call: its receiver, or else the method.</summary>
-    public TraceName NameOf(InvocationExpressionSyntax call, IMethodSymbol method) => ReceiverOf(call) switch
-    {
-        null or ThisExpressionSyntax => new(method.Name),
-        var receiver => method.IsStatic ? new(receiver.ToString()) : NameOf(receiver),
-    };
+    public TraceName NameOf(InvocationExpressionSyntax call, IMethodSymbol method) =>
+        ReceiverOf(call) switch
+        {
+            null or ThisExpressionSyntax => new(method.Name),
+            var receiver => method.IsStatic ? new(receiver.ToString()) : NameOf(receiver),
+        };
 
     /// <summary>The objects whose methods make the value of a symbol, as <c>root</c> does in <c>root.Child("name")</c>.</summary>
     public IEnumerable<TraceName> ParentsOf(ISymbol symbol) =>
-        ValuesOf(symbol).SelectMany(value => value.DescendantNodesAndSelf(node => node is not ArgumentListSyntax))
-            .OfType<InvocationExpressionSyntax>().Select(ReceiverOf).OfType<ExpressionSyntax>().Select(NameOf);
+        ValuesOf(symbol)
+            .SelectMany(value => value.DescendantNodesAndSelf(node => node is not ArgumentListSyntax))
+            .OfType<InvocationExpressionSyntax>()
+            .Select(ReceiverOf)
+            .OfType<ExpressionSyntax>()
+            .Select(NameOf);
 
     public static ExpressionSyntax? ReceiverOf(InvocationExpressionSyntax call) =>
-        (call.Expression as MemberAccessExpressionSyntax)?.Expression ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
+        (call.Expression as MemberAccessExpressionSyntax)?.Expression
+        ?? (call.Parent as ConditionalAccessExpressionSyntax)?.Expression;
 
     public string Of(ISymbol symbol)
     {

@@ -12,8 +12,10 @@ internal static class TracePreference
         if (traces is [var only])
             return only;
         var identities = new TraceIdentities(fault);
-        var used = MemoryCalls.InType(fault, (_, parameter) => parameter.Reports is not null)
-            .Where(IsUse).Select(call => identities.NameOf(call, (IMethodSymbol)fault.SymbolOf(call)!))
+        var used = MemoryCalls
+            .InType(fault, (_, parameter) => parameter.Reports is not null)
+            .Where(IsUse)
+            .Select(call => identities.NameOf(call, (IMethodSymbol)fault.SymbolOf(call)!))
             .Concat(fault.Updates.Where(update => IsUse(update.Node)).Select(update => update.Account.Name));
         var candidates = traces.Intersect(used).ToList();
         if (candidates.Count == 0)
@@ -26,6 +28,8 @@ internal static class TracePreference
             || fault.Source.Contracts.For(member) is { Reports: false, Releases: false };
 
         IEnumerable<TraceName> ParentsOf(TraceName trace) =>
-            fault.Source.Model.LookupSymbols(fault.Acquisition.SpanStart, name: trace.Text).SelectMany(identities.ParentsOf);
+            fault
+                .Source.Model.LookupSymbols(fault.Acquisition.SpanStart, name: trace.Text)
+                .SelectMany(identities.ParentsOf);
     }
 }
