@@ -24,7 +24,7 @@ internal sealed record CollectionChange(
     /// <summary>The element, if the code names it.</summary>
     public ExpressionSyntax? Value { get; init; }
 
-    /// <summary>Whether the change happens only if the call returns true.</summary>
+    /// <summary>Whether the call may refuse the change.</summary>
     public bool MayRefuse { get; init; }
 
     /// <summary>Whether the field is a dictionary.</summary>

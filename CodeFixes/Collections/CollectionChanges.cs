@@ -1,6 +1,8 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
@@ -55,6 +57,14 @@ internal static class CollectionChanges
                 .OfType<CollectionChange>(),
         ];
 
+    /// <summary>The change that a finding points at, or null.</summary>
+    public static CollectionChange? At(Fault fault) =>
+        fault
+            .Changes.Where(change => change.Node.Contains(fault.Node))
+            .OrderBy(change => change.Node.Span.Length)
+            .FirstOrDefault()
+        ?? OfOwnCollection(fault);
+
     /// <summary>The method with which a concurrent collection removes one element.</summary>
     public static string? RemovalOf(ITypeSymbol type) =>
         Array
@@ -72,6 +82,27 @@ internal static class CollectionChanges
         fault.SymbolOf(access) is IPropertySymbol view
         && view.IsLibrary()
         && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
+
+    /// <summary>Only the finding tells what a method of the project's own collection class does.</summary>
+    private static CollectionChange? OfOwnCollection(Fault fault)
+    {
+        if (
+            fault.Node is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } call
+            || FieldOf(fault, member.Expression) is not { } store
+            || !store.HeldType().IsInSource()
+        )
+            return null;
+        var (form, element) = (fault.Property(FindingProperties.Uncounted), call.ArgumentList.Arguments) switch
+        {
+            (nameof(ChangeKind.Inserted), [var item]) => (ChangeForm.Insert, item.Expression),
+            (nameof(ChangeKind.Removed), [var item]) => (ChangeForm.Remove, item.Expression),
+            (nameof(ChangeKind.Removed), []) => (ChangeForm.Take, call),
+            _ => default((ChangeForm, ExpressionSyntax?)),
+        };
+        return element is not null && fault.TypeOf(element) is { } type
+            ? new(form, call, store, member.Expression, type) { Value = element, MayRefuse = form == ChangeForm.Insert }
+            : null;
+    }
 
     private static CollectionChange? OfCall(Fault fault, InvocationExpressionSyntax call, ExpressionSyntax receiver)
     {

@@ -52,21 +52,19 @@ internal static class StoreUses
         )
             return false;
         var changes = fault.ChangesOf(store).ToList();
-        return declaration
-                .ChildNodes()
-                .OfType<EqualsValueClauseSyntax>()
-                .All(first => IsNewAndEmpty(fault, first.Value))
-            && Expressions
-                .UsesOf(fault, store)
-                .All(use =>
-                    changes.Exists(change => change.Receiver.Contains(use))
-                    || IsInitialization(fault, use)
-                    || changes.Exists(change => IsSavedBefore(use, change))
-                    || (
-                        (isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use))
-                        && (!canResize || LocalUses.IsTransient(fault, use))
-                    )
-                );
+        var startsEmpty = declaration
+            .ChildNodes()
+            .OfType<EqualsValueClauseSyntax>()
+            .All(first => IsNewAndEmpty(fault, first.Value));
+        return startsEmpty && Expressions.UsesOf(fault, store).All(use => IsKnownChange(use) || KeepsEachSize(use));
+
+        bool IsKnownChange(ExpressionSyntax use) =>
+            IsInitialization(fault, use)
+            || changes.Exists(change => change.Receiver.Contains(use) || IsSavedBefore(use, change));
+
+        bool KeepsEachSize(ExpressionSyntax use) =>
+            (isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use))
+            && (!canResize || LocalUses.IsTransient(fault, use));
     }
 
     /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>

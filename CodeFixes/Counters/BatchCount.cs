@@ -31,7 +31,11 @@ internal static class BatchCount
         var batch = CopyScope.LocalCollectionOf(fault, insertion)!;
         if (
             fault.NodeAt(batch.Locations[0])
-            is not VariableDeclaratorSyntax { Initializer.Value: var first, Parent.Parent: { } declaration }
+            is not VariableDeclaratorSyntax
+            {
+                Initializer.Value: var first,
+                Parent.Parent: LocalDeclarationStatementSyntax { Parent: BlockSyntax } declaration
+            }
         )
             return null;
 

@@ -1,6 +1,8 @@
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
@@ -8,10 +10,7 @@ namespace MemTrace.CodeFixes.Counters;
 internal static class ChangeCount
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault, Func<Account, bool> isMeant) =>
-        from change in fault
-            .Changes.Where(change => change.Node.Contains(fault.Node))
-            .OrderBy(change => change.Node.Span.Length)
-            .Take(1)
+        from change in new[] { CollectionChanges.At(fault) }.OfType<CollectionChange>()
         from account in fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account)
         where isMeant(account)
         select new FixProposal(
@@ -25,8 +24,8 @@ internal static class ChangeCount
         // A wrong guess makes a counter undecided, so the check refuses it. A trace would be silent.
         var mayGuess = pairing.Account is CounterAccount;
         var sizes = pairing.SizesIn(change.Store);
-        if (mayGuess && PlainSizes.Of(ElementSize.Value, change.ValueType) is { } plain)
-            sizes = sizes.Append(new(plain)).Distinct();
+        if (mayGuess)
+            sizes = sizes.Union(GuessedSizes(fault, change, pairing.Account));
         var hasNoUpdate = fault.Property(FindingProperties.Uncounted) is not null;
         Func<ChangeWriter, bool>[] ways =
         [
@@ -41,5 +40,17 @@ internal static class ChangeCount
             let writer = new ChangeWriter(fault, pairing, size, new(fault.Source)) { IsCountedAlready = true }
             where way(writer)
             select writer.Edit;
+    }
+
+    /// <summary>The amounts of other updates that read a variable of the element's type, and then the element's length.</summary>
+    private static IEnumerable<ElementSize> GuessedSizes(Fault fault, CollectionChange change, Account account)
+    {
+        var used =
+            from update in fault.UpdatesOf(account)
+            from name in update.Amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()
+            where SymbolEqualityComparer.Default.Equals(fault.TypeOf(name), change.ValueType)
+            select ElementSize.From(fault, change with { Value = name }, update.Amount);
+        return used.Append(PlainSizes.Of(ElementSize.Value, change.ValueType) is { } length ? new(length) : null)
+            .OfType<ElementSize>();
     }
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
@@ -213,7 +214,17 @@ internal sealed class ChangeUpdates(
                 or ElementAccessExpressionSyntax
                 or LiteralExpressionSyntax
         && Effects.IsPure(code)
-        && !code.DescendantTokens().Any(token => token.ValueText == change.Store.Name);
+        && !code.DescendantTokens().Any(token => token.ValueText == change.Store.Name)
+        && !code.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => IsComputed(fault.SymbolOf(name)));
+
+    /// <summary>A clock, or a getter with a body, may give another value each time.</summary>
+    private static bool IsComputed(ISymbol? symbol) =>
+        symbol is IPropertySymbol property
+        && (property.IsStatic || property.IsInSource())
+        && !property
+            .ContainingType.GetMembers()
+            .OfType<IFieldSymbol>()
+            .Any(backing => SymbolFacts.Same(backing.AssociatedSymbol, property));
 
     private string SizeOf(string element) =>
         size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);

@@ -22,16 +22,12 @@ internal static class NumberRelease
             return Counterparts(fault, report.Method)
                 .Select(name => Call(ReceiverOf(report.Node) + name, $"{report.Argument!.Expression}"));
         if (new CopyUpdates(fault).Reports is [{ Account: CounterAccount counter } added])
-            return ScopedCount.IsRepeatable(fault, added.Amount)
-                ?
-                [
-                    [
-                        Accounts
-                            .LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!)
-                            .Subtract($"{added.Amount}"),
-                    ],
-                ]
-                : [];
+        {
+            var account = Accounts.LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!);
+            NewStatement[] subtraction = [account.Subtract($"{added.Amount}")];
+            return ScopedCount.IsRepeatable(fault, added.Amount) ? [subtraction] : [];
+        }
+
         if (fault.HasReleaseHalf || !fault.Calls.Reports.IsEmpty)
             return [];
 
