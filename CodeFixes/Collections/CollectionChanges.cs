@@ -96,7 +96,6 @@ internal static class CollectionChanges
         {
             (nameof(ChangeKind.Inserted), [var item]) => (ChangeForm.Insert, item.Expression),
             (nameof(ChangeKind.Removed), [var item]) => (ChangeForm.Remove, item.Expression),
-            (nameof(ChangeKind.Removed), []) => (ChangeForm.Take, call),
             _ => default((ChangeForm, ExpressionSyntax?)),
         };
         return element is not null && fault.TypeOf(element) is { } type
