@@ -8,6 +8,7 @@ public sealed class OutOfMemoryTests
     [Fact]
     public async Task CallOnAFullHeap_ChangesAllOrNothing_AndNeverFailsToFreeMemory()
     {
+        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         string subject = Path.Combine(AppContext.BaseDirectory, "MemTrace.Tests.Subject.dll");
         var start = new ProcessStartInfo("dotnet", [subject, "out-of-memory"]) { RedirectStandardOutput = true };
         start.Environment["DOTNET_gcConcurrent"] = "0";

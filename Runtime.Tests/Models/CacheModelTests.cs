@@ -3,7 +3,7 @@ using CsCheck;
 namespace MemTrace.Tests.Models;
 
 /// <summary>
-/// Random sequences over every public operation against the model: 200,000 steps, or as many as the environment variable
+/// Random sequences over every public operation against the model: 200,000 steps in a long run, or as many as the environment variable
 /// MEMTRACE_MODEL_STEPS says. A failure is shrunk, and names the seed that repeats it.
 /// </summary>
 public sealed class CacheModelTests
@@ -11,7 +11,7 @@ public sealed class CacheModelTests
     [Fact]
     public void AnySequence_AgreesWithTheModelAfterEachStep()
     {
-        var steps = long.Parse(Environment.GetEnvironmentVariable("MEMTRACE_MODEL_STEPS") ?? "200000");
+        var steps = long.Parse(Environment.GetEnvironmentVariable("MEMTRACE_MODEL_STEPS") ?? $"{LongTests.Scale(200_000)}");
         Run(steps);
     }
 
@@ -29,7 +29,7 @@ public sealed class CacheModelTests
             TestContext.Current.CancellationToken);
         try
         {
-            Run(steps: 20_000);
+            Run(steps: LongTests.Scale(20_000));
         }
         finally
         {

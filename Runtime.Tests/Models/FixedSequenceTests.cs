@@ -8,7 +8,7 @@ public sealed class FixedSequenceTests
     [Fact]
     public void FixedSequences_AgreeWithTheModelAfterEachStep()
     {
-        for (uint number = 0; number < 500; number++)
+        for (uint number = 0; number < LongTests.Scale(500); number++)
         {
             var sequence = ModelSequence.Any.Generate(new PCG(number, 17), null, out _);
             try

@@ -25,6 +25,6 @@ public sealed class ReservationModelTests
                         model.Run(action, node, number);
                     model.Finish();
                 },
-                iter: 2_500
+                iter: LongTests.Scale(2_500)
             );
 }

@@ -100,6 +100,37 @@ public sealed class TracedPoolTests
         Assert.True(request.IsCompletedSuccessfully);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void BytesOutsideOfLimits_AreShown_ButHoldUpNothing(bool isLimitedFirst)
+    {
+        _root.LimitBytes = isLimitedFirst ? 100 : null;
+        var pool = new TracedArrayPool<long>(_root.Child("server"), _inner, new() { CountsTowardLimits = false });
+        long[] array = pool.Rent(100);
+        Assert.Equal(MemoryPressureLevel.Normal, new MemoryPressure(new TraceMemoryUsage(_root, 100)).Check());
+        _root.LimitBytes = 100;
+
+        Assert.True(_root.TryReserve(100, out _));
+        Assert.Equal((Cost(800) + 100, 100), (_root.TotalBytes, _root.LimitedBytes));
+
+        pool.Return(array);
+        Assert.Equal((100, false), (_root.TotalBytes, _root.TryReserve(1, out _)));
+    }
+
+    [Fact]
+    public void RentalsFromOneLine_AreGroupedByTheirStacks()
+    {
+        var pool = new TracedArrayPool<long>(_root, _inner, new() { CapturesStacks = true });
+
+        Array.ForEach([1, 1], Rent);
+        new List<int> { 100 }.ForEach(Rent);
+
+        Assert.Equal([1, 2], _root.FindHolders().Select(holder => holder.Count));
+
+        void Rent(int length) => GC.KeepAlive(pool.Rent(length));
+    }
+
     [Fact]
     public void CallerOfTheBaseType_IsNamedByThePool_OrByItsStack()
     {

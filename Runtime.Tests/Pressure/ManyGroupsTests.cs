@@ -10,7 +10,7 @@ public sealed class ManyGroupsTests(ITestOutputHelper output)
     // Every so many-th group has entries that are not on disk yet.
     private const int Unpersisted = 10;
 
-    private static readonly int s_groups = 100_000;
+    private static readonly int s_groups = LongTests.Scale(100_000);
 
     [Fact]
     public void HundredThousandGroups_StayUnderOneBudget_AndOnlyWhatMayGoGoes()

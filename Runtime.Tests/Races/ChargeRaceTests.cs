@@ -6,7 +6,7 @@ namespace MemTrace.Tests.Races;
 /// <summary>What runs at the same time must end at zero, and never show less.</summary>
 public sealed class ChargeRaceTests
 {
-    private static readonly int s_pairs = 100_000;
+    private static readonly int s_pairs = LongTests.Scale(100_000);
 
     [Fact]
     public async Task ChargeAndRelease_FromTwoThreads_EndsAtZero()
@@ -72,7 +72,7 @@ public sealed class ChargeRaceTests
         var watching = Watch(root, stop.Token);
 
         var slices = new byte[500];
-        for (var round = 0; round < 20_000; round++)
+        for (var round = 0; round < LongTests.Scale(20_000); round++)
         {
             var first = cache.LastIndex + 1 - (round % 7 == 6 ? 2 : 0);
             cache.Append(round % 5 == 4
@@ -105,7 +105,7 @@ public sealed class ChargeRaceTests
     [InlineData(PayloadPolicy.Copy)]
     public async Task WritersOfTwoGroups_WhileOthersEvictAndRelease_EndAtZero(PayloadPolicy policy)
     {
-        var rounds = 10_000;
+        var rounds = LongTests.Scale(10_000);
         var root = new MemoryTrace("store");
         var caches = Enumerable.Range(0, 2).Select(_ => new EntryCache(root.Child("raft"), new EntryCacheOptions { PayloadPolicy = policy })).ToArray();
         var pressure = new MemoryPressure(new TraceMemoryUsage(root, 1));

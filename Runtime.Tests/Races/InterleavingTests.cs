@@ -41,7 +41,7 @@ public sealed class InterleavingTests
     {
         var steps = threadsOf(new InterleavedStore(policy)).Select(thread => thread.Length).ToArray();
         // Every order; where the suite runs over and over, one of so many.
-        foreach (var order in Interleavings.Of(steps))
+        foreach (var order in Interleavings.Of(steps).Where((_, at) => LongTests.AreEnabled || at % 23 == 0))
         {
             var store = new InterleavedStore(policy);
             var threads = threadsOf(store);

@@ -21,7 +21,7 @@ public sealed class ReservationRaceTests
         async Task WorkAsync(int worker)
         {
             var random = new Random(worker);
-            for (int iteration = 0; iteration < 5_000; iteration++)
+            for (int iteration = 0; iteration < LongTests.Scale(5_000); iteration++)
             {
                 using var cancellation = new CancellationTokenSource();
                 Task<MemoryReservation> request = root.Child($"{worker % 3}")
@@ -60,7 +60,7 @@ public sealed class ReservationRaceTests
         void Work(int worker)
         {
             MemoryTrace node = (worker == 0 ? root : tenant).Child($"{worker}");
-            for (int iteration = 0; iteration < 100_000; iteration++)
+            for (int iteration = 0; iteration < LongTests.Scale(100_000); iteration++)
             {
                 if (!node.TryReserve(iteration % 50, out MemoryReservation? reservation))
                     continue;

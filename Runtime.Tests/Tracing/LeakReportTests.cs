@@ -83,8 +83,8 @@ public sealed class LeakReportTests
 
     /// <summary>A finaliser would keep what it belongs to alive for a collection more, and cost each copy.</summary>
     [Fact]
-    public void NothingInTheLibrary_HasAFinaliser() =>
-        Assert.DoesNotContain(typeof(EntryCache).Assembly.GetTypes(), type => type.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) is not null);
+    public void OnlyTheSweeperOfPools_HasAFinaliser() =>
+        Assert.Equal(typeof(RentalSweeper), Assert.Single(typeof(EntryCache).Assembly.GetTypes(), type => type.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) is not null).DeclaringType);
 
     [Fact]
     public void ReportedCopy_OfADisposedCache_IsListedUntilItIsReleased()

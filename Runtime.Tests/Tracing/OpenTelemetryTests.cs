@@ -26,6 +26,13 @@ public sealed class OpenTelemetryTests
         ["memtrace.pools.invalid_returns"] = ("{call}", MetricType.LongSum),
         ["memtrace.pressure.level"] = ("{level}", MetricType.LongGauge),
         ["memtrace.pressure.usage"] = ("By", MetricType.LongSumNonMonotonic),
+        ["memtrace.pressure.evicted"] = ("By", MetricType.LongSum),
+        ["memtrace.reservations.canceled"] = ("{request}", MetricType.LongSum),
+        ["memtrace.reservations.longest_stall"] = ("s", MetricType.DoubleGauge),
+        ["memtrace.pools.leaks"] = ("{buffer}", MetricType.LongSum),
+        ["memtrace.measure.usage"] = ("By", MetricType.LongGauge),
+        ["memtrace.measure.limit"] = ("By", MetricType.LongGauge),
+        ["memtrace.measure.deciding"] = ("{measure}", MetricType.LongGauge),
     };
 
     [Fact]

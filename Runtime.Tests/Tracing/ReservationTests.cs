@@ -148,10 +148,10 @@ public sealed class ReservationTests
     [Fact]
     public void ManyGroupsWithWaiters_GetNewLimits_AndAreSentBackByOneRelease()
     {
-        const int Groups = 50_000;
-        _root.LimitBytes = 100 * Groups;
-        _root.Add(100 * Groups);
-        MemoryTrace[] groups = [.. Enumerable.Range(0, Groups).Select(number => _root.Child($"{number}"))];
+        int groupCount = LongTests.Scale(50_000);
+        _root.LimitBytes = 100 * groupCount;
+        _root.Add(100 * groupCount);
+        MemoryTrace[] groups = [.. Enumerable.Range(0, groupCount).Select(number => _root.Child($"{number}"))];
         Task[] requests = [.. groups.Select(group => group.ReserveAsync(8, Token).AsTask())];
         foreach (MemoryTrace group in groups)
         {
@@ -159,7 +159,7 @@ public sealed class ReservationTests
             group.Add(5);
         }
 
-        _root.Subtract(100 * Groups);
+        _root.Subtract(100 * groupCount);
         Assert.DoesNotContain(requests, request => request.IsCompleted);
         Array.ForEach(groups, group => group.LimitBytes = 13);
 

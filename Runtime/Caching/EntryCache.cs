@@ -23,7 +23,6 @@ public sealed class EntryCache : IDisposable
     // Written inside the gate when a call is done, and read without it.
     private long _firstIndex = 1;
     private long _lastIndex;
-    private long _persistedIndex;
     private LogRewrites _rewrites = new();
 
     /// <summary>Makes an empty cache that charges to the node.</summary>
@@ -61,8 +60,8 @@ public sealed class EntryCache : IDisposable
     /// <summary>Entries up to this index are on disk, and may leave the cache.</summary>
     public long PersistedIndex
     {
-        get => Volatile.Read(ref _persistedIndex);
-        private set => Volatile.Write(ref _persistedIndex, value);
+        get => _ledger.PersistedIndex;
+        private set => _ledger.PersistedIndex = value;
     }
 
     /// <summary>How many copies were handed out that are neither reported nor released. Safe from any thread.</summary>
@@ -380,6 +379,8 @@ public sealed class EntryCache : IDisposable
 
     /// <summary>What the cache and its copies charged after its last finished call, in bytes.</summary>
     internal long SettledBytes => _ledger.SettledBytes;
+
+    internal CopyLedger Ledger => _ledger;
 
     internal bool IsDisposed
     {

@@ -18,10 +18,15 @@ internal sealed class RentalBook
 
         Claims = trace.EnsureClaims();
         _options = options ?? new TracedPoolOptions();
+        Rentals = new RentalTable(Claims, isExempt: !_options.CountsTowardLimits);
+        if (!_options.CountsTowardLimits)
+            trace.EnsureTree().HasExemptPool = true;
         _poolOrigin = new CopyOrigin(filePath ?? "", lineNumber, null);
     }
 
-    public NodeClaims Claims { get; }
+    public RentalTable Rentals { get; }
+
+    private NodeClaims Claims { get; }
 
     /// <summary>The place of a call that the compiler has named, or with a null path the best that is known.</summary>
     public CopyOrigin OriginOf(string? filePath, int lineNumber) =>

@@ -5,21 +5,14 @@ namespace MemTrace;
 
 /// <summary>Wraps an <see cref="ArrayPool{T}"/>, charges rented arrays to a trace node, and checks every return.</summary>
 /// <remarks>
-/// All members are safe from any thread. An array counts with its whole size on the heap, and stays alive until it is
-/// returned. A second return cannot be noticed once the array has been rented again, because it is the same object.
+/// All members are safe from any thread. An array counts with its whole size on the heap until it is returned or garbage
+/// collected. A second return cannot be noticed once the array has been rented again, because it is the same object.
 /// </remarks>
 /// <typeparam name="T">The type of the elements.</typeparam>
 public sealed class TracedArrayPool<T> : ArrayPool<T>
 {
-    private const int MaxSpareClaims = 256;
-
     private readonly ArrayPool<T> _pool;
     private readonly RentalBook _book;
-    private readonly Lock _lock = new();
-    private readonly Dictionary<T[], Claim> _rented = [];
-
-    // Reusing claims keeps the steady state free of allocations, which is why a pool is used.
-    private readonly Stack<Claim> _spareClaims = new(MaxSpareClaims);
 
     /// <summary>Makes a pool that charges to the node.</summary>
     /// <param name="trace">The node. Several pools may share it.</param>
@@ -69,7 +62,7 @@ public sealed class TracedArrayPool<T> : ArrayPool<T>
         if (array.Length == 0)
             return;
 
-        if (TryRelease(array))
+        if (_book.Rentals.TryReturn(array))
             _pool.Return(array, clearArray);
         else
             _book.RefuseReturn($"an array of {array.Length} elements that was already returned, or is not its own");
@@ -84,41 +77,13 @@ public sealed class TracedArrayPool<T> : ArrayPool<T>
 
         try
         {
-            Charge(array, origin);
+            _book.Rentals.Add(array, HeapSize.OfArray(array), origin);
             return array;
         }
         catch
         {
             _pool.Return(array);
             throw;
-        }
-    }
-
-    private void Charge(T[] array, in CopyOrigin origin)
-    {
-        lock (_lock)
-        {
-            Claim claim = _spareClaims.TryPop(out Claim? spare) ? spare : new Claim(MemoryHolderKind.RentedBuffer);
-            claim.Origin = origin;
-            _rented.EnsureCapacity(_rented.Count < _rented.Capacity ? 0 : 2 * _rented.Count + 1);
-            _book.Claims.Rent(claim, HeapSize.OfArray(array));
-
-            // If the array is already here, it went straight back to the wrapped pool. That rental stays listed as a leak.
-            _rented[array] = claim;
-        }
-    }
-
-    private bool TryRelease(T[] array)
-    {
-        lock (_lock)
-        {
-            if (!_rented.Remove(array, out Claim? claim))
-                return false;
-
-            _book.Claims.Release(claim);
-            if (_spareClaims.Count < MaxSpareClaims)
-                _spareClaims.Push(claim);
-            return true;
         }
     }
 }

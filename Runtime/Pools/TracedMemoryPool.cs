@@ -68,9 +68,8 @@ public sealed class TracedMemoryPool<T> : MemoryPool<T>
         IMemoryOwner<T> rented = _pool.Rent(minBufferSize);
         try
         {
-            var claim = new Claim(MemoryHolderKind.RentedBuffer) { Origin = origin };
-            var owner = new Owner(rented, _book, claim);
-            _book.Claims.Rent(claim, (long)rented.Memory.Length * Unsafe.SizeOf<T>());
+            var owner = new Owner(rented, _book, origin);
+            _book.Rentals.Add(owner, (long)rented.Memory.Length * Unsafe.SizeOf<T>(), origin);
             return owner;
         }
         catch
@@ -80,7 +79,7 @@ public sealed class TracedMemoryPool<T> : MemoryPool<T>
         }
     }
 
-    private sealed class Owner(IMemoryOwner<T> rented, RentalBook book, Claim claim) : IMemoryOwner<T>
+    private sealed class Owner(IMemoryOwner<T> rented, RentalBook book, CopyOrigin origin) : IMemoryOwner<T>
     {
         private IMemoryOwner<T>? _rented = rented;
 
@@ -90,7 +89,7 @@ public sealed class TracedMemoryPool<T> : MemoryPool<T>
                 ?? throw new ObjectDisposedException(nameof(IMemoryOwner<>), $"The memory from {Place} is returned.")
             ).Memory;
 
-        private string Place => $"{claim.Origin.FilePath}:{claim.Origin.LineNumber}";
+        private string Place => $"{origin.FilePath}:{origin.LineNumber}";
 
         public void Dispose()
         {
@@ -100,7 +99,7 @@ public sealed class TracedMemoryPool<T> : MemoryPool<T>
                 return;
             }
 
-            book.Claims.Release(claim);
+            book.Rentals.TryReturn(this);
             owner.Dispose();
         }
     }

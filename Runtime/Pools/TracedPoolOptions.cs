@@ -14,4 +14,10 @@ public sealed class TracedPoolOptions
     /// for tests: it costs many times what renting costs.
     /// </summary>
     public bool CapturesStacks { get; init; }
+
+    /// <summary>
+    /// Whether rented bytes count toward the limits of the trace. The default is true. With false, they are shown, but hold up
+    /// no reservation. Use that for buffers which only a granted request can free, such as Kestrel's.
+    /// </summary>
+    public bool CountsTowardLimits { get; init; } = true;
 }

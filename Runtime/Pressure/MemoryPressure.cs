@@ -1,4 +1,4 @@
-using System.Runtime.ExceptionServices;
+using System.Runtime.CompilerServices;
 
 namespace MemTrace;
 
@@ -8,26 +8,25 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// All members are safe from any thread. Call <see cref="Check"/> from a timer or a loop of the store; only one check runs at a time.
+/// A request that lacks room under a limit evicts the registered caches by itself, without a check.
 /// </remarks>
 public sealed class MemoryPressure
 {
     private readonly IMemoryUsageSource _source;
     private readonly MemoryPressureOptions _options;
-    private readonly Lock _checking = new();
-    private readonly RegisteredCaches _caches = new();
+    private readonly PressureEvents _events;
+    private readonly RegisteredCaches _caches;
 
-    // Invariant: only the running check uses these two.
+    // Invariant: only the running check uses this.
     private readonly UncollectedBytes _uncollected;
-    private Exception? _callbackFailure;
 
-    private volatile bool _hasReadUsage;
-    private long _knownUsed;
-    private long _room;
+    // Not a lock, because a check calls user code.
+    private bool _isChecking;
+
+    // Null until the usage has been read.
+    private volatile PressureReading? _reading;
     private long _admitted;
-    private long _limit;
     private long _peakUsed;
-    private long _evictedBytes;
-    private long _evictions;
     private long _rejections;
     private volatile MemoryPressureLevel _level;
 
@@ -43,33 +42,38 @@ public sealed class MemoryPressure
             throw new ArgumentException($"The marks {options.LowMark} (low), {options.NearHighMark} (near high) and {options.HighMark} (high) are not in order between 0 and 1.", nameof(options));
         _source = source;
         _options = options;
-        _limit = options.LimitBytes ?? long.MaxValue;
+        _events = new PressureEvents(options);
+        _caches = new RegisteredCaches(_events);
         _uncollected = new UncollectedBytes(source, options.RequestsCollections);
     }
 
     /// <summary>The level that the last check found.</summary>
     public MemoryPressureLevel Level => _level;
 
+    /// <summary>What the last check measured. The first is nearest to its limit, and decides the level. Empty until the usage has been read.</summary>
+    public IReadOnlyList<MemoryMeasure> Measures => _reading?.Measures ?? [];
+
     /// <summary>The usage that the last check measured after its evictions, in bytes. Evicted bytes that are not yet collected are left out.</summary>
-    public long UsedBytes => Volatile.Read(ref _knownUsed);
+    public long UsedBytes => _reading?.Source.UsedBytes ?? 0;
 
     /// <summary>The highest usage that a check read, in bytes.</summary>
     public long PeakUsedBytes => Volatile.Read(ref _peakUsed);
 
     /// <summary>The limit in bytes: that of the options, or the one that the source last gave; <see cref="long.MaxValue"/> if there is none.</summary>
-    public long LimitBytes => Volatile.Read(ref _limit);
+    public long LimitBytes => _reading?.Source.LimitBytes ?? _options.LimitBytes ?? long.MaxValue;
 
     /// <summary>How many bytes evictions freed.</summary>
-    public long EvictedBytes => Volatile.Read(ref _evictedBytes);
+    public long EvictedBytes => _events.EvictedBytes;
 
     /// <summary>How many times a cache was evicted.</summary>
-    public long Evictions => Volatile.Read(ref _evictions);
+    public long Evictions => _events.Evictions;
 
     /// <summary>How many times <see cref="MustReject"/> said yes.</summary>
     public long Rejections => Volatile.Read(ref _rejections);
 
     /// <summary>Lets the guard evict from the cache. A disposed cache is forgotten by itself.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="cache"/> is null.</exception>
+    [OverloadResolutionPriority(1)]
     public void Register(EntryCache cache)
     {
         ArgumentNullException.ThrowIfNull(cache);
@@ -78,7 +82,25 @@ public sealed class MemoryPressure
 
     /// <summary>Keeps the guard from evicting from the cache. One that it does not know changes nothing.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="cache"/> is null.</exception>
+    [OverloadResolutionPriority(1)]
     public void Unregister(EntryCache cache)
+    {
+        ArgumentNullException.ThrowIfNull(cache);
+        _caches.Remove(cache);
+    }
+
+    /// <summary>Lets the guard evict from a cache of your own. The cache stays alive until it is unregistered.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="cache"/> is null.</exception>
+    /// <exception cref="ArgumentException">Its <see cref="IEvictable.Trace"/> is null.</exception>
+    public void Register(IEvictable cache)
+    {
+        ArgumentNullException.ThrowIfNull(cache);
+        _caches.Add(cache, cache.Trace ?? throw new ArgumentException($"The Trace of the {cache.GetType().Name} is null. Set it before you register the cache.", nameof(cache)));
+    }
+
+    /// <summary>Keeps the guard from evicting from the cache. An eviction that has begun may still call it.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="cache"/> is null.</exception>
+    public void Unregister(IEvictable cache)
     {
         ArgumentNullException.ThrowIfNull(cache);
         _caches.Remove(cache);
@@ -86,24 +108,21 @@ public sealed class MemoryPressure
 
     /// <summary>
     /// Evicts so that waiting reservations fit, under a limit at any level. Then reads the usage, evicts if it is high, and tells the level
-    /// that is left. What the source throws comes through. If a callback throws,
-    /// the check is completed first, and then the first exception comes through.
+    /// that is left. What the source throws comes through. If a callback or an <see cref="IEvictable"/> has thrown since the last check,
+    /// the check is completed first, and then the first exception comes through. During another check, it returns the last level at once.
     /// </summary>
     public MemoryPressureLevel Check()
     {
-        lock (_checking)
+        if (Interlocked.Exchange(ref _isChecking, true)) return _level;
+        try
         {
-            _callbackFailure = null;
-            _uncollected.NoteCached(_caches.NoteUses());
-            foreach (var (cache, scope) in WaiterRelief.Evictions(_caches)) Evict(cache, scope);
+            _uncollected.NoteCached(_caches.BeginCheck());
+            _caches.EvictForWaiters();
             var admitted = Volatile.Read(ref _admitted);
-            MemoryUsage usage, traced;
             try
             {
                 RelieveTrace();
-                usage = RelieveSource();
-                traced = ReadTrace();
-                Publish(usage, traced);
+                _reading = RelieveSource().With(ReadTrace());
             }
             finally
             {
@@ -113,12 +132,15 @@ public sealed class MemoryPressure
             }
 
             var before = _level;
-            var deciding = LevelOf(traced) > LevelOf(usage) ? traced : usage;
-            var after = LevelOf(deciding);
+            var after = _reading.Measures.Max(LevelOf);
             _level = after;
-            if (before != after) CallBack(_options.LevelChanged, after, deciding);
-            if (_callbackFailure is { } failure) ExceptionDispatchInfo.Throw(failure);
+            if (before != after) _events.RaiseLevelChanged(after, _reading.Deciding);
+            _events.ThrowIfFailed();
             return after;
+        }
+        finally
+        {
+            Volatile.Write(ref _isChecking, false);
         }
     }
 
@@ -131,13 +153,11 @@ public sealed class MemoryPressure
     public bool MustReject(long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        if (!_hasReadUsage)
-            lock (_checking)
-                if (!_hasReadUsage) Publish(ReadOrAssumeNothing(), ReadTrace());
+        if (_reading is null) Interlocked.CompareExchange(ref _reading, PressureReading.Of(_source, ReadOrAssumeNothing(), _options.LimitBytes, 0).With(ReadTrace()), null);
         var admitted = Volatile.Read(ref _admitted);
         while (true)
         {
-            var room = Volatile.Read(ref _room) - admitted;
+            var room = _reading.RoomBytes - admitted;
             if (bytes > room)
             {
                 Interlocked.Increment(ref _rejections);
@@ -152,18 +172,14 @@ public sealed class MemoryPressure
 
     private static long Mark(double fraction, long limit) => limit == long.MaxValue ? long.MaxValue : (long)(fraction * limit);
 
-    private MemoryUsage Read()
-    {
-        var usage = _source.Read();
-        return new MemoryUsage(Math.Max(0, usage.UsedBytes - _uncollected.Certain), _options.LimitBytes ?? usage.LimitBytes);
-    }
+    private PressureReading Read() => PressureReading.Of(_source, _source.Read(), _options.LimitBytes, _uncollected.Certain);
 
     // Check reports the failure. A writer could do nothing about it.
     private MemoryUsage ReadOrAssumeNothing()
     {
         try
         {
-            return Read();
+            return _source.Read();
         }
         catch (Exception)
         {
@@ -171,86 +187,48 @@ public sealed class MemoryPressure
         }
     }
 
-    private MemoryUsage ReadTrace() => _options.Trace is { LimitBytes: { } limit } trace ? new MemoryUsage(trace.TotalBytes, limit) : new MemoryUsage(0);
+    private MemoryMeasure? ReadTrace() => _options.Trace is { LimitBytes: { } limit } trace ? new MemoryMeasure(MemoryMeasureKind.Trace, trace.LimitedBytes, limit) : null;
 
-    private MemoryPressureLevel LevelOf(MemoryUsage usage) =>
+    private MemoryPressureLevel LevelOf(MemoryMeasure usage) =>
         usage.UsedBytes >= Mark(_options.HighMark, usage.LimitBytes) ? MemoryPressureLevel.High
         : usage.UsedBytes >= Mark(_options.NearHighMark, usage.LimitBytes) ? MemoryPressureLevel.NearHigh
         : MemoryPressureLevel.Normal;
 
     private void RelieveTrace()
     {
-        var usage = ReadTrace();
-        if (LevelOf(usage) == MemoryPressureLevel.High)
-            Evict(usage.UsedBytes - Mark(_options.LowMark, usage.LimitBytes), cache => _options.Trace!.Contains(cache.Trace));
+        if (ReadTrace() is { } usage && LevelOf(usage) == MemoryPressureLevel.High)
+            Evict(usage.UsedBytes - Mark(_options.LowMark, usage.LimitBytes), _options.Trace);
     }
 
     // Returns the usage that is left.
-    private MemoryUsage RelieveSource()
+    private PressureReading RelieveSource()
     {
-        var usage = Read();
-        if (usage.UsedBytes > _peakUsed) Volatile.Write(ref _peakUsed, usage.UsedBytes);
+        var reading = Read();
+        if (reading.Source.UsedBytes > _peakUsed) Volatile.Write(ref _peakUsed, reading.Source.UsedBytes);
+        var usage = reading.Deciding;
         var high = Mark(_options.HighMark, usage.LimitBytes);
         if (usage.UsedBytes < high)
         {
             _uncollected.NoteRelief();
-            return usage;
+            return reading;
         }
 
         var doubtful = _uncollected.AwaitCollection(usage.UsedBytes - high);
-        if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes), static _ => true);
-        usage = Read();
-        if (usage.UsedBytes >= high) _uncollected.RequestCollection(usage.UsedBytes - high);
-        return usage;
+        if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes), node: null);
+        reading = Read();
+        var excess = reading.Deciding.UsedBytes - Mark(_options.HighMark, reading.Deciding.LimitBytes);
+        if (excess >= 0) _uncollected.RequestCollection(excess);
+        return reading;
     }
 
-    private void Publish(MemoryUsage usage, MemoryUsage traced)
+    private void Evict(long wanted, MemoryTrace? node)
     {
-        Volatile.Write(ref _limit, usage.LimitBytes);
-        Volatile.Write(ref _knownUsed, usage.UsedBytes);
-        Volatile.Write(ref _room, Math.Min(usage.LimitBytes - usage.UsedBytes, traced.LimitBytes - traced.UsedBytes));
-        _hasReadUsage = true;
-    }
-
-    private void CallBack<T1, T2>(Action<T1, T2>? callback, T1 first, T2 second)
-    {
-        try
-        {
-            callback?.Invoke(first, second);
-        }
-        catch (Exception failure)
-        {
-            _callbackFailure ??= failure;
-        }
-    }
-
-    private void Evict(long wanted, Func<EntryCache, bool> isIncluded)
-    {
-        foreach (var (cache, scope) in _caches.EvictionOrder(isIncluded))
+        foreach (var (cache, scope) in _caches.EvictionOrder(node))
         {
             if (wanted <= 0) return;
-            wanted -= Evict(cache, scope);
+            var freed = cache.Evict(scope, wanted, EvictionCause.Pressure);
+            if (freed > 0) _uncollected.Add(freed);
+            wanted -= freed;
         }
-    }
-
-    private long Evict(EntryCache cache, EvictionScope scope)
-    {
-        long freed;
-        try
-        {
-            freed = cache.Evict(scope);
-        }
-        catch (ObjectDisposedException)
-        {
-            // Its owner was faster.
-            return 0;
-        }
-
-        if (freed <= 0) return 0;
-        _uncollected.Add(freed);
-        Interlocked.Add(ref _evictedBytes, freed);
-        Interlocked.Increment(ref _evictions);
-        CallBack(_options.Evicted, cache, freed);
-        return freed;
     }
 }

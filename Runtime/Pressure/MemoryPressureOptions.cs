@@ -30,9 +30,9 @@ public sealed class MemoryPressureOptions
     /// </summary>
     public bool RequestsCollections { get; init; } = true;
 
-    /// <summary>Called when the level has changed, with the usage that decides it, on the checking thread, after evictions, outside of all locks but the checking one.</summary>
+    /// <summary>Called when the level has changed, with the usage that decides it, after evictions. Callbacks run one at a time, and under no lock.</summary>
     public Action<MemoryPressureLevel, MemoryUsage>? LevelChanged { get; init; }
 
-    /// <summary>Called after each eviction with the cache and the bytes it freed, on the checking thread.</summary>
+    /// <summary>Called after each eviction of an <see cref="EntryCache"/> with the bytes it freed, on a thread that checks or reserves, or on the thread pool.</summary>
     public Action<EntryCache, long>? Evicted { get; init; }
 }

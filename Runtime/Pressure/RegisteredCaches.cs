@@ -1,23 +1,20 @@
-using System.Runtime.InteropServices;
-
 namespace MemTrace;
 
-/// <summary>The caches that a <see cref="MemoryPressure"/> may evict, and when each was last used. Thread-safe.</summary>
-internal sealed class RegisteredCaches
+/// <summary>The caches that a <see cref="MemoryPressure"/> may evict. Thread-safe.</summary>
+internal sealed class RegisteredCaches(PressureEvents events)
 {
     private readonly Lock _lock = new();
+    private readonly Dictionary<object, RegisteredCache> _caches = new(ReferenceEqualityComparer.Instance);
 
-    // A cache is idle if it was last seen in use before the current check.
-    private readonly Dictionary<EntryCache, (int Uses, long LastUsedCheck)> _caches = [];
-    private long _check;
+    // Checks work on a copy, because they call user code. Null after a change.
+    private RegisteredCache[]? _copy;
 
     public void Add(EntryCache cache)
     {
         lock (_lock)
         {
-            if (!_caches.TryAdd(cache, (cache.Uses, _check)))
-                return;
-            cache.Disposed += Remove;
+            if (TryAdd(new RegisteredEntryCache(cache, events)))
+                cache.Disposed += Remove;
         }
 
         // It may have been disposed before the handler was added.
@@ -25,72 +22,98 @@ internal sealed class RegisteredCaches
             Remove(cache);
     }
 
-    public void Remove(EntryCache cache)
+    public void Add(IEvictable cache, MemoryTrace node)
     {
         lock (_lock)
+            TryAdd(new RegisteredUserCache(cache, node, events));
+    }
+
+    public void Remove(EntryCache cache)
+    {
+        using (_lock.EnterUninterrupted())
         {
             cache.Disposed -= Remove;
-            if (_caches.Remove(cache) && _caches.Count < _caches.Capacity / 4)
-                _caches.TrimExcess(2 * _caches.Count);
+            RemoveKey(cache.Ledger);
         }
+    }
+
+    public void Remove(IEvictable cache)
+    {
+        lock (_lock)
+            RemoveKey(cache);
     }
 
     /// <summary>Called at the start of every check.</summary>
-    /// <returns>The bytes that the caches and their copies charge.</returns>
-    public long NoteUses()
+    /// <returns>The bytes that the caches are known to hold.</returns>
+    public long BeginCheck()
     {
-        lock (_lock)
+        long bytes = 0;
+        foreach (RegisteredCache cache in All())
         {
-            _check++;
-            long bytes = 0;
-            foreach ((EntryCache cache, (int seen, _)) in _caches)
-            {
-                bytes += cache.SettledBytes;
-                if (cache.Uses != seen)
-                    CollectionsMarshal.GetValueRefOrNullRef(_caches, cache) = (cache.Uses, _check);
-            }
+            bytes = Saturating.Add(bytes, cache.BeginCheck());
+            foreach (Quota quota in cache.Node.Own.Quotas)
+                quota.Caches?.ForgetOrder();
+        }
 
-            return bytes;
+        return bytes;
+    }
+
+    /// <summary>Covers the changes that nothing announces: a new registration, or more evictable bytes in a user's cache.</summary>
+    public void EvictForWaiters()
+    {
+        IEnumerable<Quota> blocked = All()
+            .SelectMany(cache => cache.Node.Own.Quotas)
+            .Where(quota => quota.Counter.HasWaiters)
+            .Distinct();
+        foreach (IGrouping<Reclaimer, Quota> tree in blocked.GroupBy(quota => quota.Tree.Reclaimer))
+        {
+            using Reclaimer.Scope scope = tree.Key.EvictAtEndOfScope();
+            foreach (Quota quota in tree)
+                tree.Key.NoteBlocked(quota);
         }
     }
 
-    /// <summary>The limits above the caches for which requests wait.</summary>
-    public HashSet<Quota> BlockedQuotas()
+    /// <summary>Idle caches whole, then the older half of each cache in use, and then the rest of each.</summary>
+    /// <param name="node">Only caches at or below it are included. Null includes all.</param>
+    public IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> EvictionOrder(MemoryTrace? node)
     {
-        HashSet<Quota> blocked = [];
-        lock (_lock)
-        {
-            foreach (EntryCache cache in _caches.Keys)
-            {
-                foreach (Quota quota in cache.Trace.Own.Quotas)
-                {
-                    if (quota.Counter.HasWaiters)
-                        blocked.Add(quota);
-                }
-            }
-        }
-
-        return blocked;
+        List<(RegisteredCache Cache, EvictionScope Scope)> first = RegisteredCache
+            .InEvictionOrder(
+                All()
+                    .Where(cache => node?.Contains(cache.Node) ?? true)
+                    .Select(cache => (cache, cache.EstimateEvictable()))
+            )
+            .ConvertAll(cache => (cache, cache.FirstScope));
+        return first.Concat(
+            first.Where(one => one.Scope == EvictionScope.Half).Select(one => (one.Cache, EvictionScope.All))
+        );
     }
 
-    /// <summary>
-    /// Idle caches whole, the longest idle first. Then the older half of each cache in use, and then the rest of each.
-    /// Among equals, the largest comes first.
-    /// </summary>
-    public IEnumerable<(EntryCache Cache, EvictionScope Scope)> EvictionOrder(Func<EntryCache, bool> isIncluded)
+    private RegisteredCache[] All()
     {
-        (EntryCache Cache, long IdleChecks)[] caches;
         lock (_lock)
-            caches = [.. _caches.Select(pair => (pair.Key, _check - pair.Value.LastUsedCheck))];
+            return _copy ??= [.. _caches.Values];
+    }
 
-        var ordered = caches
-            .Where(one => isIncluded(one.Cache))
-            .Select(one => (one.Cache, one.IdleChecks, Bytes: one.Cache.EvictableBytes))
-            .Where(one => one.Bytes > 0)
-            .OrderByDescending(one => (one.IdleChecks, one.Bytes))
-            .ToList();
-        return ordered
-            .Select(one => (one.Cache, one.IdleChecks > 0 ? EvictionScope.All : EvictionScope.Half))
-            .Concat(ordered.Where(one => one.IdleChecks == 0).Select(one => (one.Cache, EvictionScope.All)));
+    private bool TryAdd(RegisteredCache cache)
+    {
+        if (_caches.ContainsKey(cache.Key))
+            return false;
+
+        cache.Node.EnsureTree().Caches.Add(cache);
+        _caches.Add(cache.Key, cache);
+        _copy = null;
+        return true;
+    }
+
+    private void RemoveKey(object key)
+    {
+        if (!_caches.Remove(key, out RegisteredCache? cache))
+            return;
+
+        _copy = null;
+        cache.Node.EnsureTree().Caches.Remove(cache);
+        if (_caches.Count < _caches.Capacity / 4)
+            _caches.TrimExcess(2 * _caches.Count);
     }
 }

@@ -4,10 +4,18 @@ namespace MemTrace;
 public sealed class TraceMemoryUsage : IMemoryUsageSource
 {
     private readonly MemoryTrace _trace;
-    private readonly long _budgetBytes;
+    private readonly long? _budgetBytes;
+
+    /// <summary>Makes a source whose budget is the node's <see cref="MemoryTrace.LimitBytes"/>, also if that is set or changed later.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="trace"/> is null.</exception>
+    public TraceMemoryUsage(MemoryTrace trace)
+    {
+        ArgumentNullException.ThrowIfNull(trace);
+        _trace = trace;
+    }
 
     /// <summary>Makes a source that reads the node whenever it is asked.</summary>
-    /// <param name="trace">The node whose <see cref="MemoryTrace.TotalBytes"/> count.</param>
+    /// <param name="trace">The node whose <see cref="MemoryTrace.LimitedBytes"/> count.</param>
     /// <param name="budgetBytes">What it may come to, in bytes.</param>
     /// <exception cref="ArgumentNullException"><paramref name="trace"/> is null.</exception>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="budgetBytes"/> is negative.</exception>
@@ -23,5 +31,5 @@ public sealed class TraceMemoryUsage : IMemoryUsageSource
     public bool ShowsFreedBytesAtOnce => true;
 
     /// <inheritdoc/>
-    public MemoryUsage Read() => new(_trace.TotalBytes, _budgetBytes);
+    public MemoryUsage Read() => new(_trace.LimitedBytes, _budgetBytes ?? _trace.LimitBytes ?? long.MaxValue);
 }

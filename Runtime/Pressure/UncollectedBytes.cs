@@ -31,7 +31,8 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         }
     }
 
-    private static long LastFullCollection =>
+    /// <summary>The number of the last full collection that has ended.</summary>
+    public static long LastFullCollection =>
         Math.Max(GC.GetGCMemoryInfo(GCKind.Background).Index, GC.GetGCMemoryInfo(GCKind.FullBlocking).Index);
 
     public void Add(long evictedBytes)

@@ -15,7 +15,8 @@ public sealed partial class MemoryTrace
     }
 
     /// <summary>
-    /// The outstanding copies, reservations and rented buffers at this node or below, by place and node, largest first.
+    /// The outstanding copies, reservations and rented buffers at this node or below, by place, stack and node, largest
+    /// first. Buffers that were garbage collected without a return are among them.
     /// The copies are those of <see cref="FindLeaks()"/>. Writers keep running during the call.
     /// </summary>
     /// <param name="minimumAge">How long ago each must have been taken.</param>
@@ -26,8 +27,14 @@ public sealed partial class MemoryTrace
         var table = new HolderTable();
         ReadCopies(minimumAge, table.Add);
         var reader = new HoldingReader(minimumAge, table.Add);
-        foreach (NodeClaims claims in CollectClaims([]))
-            claims.ReadHeld(reader);
+        CollectedBuffers collected = EnsureTree().CollectedBuffers;
+        lock (collected.Lock)
+        {
+            foreach (NodeClaims claims in CollectClaims([]))
+                claims.ReadHeld(reader);
+            collected.Read(this, minimumAge, table.Add);
+        }
+
         return table.LargestFirst();
     }
 
@@ -48,6 +55,34 @@ public sealed partial class MemoryTrace
         foreach (NodeClaims claims in CollectClaims([]))
             claims.ReadWaiting(reader);
         return table.OldestFirst();
+    }
+
+    /// <summary>
+    /// The limits at this node or below under which requests wait, or are refused or canceled while none is granted. The
+    /// longest stall comes first. It takes constant time if no request has waited or failed in the last minute.
+    /// </summary>
+    /// <param name="minimumAge">How long each must have lasted.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The age is negative.</exception>
+    public IReadOnlyList<MemoryStall> FindStalls(TimeSpan minimumAge = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
+        TreeState tree = EnsureTree();
+        if (tree.Reservations.Count == 0 && tree.Clock() > tree.FailuresExpireAt)
+            return [];
+
+        return [.. CollectStalls([]).Where(stall => stall.Age >= minimumAge).OrderByDescending(stall => stall.Age)];
+    }
+
+    /// <summary>
+    /// The largest caches at this node or below, and then those that were evicted last. It finds every
+    /// <see cref="EntryCache"/>, and each <see cref="IEvictable"/> that is registered.
+    /// </summary>
+    /// <param name="count">How many to take of the largest, and how many of those evicted last.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The count is negative.</exception>
+    public IReadOnlyList<CacheStatus> FindCaches(int count = 10)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(count);
+        return CacheListing.Read(this, count);
     }
 
     /// <summary>Whether the node is this one or below it, or was before it was removed.</summary>
@@ -86,6 +121,15 @@ public sealed partial class MemoryTrace
         {
             _gate.Exit();
         }
+    }
+
+    private List<MemoryStall> CollectStalls(List<MemoryStall> all)
+    {
+        if (_remembered?.Quota?.Progress.Read() is { } stall)
+            all.Add(stall);
+        foreach (MemoryTrace child in GetChildren())
+            child.CollectStalls(all);
+        return all;
     }
 
     private List<NodeClaims> CollectClaims(List<NodeClaims> all)

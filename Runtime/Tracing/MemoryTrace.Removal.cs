@@ -36,11 +36,12 @@ public sealed partial class MemoryTrace
         {
             if (child._isRemoved)
                 return false;
-            if (TryUnlink(child))
-                return true;
+            if (!TryUnlink(child))
+                throw child.InUse();
         }
 
-        throw child.InUse();
+        EnsureTree().CollectedBuffers.Move(child, this);
+        return true;
     }
 
     internal InvalidOperationException Removed() =>

@@ -9,11 +9,13 @@ namespace MemTrace;
 [SuppressMessage("ApiDesign", "RS0027", Justification = "The overload priority decides between the overloads.")]
 public sealed partial class MemoryTrace
 {
+    private const int MaxEvictionsToAdd = 4;
+
     private static readonly Lock s_addingQuota = new();
 
     /// <summary>
     /// The limit for reservations on this node and below, in bytes, or null for none. A reservation is granted only if
-    /// <see cref="TotalBytes"/> stays within the limit of its node and of every node above.
+    /// <see cref="LimitedBytes"/> stays within the limit of its node and of every node above.
     /// </summary>
     /// <remarks>
     /// Caches, reported copies, rented buffers and <see cref="Add"/> count toward the limit but are never refused, because
@@ -32,7 +34,17 @@ public sealed partial class MemoryTrace
         }
     }
 
+    /// <summary>
+    /// The bytes that count toward limits: <see cref="TotalBytes"/> without the buffers of pools whose
+    /// <see cref="TracedPoolOptions.CountsTowardLimits"/> is false.
+    /// </summary>
+    public long LimitedBytes =>
+        !EnsureTree().HasExemptPool ? TotalBytes
+        : _remembered?.Quota is { } quota ? quota.Counter.ReadUsedBytes()
+        : Math.Max(0, TotalBytes - Read(isWithBelow: true).Claims.Exempt);
+
     /// <summary>Reserves bytes here if they fit now. It does not overtake requests that wait for the same limit.</summary>
+    /// <remarks>A refusal evicts registered caches on this thread, if a retry then fits.</remarks>
     /// <param name="bytes">How many bytes to reserve.</param>
     /// <param name="reservation">The reservation, which the caller must dispose, or null.</param>
     /// <param name="filePath">Where the reservation is taken, filled in by the compiler.</param>
@@ -52,12 +64,12 @@ public sealed partial class MemoryTrace
         var candidate = new MemoryReservation(EnsureClaims(), filePath, lineNumber);
         reservation = candidate.Claims.TryReserve(candidate.Claim, bytes) ? candidate : null;
         if (reservation is null)
-            candidate.Claims.CountRefusal();
+            Refuse(bytes, candidate.Claim.Origin);
         return reservation is not null;
     }
 
     /// <summary>Reserves bytes here as soon as they fit. Requests that wait for the same limit are served in order.</summary>
-    /// <remarks><see cref="MemoryPressure.Check"/> evicts its caches for the requests that wait.</remarks>
+    /// <remarks>It evicts registered caches on this thread, if the request then fits.</remarks>
     /// <param name="bytes">How many bytes to reserve.</param>
     /// <param name="cancellationToken">Ends the wait. A canceled request reserves nothing.</param>
     /// <param name="filePath">Where the reservation is taken, filled in by the compiler.</param>
@@ -82,9 +94,44 @@ public sealed partial class MemoryTrace
             return ValueTask.FromCanceled<MemoryReservation>(cancellationToken);
 
         var reservation = new MemoryReservation(EnsureClaims(), filePath, lineNumber);
-        return reservation.Claims.TryReserve(reservation.Claim, bytes)
-            ? new(reservation)
-            : new(EnsureTree().Reservations.Enqueue(reservation, bytes, cancellationToken));
+        if (reservation.Claims.TryReserve(reservation.Claim, bytes))
+            return new(reservation);
+
+        TreeState tree = EnsureTree();
+        using (tree.Reclaimer.EvictAtEndOfScope())
+            return new(tree.Reservations.Enqueue(reservation, bytes, cancellationToken));
+    }
+
+    /// <summary>
+    /// Like <see cref="Add"/>, but only if the bytes fit under every limit and no request waits for one. It evicts registered
+    /// caches on this thread if that makes room. A cache that admits its entries this way never exceeds a limit.
+    /// </summary>
+    /// <param name="bytes">How many bytes to charge. Release them with <see cref="Subtract"/>.</param>
+    /// <param name="filePath">Where the bytes are added, filled in by the compiler.</param>
+    /// <param name="lineNumber">Where the bytes are added, filled in by the compiler.</param>
+    /// <returns>Whether the bytes were charged. If not, the call counts as a refused request.</returns>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public bool TryAdd(
+        [ReportsMemory(When = true)] long bytes,
+        [CallerFilePath] string filePath = "",
+        [CallerLineNumber] int lineNumber = 0
+    )
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(bytes);
+        NodeClaims claims = EnsureClaims();
+
+        // Other threads can take the room that an eviction has made.
+        for (int evictions = 0; !claims.TryAdd(bytes); evictions++)
+        {
+            if (evictions == MaxEvictionsToAdd || !Reclaimer.TryMakeRoom(Own.Quotas, bytes))
+            {
+                CountRefusal(bytes, new CopyOrigin(filePath ?? "", lineNumber, null));
+                return false;
+            }
+        }
+
+        return true;
     }
 
     /// <summary>The overload for delegates and for programs compiled against 0.2. It records no place.</summary>
@@ -120,6 +167,23 @@ public sealed partial class MemoryTrace
         return _own.Claims;
     }
 
+    /// <summary>Evicts so that a retry fits, and counts the refusal.</summary>
+    internal void Refuse(long bytes, in CopyOrigin origin)
+    {
+        Reclaimer.TryMakeRoom(Own.Quotas, bytes);
+        CountRefusal(bytes, origin);
+    }
+
+    private void CountRefusal(long bytes, in CopyOrigin origin)
+    {
+        EnsureClaims().CountRefusal();
+        foreach (Quota quota in Own.Quotas)
+        {
+            if (quota.Counter.HasWaiters || quota.MissingBytes(bytes) > 0)
+                quota.Progress.NoteFailure(quota.Tree.Clock(), bytes, origin);
+        }
+    }
+
     private Quota EnsureQuota()
     {
         if (_remembered?.Quota is { } quota)
@@ -130,7 +194,7 @@ public sealed partial class MemoryTrace
             if (Remember().Quota is { } known)
                 return known;
 
-            quota = new Quota(this, EnsureTree().Reservations);
+            quota = new Quota(this);
             List<NodeClaims> withClaims = [];
             CountIn(quota, withClaims);
             quota.Queue.AddQuota(quota, withClaims);
@@ -152,6 +216,7 @@ public sealed partial class MemoryTrace
             _gate.Exit();
         }
 
+        quota.Tree.Caches.CountIn(quota, this);
         if (Own.Claims is { } claims)
             withClaims.Add(claims);
         (PartCharges[] charges, MemoryTrace[] children) = Contents();

@@ -325,7 +325,7 @@ public sealed partial class MemoryTrace
     private long SumBytes()
     {
         // A quota has the sum already, and of one moment.
-        if (_remembered?.Quota is { } quota) return quota.Counter.ReadUsedBytes();
+        if (_remembered?.Quota is { } quota) return Saturating.Add(quota.Counter.ReadUsedBytes(), quota.ExemptBytes);
         var sum = _own.Bytes;
         _gate.Enter();
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode) sum = Saturating.Add(sum, charges.TotalBytes);
@@ -379,6 +379,7 @@ public sealed partial class MemoryTrace
         reading.Sources++;
         reading.Added = Saturating.Add(reading.Added, _own.Added);
         if (_own.Claims is { } claims) reading.Claims += claims.Read();
+        if (_remembered?.Quota?.Progress.Read() is { } stall) reading.Claims += new ClaimCounts { LongestStall = stall.Age };
         if (_remembered is { } past) reading.Counts += past.Counts;
         for (var charges = _charges; charges is not null; charges = charges.NextAtNode)
         {

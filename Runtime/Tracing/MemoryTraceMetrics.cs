@@ -17,6 +17,10 @@ namespace MemTrace;
 /// <item><term><c>memtrace.reservations.waiting</c>, <c>memtrace.reservations.longest_wait</c>, <c>memtrace.reservations.refused</c></term><description>Requests that wait now, the seconds that the oldest has waited, and requests that were refused, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.pools.invalid_returns</c></term><description>Second and foreign returns to traced pools, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.pressure.level</c>, <c>memtrace.pressure.usage</c></term><description>The <see cref="MemoryPressureLevel"/> as a number, and the bytes that the last check measured, by the root's <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.reservations.canceled</c>, <c>memtrace.reservations.longest_stall</c></term><description>Requests that were canceled while they waited, and the seconds of the longest <see cref="MemoryStall"/>, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.pools.leaks</c></term><description>Rented buffers that were garbage collected without a return, by <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.pressure.evicted</c></term><description>The bytes that evictions freed, by the root's <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.measure.usage</c>, <c>memtrace.measure.limit</c>, <c>memtrace.measure.deciding</c></term><description>The bytes of each <see cref="MemoryMeasure"/>, and 1 for the one that decides the level, by <c>measure</c> and the root's <c>trace</c>.</description></item>
 /// </list>
 /// The attribute <c>trace</c> is the path from the root, with a backslash before each slash or backslash in a child's name. Nodes further
 /// down than the depth, and nodes beyond <see cref="MaxNodes"/>, count at the node above them.
@@ -31,6 +35,8 @@ public sealed class MemoryTraceMetrics : IDisposable
 
     private const string UsageName = "memtrace.usage";
     private const string LongestWait = "memtrace.reservations.longest_wait";
+    private const string LongestStall = "memtrace.reservations.longest_stall";
+    private const int DefaultMaxNodes = 250;
 
     private readonly Meter _meter;
     private readonly string _rootName;
@@ -66,17 +72,22 @@ public sealed class MemoryTraceMetrics : IDisposable
         AddCounter("memtrace.reservations.refused", events => events.Refused, "{request}", "Requests for a reservation that were refused.");
         AddCounter("memtrace.pools.invalid_returns", events => events.InvalidReturns, "{call}", "Returns of a buffer that was not rented from the pool.");
         _meter.CreateObservableGauge(LongestWait, () => Each(LongestWait, node => node.Reading.Claims.LongestWaitMilliseconds / 1000.0), "s", "How long the oldest request has waited.");
+        _meter.CreateObservableGauge(LongestStall, () => Each(LongestStall, node => node.Reading.Claims.LongestStall.TotalSeconds), "s", "How long requests have waited or failed at a limit.");
+        AddCounter("memtrace.reservations.canceled", events => events.Canceled, "{request}", "Requests that were canceled while they waited.");
+        AddCounter("memtrace.pools.leaks", events => events.CollectedBuffers, "{buffer}", "Rented buffers that were garbage collected without a return.");
         if (pressure is null) return;
         _meter.CreateObservableUpDownCounter("memtrace.limit", () => OfPressure(guard => guard.LimitBytes), "By", "Bytes that may be in use.");
         _meter.CreateObservableCounter("memtrace.rejections", () => OfPressure(guard => guard.Rejections), "{request}", "Requests that were turned away for want of memory.");
         _meter.CreateObservableGauge("memtrace.pressure.level", () => OfPressure(guard => (long)guard.Level), "{level}", "0 is normal, 1 is near high, and 2 is high.");
         _meter.CreateObservableUpDownCounter("memtrace.pressure.usage", () => OfPressure(guard => guard.UsedBytes), "By", "Bytes that the last pressure check measured.");
+        _meter.CreateObservableCounter("memtrace.pressure.evicted", () => OfPressure(guard => guard.EvictedBytes), "By", "Bytes that evictions freed.");
+        _meter.CreateObservableGauge("memtrace.measure.usage", () => OfMeasures((measure, _) => measure.UsedBytes), "By", "Bytes in use, by each measure.");
+        _meter.CreateObservableGauge("memtrace.measure.limit", () => OfMeasures((measure, _) => measure.LimitBytes), "By", "The limit of each measure.");
+        _meter.CreateObservableGauge("memtrace.measure.deciding", () => OfMeasures((_, rank) => rank == 0 ? 1 : 0), "{measure}", "1 for the measure that decides the level, otherwise 0.");
     }
 
     /// <summary>
-    /// How many nodes get series of their own, the root included. Upper levels come first, then older nodes. With the default of 250,
-    /// <c>memtrace.usage</c> stays within the 2,000 series that OpenTelemetry accepts by default, unless most nodes have both
-    /// reservations and pools.
+    /// How many nodes get series of their own, the root included. Upper levels come first, then older nodes. The default is 250.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is less than one.</exception>
     public int MaxNodes
@@ -87,7 +98,22 @@ public sealed class MemoryTraceMetrics : IDisposable
             ArgumentOutOfRangeException.ThrowIfNegativeOrZero(value, nameof(MaxNodes));
             field = value;
         }
-    } = 250;
+    } = DefaultMaxNodes;
+
+    /// <summary>
+    /// How many series <c>memtrace.usage</c> ever gets, those of removed nodes included. After that, nodes with new names count at the node
+    /// above them. The default is the 2,000 that OpenTelemetry accepts, or nine for each node if <see cref="MaxNodes"/> is raised.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is less than the nine series of the root.</exception>
+    public int MaxSeries
+    {
+        get => field != 0 ? field : MaxNodes <= DefaultMaxNodes ? SeriesBudget.DefaultMaxSeries : int.CreateSaturating((long)SeriesBudget.AllSeries * MaxNodes);
+        init
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(value, SeriesBudget.AllSeries, nameof(MaxSeries));
+            field = value;
+        }
+    }
 
     /// <summary>Stops publishing.</summary>
     public void Dispose()
@@ -96,7 +122,7 @@ public sealed class MemoryTraceMetrics : IDisposable
         _meter.Dispose();
     }
 
-    private List<NodeMetrics> Read(string instrument) => _scrape?.Read(instrument, MaxNodes) ?? [];
+    private List<NodeMetrics> Read(string instrument) => _scrape?.Read(instrument, MaxNodes, MaxSeries) ?? [];
 
     private void AddCounter(string name, Func<EventCounts, long> select, string unit, string description) =>
         _meter.CreateObservableCounter(name, () => Each(name, node => select(node.Events)), unit, description);
@@ -128,6 +154,13 @@ public sealed class MemoryTraceMetrics : IDisposable
         _pressure is { } pressure && select(pressure) is var value and not long.MaxValue
             ? [new Measurement<long>(value, new KeyValuePair<string, object?>("trace", _rootName))]
             : [];
+
+    // Of a trace's budget and its limit, the fuller one is published.
+    private IEnumerable<Measurement<long>> OfMeasures(Func<MemoryMeasure, int, long> select) =>
+        (_pressure?.Measures ?? [])
+            .DistinctBy(measure => measure.Kind)
+            .Select((measure, rank) => new Measurement<long>(select(measure, rank), new("measure", measure.Kind.ToString().ToLowerInvariant()), new("trace", _rootName)))
+            .Where(measurement => measurement.Value != long.MaxValue);
 
     private static Measurement<long> Measure(string path, string part, long bytes) =>
         new(bytes, new KeyValuePair<string, object?>("part", part), new KeyValuePair<string, object?>("trace", path));

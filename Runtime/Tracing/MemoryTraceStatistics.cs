@@ -36,4 +36,10 @@ public readonly struct MemoryTraceStatistics
 
     /// <summary>How many buffers were returned to a traced pool a second time, or were not its own.</summary>
     public long InvalidReturns => _reading.Claims.InvalidReturns;
+
+    /// <summary>How many requests were canceled while they waited.</summary>
+    public long CanceledRequests => _reading.Claims.Canceled;
+
+    /// <summary>How many rented buffers were garbage collected without a return.</summary>
+    public long CollectedBuffers => _reading.Claims.CollectedBuffers;
 }

@@ -19,7 +19,7 @@ internal sealed class MetricScrape(MetricSeries series)
     private long _servedAt;
 
     /// <summary>The result must not be changed.</summary>
-    public List<NodeMetrics> Read(string instrument, int maxNodes)
+    public List<NodeMetrics> Read(string instrument, int maxNodes, int maxSeries = SeriesBudget.DefaultMaxSeries)
     {
         lock (_lock)
         {
@@ -29,7 +29,7 @@ internal sealed class MetricScrape(MetricSeries series)
                 && !_served.Contains(instrument);
             if (!isSameScrape || !_isShared)
             {
-                _nodes = series.Read(maxNodes);
+                _nodes = series.Read(maxNodes, maxSeries);
                 _isShared = _nodes.Sum(node => node.Reading.Sources) >= SmallestSharedTree;
                 _served.Clear();
             }

@@ -9,18 +9,22 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
 {
     private readonly Dictionary<MemoryTrace, NodeSeries> _chosen = new() { [root] = new NodeSeries(root, root.Name) };
 
+    private readonly SeriesBudget _budget = new();
+
     // Nodes up to this number that are not chosen have already counted in an ancestor.
     private long _newestLeftOut;
 
     /// <summary>Walks the tree once.</summary>
-    public List<NodeMetrics> Read(int maxNodes)
+    public List<NodeMetrics> Read(int maxNodes, int maxSeries)
     {
+        _budget.MaxSeries = maxSeries;
+
         // Counts that moved to a parent during the walk would be missed or read twice.
         lock (root.EnsureTree().Removal)
         {
             Dictionary<string, NodeSeries> ended = EndRemovedSeries();
             List<NodeSeries> all = [_chosen[root]];
-            List<NodeMetrics> metrics = [];
+            List<TraceReading> readings = [];
             long newestLeftOut = _newestLeftOut;
 
             // Breadth first, so that the upper levels get series before the lower ones.
@@ -31,8 +35,9 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
                 TraceReading reading = series.Node.Read(isWithBelow: isDeepest);
                 foreach (MemoryTrace child in isDeepest ? [] : series.Node.GetChildren())
                 {
-                    if (child.Number > _newestLeftOut && _chosen.Count < maxNodes && !_chosen.ContainsKey(child))
-                        _chosen.Add(child, Start(child, series, ended));
+                    bool isNew = child.Number > _newestLeftOut && !_chosen.ContainsKey(child);
+                    if (isNew && _chosen.Count < maxNodes)
+                        Start(child, series, ended);
 
                     if (_chosen.TryGetValue(child, out NodeSeries? own))
                     {
@@ -45,19 +50,41 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
                     }
                 }
 
-                metrics.Add(series.Publish(reading));
+                readings.Add(reading);
             }
 
             _newestLeftOut = newestLeftOut;
-            return metrics;
+            return Publish(all, readings);
         }
     }
 
+    // The root comes first in both lists. It takes the reserved and rented bytes that get no series of their own.
+    private List<NodeMetrics> Publish(List<NodeSeries> all, List<TraceReading> readings)
+    {
+        ClaimCounts atRoot = readings[0].Claims;
+        for (int at = 1; at < all.Count; at++)
+        {
+            ClaimCounts own = readings[at].Claims;
+            if (own.Reserved != 0 && !_budget.TryAdmitPart(all[at].Path, "reserved"))
+                (atRoot, own) = (atRoot + new ClaimCounts { Reserved = own.Reserved }, own with { Reserved = 0 });
+            if (own.Rented != 0 && !_budget.TryAdmitPart(all[at].Path, "rented"))
+                (atRoot, own) = (atRoot + new ClaimCounts { Rented = own.Rented }, own with { Rented = 0 });
+            readings[at] = readings[at] with { Claims = own };
+        }
+
+        readings[0] = readings[0] with { Claims = atRoot };
+        return [.. all.Zip(readings, (series, reading) => series.Publish(reading))];
+    }
+
     // A node that replaces one of the same name between two scrapes continues its series, which must not fall.
-    private static NodeSeries Start(MemoryTrace node, NodeSeries parent, Dictionary<string, NodeSeries> ended)
+    private void Start(MemoryTrace node, NodeSeries parent, Dictionary<string, NodeSeries> ended)
     {
         string path = $"{parent.Path}/{Escape(node.Name)}";
-        return new NodeSeries(node, path) { Offset = ended.GetValueOrDefault(path)?.Published ?? default };
+        if (_budget.TryAdmitNode(path))
+            _chosen.Add(
+                node,
+                new NodeSeries(node, path) { Offset = ended.GetValueOrDefault(path)?.Published ?? default }
+            );
     }
 
     // Otherwise a node named "a/b" would share its series with the child "b" of "a".

@@ -21,7 +21,9 @@ internal readonly record struct EventCounts(
     long EvictedEntries,
     long DisposedTwice,
     long Refused,
-    long InvalidReturns
+    long InvalidReturns,
+    long Canceled,
+    long CollectedBuffers
 )
 {
     public static EventCounts Of(in TraceReading reading) =>
@@ -31,7 +33,9 @@ internal readonly record struct EventCounts(
             reading.Counts.EvictedEntries,
             reading.Counts.DisposedTwice,
             reading.Claims.Refused,
-            reading.Claims.InvalidReturns
+            reading.Claims.InvalidReturns,
+            reading.Claims.Canceled,
+            reading.Claims.CollectedBuffers
         );
 
     public static EventCounts operator +(EventCounts left, EventCounts right) => left.Add(right, 1);
@@ -45,6 +49,8 @@ internal readonly record struct EventCounts(
             EvictedEntries + sign * other.EvictedEntries,
             DisposedTwice + sign * other.DisposedTwice,
             Refused + sign * other.Refused,
-            InvalidReturns + sign * other.InvalidReturns
+            InvalidReturns + sign * other.InvalidReturns,
+            Canceled + sign * other.Canceled,
+            CollectedBuffers + sign * other.CollectedBuffers
         );
 }

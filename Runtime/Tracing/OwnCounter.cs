@@ -28,6 +28,9 @@ internal struct OwnCounter(Quota[] quotas)
         Quota.AddToAll(_quotas, bytes);
     }
 
+    /// <summary>Adds bytes that the quotas already count.</summary>
+    public void AddGranted(long bytes) => Volatile.Write(ref _added, _added + bytes);
+
     /// <param name="quota">A new quota.</param>
     /// <param name="quotas">The present quotas with the new one.</param>
     public void CountIn(Quota quota, Quota[] quotas)
@@ -35,6 +38,7 @@ internal struct OwnCounter(Quota[] quotas)
         _quotas = quotas;
         quota.Counter.Add(_added);
         quota.Counter.Add(Claims?.ReservedBytes ?? 0);
-        quota.Counter.Add(Claims?.RentedBytes ?? 0);
+        quota.Counter.Add(Claims is null ? 0 : Claims.RentedBytes - Claims.ExemptBytes);
+        quota.AddExempt(Claims?.ExemptBytes ?? 0);
     }
 }

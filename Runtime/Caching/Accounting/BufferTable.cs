@@ -36,6 +36,12 @@ internal struct BufferTable()
 
     public readonly ref BufferSlot this[int slot] => ref _slots[slot - 1];
 
+    /// <summary>The <see cref="StorageBytes"/> of the smallest table for so many buffers.</summary>
+    public static long StorageFor(int count) =>
+        (int)BitOperations.RoundUpToPowerOf2((uint)count) is var capacity and not 0
+            ? HeapSize.OfArray<BufferSlot>(capacity) + HeapSize.OfArray<int>(2 * capacity)
+            : 0;
+
     /// <summary>The slot of the buffer, or zero.</summary>
     public readonly int Find(object buffer) => Count == 0 ? 0 : Find(buffer, HashOf(buffer));
 

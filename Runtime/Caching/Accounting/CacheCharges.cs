@@ -14,6 +14,9 @@ internal sealed class CacheCharges(PartCharges home)
     // The charges at other nodes that changed during this call, so that a call does not visit every node.
     private PartCharges? _firstChanged;
 
+    /// <summary>The requests that the present call has served.</summary>
+    public FinishedRequests Finished;
+
     public PartCharges Home { get; private set; } = home;
 
     /// <summary>Whether <see cref="Home"/> counts in its node. It does not once a disposed cache has no reported copy.</summary>
@@ -80,7 +83,7 @@ internal sealed class CacheCharges(PartCharges home)
             if (change != 0)
                 Quota.AddToAll(Home.Quotas, change);
             if (change < 0)
-                Quota.WakeAll(Home.Quotas);
+                Quota.WakeAll(ref Finished, Home.Quotas);
             return;
         }
 
@@ -93,7 +96,19 @@ internal sealed class CacheCharges(PartCharges home)
             SettleNode(changed, ref quotas);
         }
 
-        quotas.Apply();
+        quotas.Apply(ref Finished);
+    }
+
+    /// <summary>Whether a copy is reported to a node that is not at or below this one.</summary>
+    public bool HasCopiesOutside(MemoryTrace node)
+    {
+        for (PartCharges? charges = _firstElsewhere; charges is not null; charges = charges.NextOfLedger)
+        {
+            if (charges.TotalBytes != 0 && !node.Contains(charges.Node))
+                return true;
+        }
+
+        return false;
     }
 
     /// <summary>Detaches the charges at another node if they are empty.</summary>
@@ -128,6 +143,6 @@ internal sealed class CacheCharges(PartCharges home)
     {
         long change = charges.Settle();
         TotalBytes += change;
-        quotas.Add(charges.Quotas, change);
+        quotas.Add(charges.Quotas, change, ref Finished);
     }
 }

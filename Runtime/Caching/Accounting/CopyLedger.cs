@@ -25,6 +25,10 @@ internal sealed class CopyLedger
     private long _hits;
     private long _misses;
     private long _evictedEntries;
+    private long _persistedIndex;
+
+    // Called once, inside the gate, when a forecast stops being true.
+    private Action? _forecastExpired;
 
     // The tree that lists this cache because it was disposed with outstanding copies.
     private TreeState? _listedIn;
@@ -50,6 +54,20 @@ internal sealed class CopyLedger
     public MemoryTrace Node => _charges.Home.Node;
 
     public ref readonly EntryRing Entries => ref _ring;
+
+    /// <summary>May be read outside of the gate.</summary>
+    public long PersistedIndex
+    {
+        get => Volatile.Read(ref _persistedIndex);
+        set
+        {
+            Volatile.Write(ref _persistedIndex, value);
+            ExpireForecasts();
+        }
+    }
+
+    /// <summary>What the cache charges to its own node. May be read outside of the gate.</summary>
+    public PartCharges Home => _charges.Home;
 
     public int UnreportedCopies => _copies.Unreported;
 
@@ -81,7 +99,10 @@ internal sealed class CopyLedger
         }
         finally
         {
-            _gate.Exit();
+            if (_charges.Finished.IsEmpty)
+                _gate.Exit();
+            else
+                ExitAndCompleteRequests();
         }
     }
 
@@ -185,12 +206,14 @@ internal sealed class CopyLedger
     /// <summary>Shrinks large tables that are mostly empty.</summary>
     public void ShrinkAfterBacklog() => Shrink(KeptCapacity);
 
-    /// <summary>Shrinks all tables that are mostly empty, and with <paramref name="pools"/> empties the pool.</summary>
+    /// <summary>Shrinks all tables that are mostly empty. With <paramref name="pools"/>, it keeps no spare memory at all.</summary>
     public void Trim(bool pools)
     {
+        if (pools && _pool.IdleBytes + _pool.StorageBytes != 0)
+            ExpireForecasts();
         if (pools)
             _pool.Clear();
-        Shrink(0);
+        Shrink(0, toFit: pools);
     }
 
     /// <summary>
@@ -204,6 +227,23 @@ internal sealed class CopyLedger
         long entries = dropped == 0 ? 0 : (_charges.Home[MemoryPart.Resident] + tables) / _ring.Count * dropped;
         long spare = (_ring.CanShrink(0) ? _ring.StorageBytes : 0) + (_payload.CanShrink(0) ? _payload.StorageBytes : 0);
         return entries + spare + _pool.IdleBytes + _pool.StorageBytes;
+    }
+
+    /// <summary>The exact effect of evicting all persisted entries. The caller must not be inside the gate.</summary>
+    /// <param name="node">The cache's node or one above it.</param>
+    /// <param name="expired">Called at the next change, inside the gate. It must neither throw nor wait.</param>
+    public EvictionForecast Forecast(MemoryTrace node, Action? expired = null)
+    {
+        using var inside = new GateScope(this);
+        if (IsClosed)
+            return default;
+
+        _forecastExpired += expired;
+        _owned?.MoveCopiesToTable(_ring);
+        long firstKept = Math.Clamp(PersistedIndex + 1, _ring.First, _ring.End);
+        EvictionForecast payload = _payload.Forecast(_ring, firstKept, node);
+        long ring = _ring.StorageBytes - EntryRing.StorageFor((int)(_ring.End - firstKept));
+        return payload with { FreedBytes = payload.FreedBytes + ring + _pool.IdleBytes + _pool.StorageBytes };
     }
 
     /// <summary>Copies held entries. The range has been checked.</summary>
@@ -241,6 +281,8 @@ internal sealed class CopyLedger
         if (account.Charges is not null)
             throw ReportedAlready(account, node);
 
+        ExpireForecasts();
+
         // A copy that holds by index needs room too, because dropping its entries must not allocate.
         _payload.MakeRoomToHold(account, entries, _ring);
         if (!_charges.IsAttached)
@@ -271,6 +313,7 @@ internal sealed class CopyLedger
         if (copy.Account is not { } account)
             return false;
 
+        ExpireForecasts();
         if (account.Charges is { } charges)
         {
             if (account.HoldsByIndex)
@@ -363,17 +406,46 @@ internal sealed class CopyLedger
         (_hits, _misses, _evictedEntries) = (0, 0, 0);
     }
 
-    private void Shrink(int keptCapacity)
+    private void ExitAndCompleteRequests()
     {
+        FinishedRequests finished = _charges.Finished;
+        _charges.Finished = default;
+        _gate.Exit();
+        finished.Complete();
+    }
+
+    private void ExpireForecasts()
+    {
+        if (_forecastExpired is not { } expired)
+            return;
+
+        _forecastExpired = null;
+        expired();
+    }
+
+    private void Shrink(int keptCapacity, bool toFit = false)
+    {
+        if (!toFit && !_ring.CanShrink(keptCapacity) && !_payload.CanShrink(keptCapacity))
+            return;
+
+        long before = _ring.StorageBytes + _payload.StorageBytes;
         try
         {
             _ring.Shrink(keptCapacity);
             _payload.Shrink(keptCapacity);
+            if (toFit)
+            {
+                _ring.ShrinkToFit();
+                _payload.ShrinkToFit();
+            }
         }
         catch (OutOfMemoryException)
         {
             // Smaller tables must be allocated first. A call that frees memory does not fail for lack of them.
         }
+
+        if (_ring.StorageBytes + _payload.StorageBytes != before)
+            ExpireForecasts();
     }
 
     // Adds entries next to the ring, which has room for them.
@@ -415,6 +487,7 @@ internal sealed class CopyLedger
     // Makes staged entries part of the cache, and charges them. Nothing here can fail.
     private void Admit(long first, int count, bool owns)
     {
+        ExpireForecasts();
         _ring.Include(first, count);
         for (long index = first; index < first + count; )
         {
@@ -429,6 +502,7 @@ internal sealed class CopyLedger
 
     private long Drop(long first, long end)
     {
+        ExpireForecasts();
         long freed = 0;
         for (long index = first; index < end; )
         {
@@ -446,6 +520,7 @@ internal sealed class CopyLedger
 
     private CachedEntries Open(CopyAccount account, LogEntry[] records, int count, in CopyOrigin origin)
     {
+        ExpireForecasts();
         var copy = new CachedEntries(this, account, records, count);
         PayloadSurvey payload = PayloadSurvey.Of(copy.Span);
         (account.FirstIndex, account.EndIndex, account.Origin) = (records[0].Index, records[0].Index + count, origin);

@@ -95,6 +95,18 @@ internal struct EntryRing()
             Resize(Math.Max(Count, keptCapacity));
     }
 
+    /// <summary>The <see cref="StorageBytes"/> of the smallest ring for so many entries.</summary>
+    public static long StorageFor(int count) =>
+        (int)BitOperations.RoundUpToPowerOf2((uint)count) is var capacity and not 0
+            ? HeapSize.OfArray<LogEntry>(capacity) + HeapSize.OfArray<EntryMark>(capacity)
+            : 0;
+
+    public void ShrinkToFit()
+    {
+        if (StorageFor(Count) < StorageBytes)
+            Resize(Count);
+    }
+
     /// <summary>The entries from first up to end, or up to where the array wraps.</summary>
     public readonly Span<LogEntry> Run(long first, long end)
     {

@@ -32,8 +32,9 @@ internal struct Gate
         var spinner = new SpinWait();
         do
         {
-            // Never sleeps for a whole millisecond: what is waited for takes less than a microsecond.
-            spinner.SpinOnce(sleep1Threshold: -1);
+            // Never sleeps: the wait is short, and Thread.Interrupt would end a sleep while the caller is inside another gate.
+            if (spinner.NextSpinWillYield) Thread.Yield();
+            else spinner.SpinOnce();
         }
         while (Volatile.Read(ref _taken) != 0 || Interlocked.CompareExchange(ref _taken, 1, 0) != 0);
     }

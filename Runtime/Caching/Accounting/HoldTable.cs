@@ -23,6 +23,10 @@ internal struct HoldTable()
 
     public readonly ref Hold this[int hold] => ref _holds[hold - 1];
 
+    /// <summary>The <see cref="StorageBytes"/> of the smallest table for so many holds.</summary>
+    public static long StorageFor(int count) =>
+        count == 0 ? 0 : HeapSize.OfArray<Hold>((int)BitOperations.RoundUpToPowerOf2((uint)count));
+
     public void EnsureCapacity(int count)
     {
         if (count > Capacity)

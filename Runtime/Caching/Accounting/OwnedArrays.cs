@@ -118,8 +118,8 @@ internal sealed class OwnedArrays(CacheCharges charges, PayloadLedger table)
         }
     }
 
-    // All copies move, because they may share entries. Their order decides who pays for dangling payload.
-    private void MoveCopiesToTable(in EntryRing ring)
+    /// <summary>All copies move, because they may share entries. Their order decides who pays for dangling payload.</summary>
+    public void MoveCopiesToTable(in EntryRing ring)
     {
         while (_oldest is { } copy)
         {

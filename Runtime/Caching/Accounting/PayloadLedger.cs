@@ -7,13 +7,16 @@ namespace MemTrace;
 /// copy that was reported first after that. Used only inside the cache's gate.
 /// </summary>
 /// <remarks>Callers make room before they change anything. Adding, holding and removing then cannot run out of memory.</remarks>
-internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
+internal sealed partial class PayloadLedger(CacheCharges charges, ReusePool pool)
 {
     private BufferTable _buffers = new();
     private HoldTable _holds = new();
 
     // Every reported copy that holds a buffer here ends at or before this index.
     private long _heldEnd;
+
+    // How many buffers have a hold.
+    private int _heldBuffers;
 
     /// <summary>The room in both tables that is kept for the copies of <see cref="OwnedArrays"/>.</summary>
     public int KeptRoom { get; set; }
@@ -116,6 +119,7 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
             ref BufferSlot slot = ref _buffers[number];
             bool pays = slot.CacheReferences == 0 && slot.OldestHold == copy.FirstHold;
             _holds.RemoveFirst(copy, ref slot.OldestHold);
+            _heldBuffers -= slot.OldestHold == 0 ? 1 : 0;
             if (pays)
             {
                 charges.Add(copy.Charges!, MemoryPart.Dangling, -slot.Bytes);
@@ -184,12 +188,25 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         Math.Max(_buffers.Capacity, _holds.Capacity) > keptCapacity
         && (long)_buffers.Count + _holds.Count + 2L * KeptRoom <= ((long)_buffers.Capacity + _holds.Capacity) / 4;
 
-    /// <summary>Moves what is in use to new tables, which renumbers slots and holds.</summary>
     public void Shrink(int keptCapacity)
     {
-        if (!CanShrink(keptCapacity))
-            return;
+        if (CanShrink(keptCapacity))
+            Rebuild();
+    }
 
+    public void ShrinkToFit()
+    {
+        if (SpareStorage(_buffers.Count) > 0)
+            Rebuild();
+    }
+
+    // What the smallest tables would save, with so many buffers.
+    private long SpareStorage(int buffers) =>
+        StorageBytes - BufferTable.StorageFor(buffers + KeptRoom) - HoldTable.StorageFor(_holds.Count + KeptRoom);
+
+    // Moves what is in use to new tables, which renumbers slots and holds.
+    private void Rebuild()
+    {
         BufferTable buffers = new();
         HoldTable holds = new();
         buffers.EnsureCapacity(_buffers.Count + KeptRoom);
@@ -293,6 +310,8 @@ internal sealed class PayloadLedger(CacheCharges charges, ReusePool pool)
         _holds.Add(copy, number, ref slot.OldestHold);
         if (!isFirst)
             return 0;
+
+        _heldBuffers++;
         if (slot.CacheReferences != 0)
             return slot.Bytes;
 

@@ -7,6 +7,9 @@ internal sealed class Claim(MemoryHolderKind kind) : Holding
 
     public MemoryHolderKind Kind => kind;
 
+    /// <summary>Whether its bytes count toward no limit.</summary>
+    public bool IsExempt { get; init; }
+
     /// <summary>Whether it is in its node's list.</summary>
     public bool IsHeld { get; set; }
 

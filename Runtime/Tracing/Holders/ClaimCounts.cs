@@ -7,6 +7,15 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
 
     public long InvalidReturns { get; init; }
 
+    public long Canceled { get; init; }
+
+    public long CollectedBuffers { get; init; }
+
+    /// <summary>The part of <see cref="Rented"/> that counts toward no limit.</summary>
+    public long Exempt { get; init; }
+
+    public TimeSpan LongestStall { get; init; }
+
     public static ClaimCounts operator +(ClaimCounts left, ClaimCounts right) =>
         new(
             Saturating.Add(left.Reserved, right.Reserved),
@@ -17,5 +26,9 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
         {
             Refused = left.Refused + right.Refused,
             InvalidReturns = left.InvalidReturns + right.InvalidReturns,
+            Canceled = left.Canceled + right.Canceled,
+            CollectedBuffers = left.CollectedBuffers + right.CollectedBuffers,
+            Exempt = left.Exempt + right.Exempt,
+            LongestStall = left.LongestStall > right.LongestStall ? left.LongestStall : right.LongestStall,
         };
 }

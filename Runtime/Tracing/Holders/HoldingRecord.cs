@@ -17,6 +17,9 @@ internal readonly record struct HoldingRecord(
 
     public bool IsUnreportedCopy { get; init; }
 
+    /// <summary>If the record is a sum of buffers that were garbage collected: how many.</summary>
+    public long CollectedBuffers { get; init; }
+
     /// <summary>Of a request: the node whose limit it waits for.</summary>
     public MemoryTrace? LimitedBy { get; init; }
 }

@@ -32,7 +32,7 @@ public sealed class MemoryHolder
     /// <summary>The age of the oldest one. The clock is <see cref="Environment.TickCount64"/>.</summary>
     public TimeSpan Age { get; private set; } = TimeSpan.MinValue;
 
-    /// <summary>The stack of the call that took the oldest one, if its cache or pool captures stacks.</summary>
+    /// <summary>The stack of the calls that took them, if their cache or pool captures stacks.</summary>
     public string? Stack { get; private set; }
 
     /// <summary>How many entries the copies have together. Zero for other kinds.</summary>
@@ -40,6 +40,12 @@ public sealed class MemoryHolder
 
     /// <summary>How many of the copies are not reported. Zero for other kinds.</summary>
     public int UnreportedCopies { get; private set; }
+
+    /// <summary>How many of the buffers were garbage collected without a return. Zero for other kinds.</summary>
+    public long CollectedBuffers { get; private set; }
+
+    /// <summary>The bytes of those buffers. They are part of <see cref="Bytes"/>, but have left the trace.</summary>
+    public long CollectedBytes { get; private set; }
 
     /// <summary>The node whose limit the oldest request waits for. Null for other kinds.</summary>
     public MemoryTrace? LimitedBy { get; private set; }
@@ -55,15 +61,18 @@ public sealed class MemoryHolder
             _ => ("waiting request", "waiting requests"),
         };
         string place = FilePath.Length == 0 ? "an unknown place" : $"{FilePath}:{LineNumber}";
+        string collected = CollectedBuffers == 0 ? "" : $", {CollectedBuffers} of them garbage collected";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{Count} {(Count == 1 ? one : many)} of {Bytes} bytes at '{Node.Path}', from {place}, for {Age.TotalSeconds:F1} s"
+            $"{Count} {(Count == 1 ? one : many)} of {Bytes} bytes at '{Node.Path}', from {place}, for {Age.TotalSeconds:F1} s{collected}"
         );
     }
 
     internal void Include(in HoldingRecord record, TimeSpan age)
     {
-        Count++;
+        Count = int.CreateSaturating(Count + Math.Max(1, record.CollectedBuffers));
+        CollectedBuffers += record.CollectedBuffers;
+        CollectedBytes += record.CollectedBuffers == 0 ? 0 : record.Bytes;
         Bytes = Saturating.Add(Bytes, record.Bytes);
         Entries += record.Entries;
         UnreportedCopies += record.IsUnreportedCopy ? 1 : 0;

@@ -13,6 +13,8 @@ internal sealed class NodeClaims(MemoryTrace node)
     private long _rentedBytes;
     private long _refusedRequests;
     private long _invalidReturns;
+    private long _canceledRequests;
+    private long _collectedBuffers;
 
     public MemoryTrace Node => node;
 
@@ -21,6 +23,9 @@ internal sealed class NodeClaims(MemoryTrace node)
     public long RentedBytes => Volatile.Read(ref _rentedBytes);
 
     public long Bytes => Saturating.Add(ReservedBytes, RentedBytes);
+
+    /// <summary>The rented bytes that count toward no limit. Used inside the gate.</summary>
+    public long ExemptBytes { get; private set; }
 
     /// <summary>Used inside the gate.</summary>
     public int WaitingRequests { get; private set; }
@@ -32,9 +37,25 @@ internal sealed class NodeClaims(MemoryTrace node)
     public bool TryReserve(Claim claim, long bytes)
     {
         EnterUnlessRemoved();
-        bool fits = TryTakeRoom(bytes);
+        bool fits = TryTakeRoom(bytes, _reservedBytes);
         if (fits)
             Hold(claim, bytes);
+        Gate.Exit();
+        return fits;
+    }
+
+    /// <summary>Charges a number, if every limit has room and nobody waits for it.</summary>
+    /// <exception cref="InvalidOperationException">The node has been removed.</exception>
+    public bool TryAdd(long bytes)
+    {
+        EnterUnlessRemoved();
+        bool fits = TryTakeRoom(bytes, node.Own.Added);
+        if (fits)
+        {
+            node.Own.AddGranted(bytes);
+            node.NoteOwnPeak();
+        }
+
         Gate.Exit();
         return fits;
     }
@@ -54,7 +75,7 @@ internal sealed class NodeClaims(MemoryTrace node)
 
         if (growth < 0)
             Quota.AddToAll(node.Own.Quotas, growth);
-        bool fits = growth <= 0 || TryTakeRoom(growth);
+        bool fits = growth <= 0 || TryTakeRoom(growth, _reservedBytes);
         if (fits)
             SetBytes(claim, bytes);
         Gate.Exit();
@@ -69,7 +90,7 @@ internal sealed class NodeClaims(MemoryTrace node)
     public void Rent(Claim claim, long bytes)
     {
         EnterUnlessRemoved();
-        Quota.AddToAll(node.Own.Quotas, bytes);
+        AddToQuotas(claim, bytes);
         Hold(claim, bytes);
         Gate.Exit();
     }
@@ -77,18 +98,26 @@ internal sealed class NodeClaims(MemoryTrace node)
     /// <summary>Ends a reservation or a rental. A second call does nothing.</summary>
     public void Release(Claim claim)
     {
+        ReleaseWithoutWake(claim);
+        Wake();
+    }
+
+    /// <summary>For a caller that holds a lock. It calls <see cref="Wake"/> after it has left.</summary>
+    public void ReleaseWithoutWake(Claim claim)
+    {
         Gate.Enter();
         if (claim.IsHeld)
         {
-            Quota.AddToAll(node.Own.Quotas, -claim.Bytes);
+            AddToQuotas(claim, -claim.Bytes);
             SetBytes(claim, 0);
             _held.Remove(claim);
             claim.IsHeld = false;
         }
 
         Gate.Exit();
-        Quota.WakeAll(node.Own.Quotas);
     }
+
+    public void Wake() => Quota.WakeAll(node.Own.Quotas);
 
     /// <summary>Lists a request. A limit that is added after this call finds it here.</summary>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
@@ -110,6 +139,7 @@ internal sealed class NodeClaims(MemoryTrace node)
         if (granted is not null)
         {
             Quota.AddToAll(node.Own.Quotas, request.Bytes);
+            Quota.NoteGrant(node.Own.Quotas);
             Hold(granted, request.Bytes);
         }
 
@@ -132,6 +162,10 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     public void CountRefusal() => Interlocked.Increment(ref _refusedRequests);
 
+    public void CountCancellation() => Interlocked.Increment(ref _canceledRequests);
+
+    public void CountCollectedBuffer() => Interlocked.Increment(ref _collectedBuffers);
+
     public void CountInvalidReturn() => Interlocked.Increment(ref _invalidReturns);
 
     public void ReadHeld(HoldingReader reader) => reader.Read(node, ref Gate, ref _held);
@@ -150,6 +184,9 @@ internal sealed class NodeClaims(MemoryTrace node)
         {
             Refused = Volatile.Read(ref _refusedRequests),
             InvalidReturns = Volatile.Read(ref _invalidReturns),
+            Canceled = Volatile.Read(ref _canceledRequests),
+            CollectedBuffers = Volatile.Read(ref _collectedBuffers),
+            Exempt = ExemptBytes,
         };
         Gate.Exit();
         return counts;
@@ -160,6 +197,8 @@ internal sealed class NodeClaims(MemoryTrace node)
     {
         Interlocked.Add(ref _refusedRequests, Volatile.Read(ref removed._refusedRequests));
         Interlocked.Add(ref _invalidReturns, Volatile.Read(ref removed._invalidReturns));
+        Interlocked.Add(ref _canceledRequests, Volatile.Read(ref removed._canceledRequests));
+        Interlocked.Add(ref _collectedBuffers, Volatile.Read(ref removed._collectedBuffers));
     }
 
     private void EnterUnlessRemoved()
@@ -172,8 +211,30 @@ internal sealed class NodeClaims(MemoryTrace node)
         throw node.Removed();
     }
 
-    private bool TryTakeRoom(long bytes) =>
-        bytes == 0 || (bytes <= long.MaxValue - _reservedBytes && Quota.TryReserveAll(node.Own.Quotas, bytes));
+    // The bytes will be added to the total, which must not overflow.
+    private bool TryTakeRoom(long bytes, long total)
+    {
+        if (bytes == 0)
+            return true;
+        if (bytes > long.MaxValue - total || !Quota.TryReserveAll(node.Own.Quotas, bytes))
+            return false;
+
+        Quota.NoteGrant(node.Own.Quotas);
+        return true;
+    }
+
+    private void AddToQuotas(Claim claim, long bytes)
+    {
+        if (!claim.IsExempt)
+        {
+            Quota.AddToAll(node.Own.Quotas, bytes);
+            return;
+        }
+
+        ExemptBytes += bytes;
+        foreach (Quota quota in node.Own.Quotas)
+            quota.AddExempt(bytes);
+    }
 
     private void Hold(Claim claim, long bytes)
     {

@@ -18,6 +18,7 @@ public sealed class MemoryReservation : IDisposable
     internal Claim Claim { get; }
 
     /// <summary>Changes the size. Shrinking always succeeds. Growing succeeds if reserving the difference would.</summary>
+    /// <remarks>A refusal evicts registered caches on this thread, if a retry then fits.</remarks>
     /// <param name="bytes">The new size in bytes.</param>
     /// <returns>Whether the reservation now has that size. If not, it is unchanged.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
@@ -29,7 +30,7 @@ public sealed class MemoryReservation : IDisposable
         if (Claims.TryResize(Claim, bytes))
             return true;
 
-        Claims.CountRefusal();
+        Claims.Node.Refuse(bytes - Bytes, Claim.Origin);
         return false;
     }
 

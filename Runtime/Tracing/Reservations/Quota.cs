@@ -3,15 +3,39 @@ namespace MemTrace;
 /// <summary>
 /// The limit of one node, with a running total of the node's subtree. Only nodes that have had a limit pay for that total.
 /// </summary>
-internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
+internal sealed class Quota
 {
     private const long NoLimit = -1;
 
     private long _limitBytes = NoLimit;
+    private long _exemptBytes;
 
-    public MemoryTrace Node { get; } = node;
+    public Quota(MemoryTrace node)
+    {
+        (Node, Tree) = (node, node.EnsureTree());
+        Progress = new LimitProgress(this);
+    }
 
-    public ReservationQueue Queue { get; } = queue;
+    public MemoryTrace Node { get; }
+
+    public TreeState Tree { get; }
+
+    public ReservationQueue Queue => Tree.Reservations;
+
+    public LimitProgress Progress { get; }
+
+    /// <summary>Null until a cache at this node or below is registered.</summary>
+    public LimitCaches? Caches { get; set; }
+
+    /// <summary>The request that holds up the others at this limit. Set under the queue's lock, and read without it.</summary>
+    public ReservationRequest? OldestRequest
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>The bytes of the subtree that are not in <see cref="Counter"/>, because they count toward no limit.</summary>
+    public long ExemptBytes => Volatile.Read(ref _exemptBytes);
 
     public QuotaCounter Counter { get; } = new();
 
@@ -29,6 +53,18 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
         }
     }
 
+    public void AddExempt(long bytes) => Interlocked.Add(ref _exemptBytes, bytes);
+
+    /// <summary>How many bytes must be freed before so many more fit. Zero or less if they fit now.</summary>
+    public long MissingBytes(long bytes) =>
+        LimitBytes is { } limit ? Saturating.Add(Counter.ReadUsedBytes() - limit, bytes) : 0;
+
+    public static void NoteGrant(Quota[] quotas)
+    {
+        foreach (Quota quota in quotas)
+            quota.Progress.NoteGrant();
+    }
+
     public static void AddToAll(Quota[] quotas, long bytes)
     {
         foreach (Quota quota in quotas)
@@ -39,13 +75,21 @@ internal sealed class Quota(MemoryTrace node, ReservationQueue queue)
     public static bool TryReserveAll(ReadOnlySpan<Quota> quotas, long bytes) =>
         quotas.IsEmpty || quotas[0].Counter.TryReserve(bytes, quotas[1..]);
 
-    /// <summary>Serves waiters after bytes were freed. The caller must not be inside a gate of a node.</summary>
+    /// <summary>Serves waiters after bytes were freed. The caller must hold no lock.</summary>
     public static void WakeAll(params ReadOnlySpan<Quota> quotas)
+    {
+        FinishedRequests finished = default;
+        WakeAll(ref finished, quotas);
+        finished.Complete();
+    }
+
+    /// <summary>Serves waiters from inside a cache's gate. The caller completes them after it has left.</summary>
+    public static void WakeAll(ref FinishedRequests finished, params ReadOnlySpan<Quota> quotas)
     {
         foreach (Quota quota in quotas)
         {
             if (quota.Counter.HasWaiters)
-                quota.Queue.Wake(quota);
+                quota.Queue.Wake(quota, ref finished);
         }
     }
 }

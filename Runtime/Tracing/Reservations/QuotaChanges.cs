@@ -15,7 +15,7 @@ internal ref struct QuotaChanges
 
     private Dictionary<Quota, long>? _changes;
 
-    public void Add(Quota[] quotas, long bytes)
+    public void Add(Quota[] quotas, long bytes, ref FinishedRequests finished)
     {
         foreach (Quota quota in quotas)
         {
@@ -29,12 +29,12 @@ internal ref struct QuotaChanges
             {
                 // The cache has already changed. Without the table the total is still right when the call ends.
                 quota.Counter.Add(bytes);
-                Quota.WakeAll(quota);
+                Quota.WakeAll(ref finished, quota);
             }
         }
     }
 
-    public readonly void Apply()
+    public readonly void Apply(ref FinishedRequests finished)
     {
         if (_changes is null)
             return;
@@ -45,7 +45,7 @@ internal ref struct QuotaChanges
         foreach ((Quota quota, long bytes) in _changes)
         {
             if (bytes < 0)
-                Quota.WakeAll(quota);
+                Quota.WakeAll(ref finished, quota);
         }
 
         // Clearing takes time in proportion to the capacity, so one large call must not leave its table to later ones.

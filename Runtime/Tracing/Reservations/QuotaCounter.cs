@@ -83,15 +83,23 @@ internal sealed class QuotaCounter
     }
 
     /// <summary>Sets room aside for the oldest waiter. Either way, nobody overtakes until <see cref="EndWaiting"/>.</summary>
-    public bool TryPromise(long bytes)
+    public bool TryPromise(long bytes, long advance)
     {
         EnterExact();
         _hasWaiters = true;
-        bool fits = HasRoomFor(bytes);
+        bool fits = HasRoomFor(bytes - advance);
         if (fits)
             _promised += bytes;
         _gate.Exit();
         return fits;
+    }
+
+    /// <summary>Lets nobody overtake until <see cref="EndWaiting"/>.</summary>
+    public void BeginWaiting()
+    {
+        EnterExact();
+        _hasWaiters = true;
+        _gate.Exit();
     }
 
     public void EndWaiting() => _hasWaiters = false;
@@ -105,10 +113,10 @@ internal sealed class QuotaCounter
     }
 
     /// <summary>Whether the bytes in use leave too little room for the promises.</summary>
-    public bool IsOverPromised()
+    public bool IsOverPromised(long advance)
     {
         EnterExact();
-        bool isOver = _promised != 0 && !HasRoomFor(0);
+        bool isOver = _promised != 0 && !HasRoomFor(-advance);
         _gate.Exit();
         return isOver;
     }

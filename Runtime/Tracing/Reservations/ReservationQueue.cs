@@ -6,6 +6,7 @@ namespace MemTrace;
 /// So a request that waits for its own group's limit does not hold up other groups, and a large request is not starved by
 /// small ones. Whatever changes a line or its room makes that line due, and every call ends by serving the due lines, so
 /// no wake-up is lost. Locks are taken in this order: a cache's gate, this lock, the gates of nodes, the gates of quotas.
+/// Tasks are completed after the lock is left. A line that stays blocked goes to the <see cref="Reclaimer"/>.
 /// </remarks>
 internal sealed class ReservationQueue
 {
@@ -13,6 +14,9 @@ internal sealed class ReservationQueue
     private WaitingLine? _firstDue;
     private long _lastNumber;
     private volatile int _count;
+
+    // Whether the present call has added, moved or removed a request.
+    private bool _hasMoved;
 
     /// <summary>How many requests wait in the tree.</summary>
     public int Count => _count;
@@ -27,36 +31,35 @@ internal sealed class ReservationQueue
         CancellationToken cancellationToken
     )
     {
-        lock (_lock)
+        long now = reservation.Claims.Node.EnsureTree().Clock();
+        var request = new ReservationRequest(reservation, bytes, now) { Origin = reservation.Claim.Origin };
+        request.Cancellation = cancellationToken.UnsafeRegister((_, token) => Cancel(request, token), null);
+        FinishedRequests finished = default;
+        try
         {
-            var request = new ReservationRequest(reservation, bytes, ++_lastNumber)
-            {
-                Origin = reservation.Claim.Origin,
-            };
-            reservation.Claims.AddWaiter(request);
-            _count++;
-            try
-            {
-                Start(request, cancellationToken);
-            }
-            catch (OutOfMemoryException) when (!request.Completion.Task.IsCompleted)
-            {
-                Finish(request, isGranted: false);
-                throw;
-            }
-            finally
-            {
-                ServeDueLines();
-            }
-
-            return request.Completion.Task;
+            using (_lock.EnterUninterrupted())
+                Add(request, ref finished);
         }
+        catch
+        {
+            request.Cancellation.Unregister();
+            throw;
+        }
+        finally
+        {
+            finished.Complete();
+        }
+
+        // The callback may have run before the request was in the queue.
+        if (cancellationToken.IsCancellationRequested)
+            Cancel(request, cancellationToken);
+        return request.Completion.Task;
     }
 
     /// <summary>Makes the requests that already wait at these nodes pass a new quota too.</summary>
     public void AddQuota(Quota quota, List<NodeClaims> nodes)
     {
-        lock (_lock)
+        using (_lock.EnterUninterrupted())
         {
             List<ReservationRequest> requests = [];
             foreach (NodeClaims node in nodes)
@@ -69,57 +72,99 @@ internal sealed class ReservationQueue
     /// <summary>Changes a limit. It touches only the requests that it fails, sends back or serves.</summary>
     public void SetLimit(Quota quota, long? bytes)
     {
-        lock (_lock)
+        FinishedRequests finished = default;
+        try
         {
-            quota.LimitBytes = bytes;
-            if (quota.Line is not { } line)
-                return;
-
-            try
+            using (_lock.EnterUninterrupted())
             {
-                while (line.BySize.Max is { } largest && largest.Bytes > bytes)
-                    Refuse(largest, quota);
-            }
-            finally
-            {
-                RevokeExcessPromises(line);
-                MakeDue(line);
-                ServeDueLines();
+                quota.LimitBytes = bytes;
+                if (quota.Line is { } line)
+                    ApplyLimit(line, ref finished);
             }
         }
+        finally
+        {
+            finished.Complete();
+        }
+    }
+
+    /// <summary>Changes <see cref="WaitingLine.Advance"/>, which may let requests pass or send them back.</summary>
+    public void SetAdvance(WaitingLine line, long bytes)
+    {
+        FinishedRequests finished = default;
+        using (_lock.EnterUninterrupted())
+        {
+            line.Advance = bytes;
+            Reconsider(line, ref finished);
+        }
+
+        finished.Complete();
     }
 
     /// <summary>Lets the oldest waiters pass while there is room.</summary>
-    public void Wake(Quota quota)
+    public void Wake(Quota quota, ref FinishedRequests finished)
     {
-        lock (_lock)
+        using (_lock.EnterUninterrupted())
         {
             MakeDue(quota.Line!);
-            ServeDueLines();
+            ServeDueLines(ref finished);
         }
     }
 
-    /// <summary>The size of the request that holds up the others at a limit, or null if none waits.</summary>
-    public long? OldestRequestBytes(Quota quota)
+    private void Add(ReservationRequest request, ref FinishedRequests finished)
     {
-        lock (_lock)
-            return quota.Line?.Waiters.First?.Value.Bytes;
+        request.Number = ++_lastNumber;
+        request.Reservation.Claims.AddWaiter(request);
+        (request.IsWaiting, _hasMoved) = (true, true);
+        _count++;
+        try
+        {
+            Start(request, ref finished);
+        }
+        catch (OutOfMemoryException) when (request.IsWaiting)
+        {
+            Finish(request, isGranted: false);
+            throw;
+        }
+        finally
+        {
+            ServeDueLines(ref finished);
+        }
     }
 
-    private void Start(ReservationRequest request, CancellationToken cancellationToken)
+    private void Start(ReservationRequest request, ref FinishedRequests finished)
     {
         Quota[] quotas = request.Reservation.Claims.Node.Own.Quotas;
         Quota? tooSmall = Array.Find(quotas, quota => quota.LimitBytes < request.Bytes);
         if (tooSmall is not null || quotas.Length == 0)
         {
-            Refuse(request, tooSmall);
+            Refuse(request, tooSmall, ref finished);
             return;
         }
 
         foreach (Quota quota in quotas)
             request.AddLimit(quota);
         MakeDue(request.JoinNextLine());
-        request.Cancellation = cancellationToken.UnsafeRegister((_, token) => Cancel(request, token), null);
+    }
+
+    private void ApplyLimit(WaitingLine line, ref FinishedRequests finished)
+    {
+        try
+        {
+            while (line.BySize.Max is { } largest && largest.Bytes > line.Quota.LimitBytes)
+                Refuse(largest, line.Quota, ref finished);
+        }
+        finally
+        {
+            Reconsider(line, ref finished);
+        }
+    }
+
+    private void Reconsider(WaitingLine line, ref FinishedRequests finished)
+    {
+        RevokeExcessPromises(line);
+        MakeDue(line);
+        ServeDueLines(ref finished);
     }
 
     private void MakeDue(WaitingLine line)
@@ -131,33 +176,51 @@ internal sealed class ReservationQueue
     // The lines that it waits in or has passed.
     private void MakeLinesDue(ReservationRequest request)
     {
+        _hasMoved = true;
         for (int at = Math.Min(request.Passed, request.Route.Count - 1); at >= 0; at--)
             MakeDue(request.Route[at].Line);
     }
 
-    private void ServeDueLines()
+    private void ServeDueLines(ref FinishedRequests finished)
     {
         while (_firstDue is { } line)
         {
             (_firstDue, line.NextDue, line.IsDue) = (line.NextDue, null, false);
-            Serve(line);
+            Serve(line, ref finished);
+            line.EndUnusedAdvance();
+            line.Quota.OldestRequest = line.Waiters.First?.Value;
+            if (_hasMoved)
+                line.Quota.Tree.Reclaimer.NoteBlocked(line.Quota);
+            else
+                line.Quota.Tree.Reclaimer.NoteChangedBytes(line.Quota);
         }
+
+        _hasMoved = false;
     }
 
-    private void Serve(WaitingLine line)
+    private void Serve(WaitingLine line, ref FinishedRequests finished)
     {
         while (line.Waiters.First?.Value is { } request)
         {
             if (RevokeExcessPromises(request))
                 continue;
-            if (!line.Quota.Counter.TryPromise(request.Bytes))
+            if (request.NeedsInnerEviction())
+            {
+                line.Quota.Counter.BeginWaiting();
+                return;
+            }
+
+            // The last limit grants the request, so its room must exist.
+            long advance = request.IsInLastLine ? 0 : line.Advance;
+            if (!line.Quota.Counter.TryPromise(request.Bytes, advance))
                 return;
 
             request.Pass();
+            _hasMoved = true;
             if (request.HasPassedAll)
             {
                 Finish(request, isGranted: true);
-                request.Completion.SetResult(request.Reservation);
+                finished.Add(request);
             }
             else
             {
@@ -181,7 +244,7 @@ internal sealed class ReservationQueue
     // The newest promises end first, which keeps the order of the line.
     private void RevokeExcessPromises(WaitingLine line)
     {
-        while (line.Quota.Counter.IsOverPromised())
+        while (line.Quota.Counter.IsOverPromised(line.Advance))
         {
             ReservationRequest newest = line.Passed.Last!.Value;
             MakeLinesDue(newest);
@@ -189,40 +252,47 @@ internal sealed class ReservationQueue
         }
     }
 
-    private void Refuse(ReservationRequest request, Quota? tooSmall)
+    private void Refuse(ReservationRequest request, Quota? tooSmall, ref FinishedRequests finished)
     {
         NodeClaims claims = request.Reservation.Claims;
         string reason = tooSmall is null
             ? "the node's reservations would exceed the largest number."
             : $"the limit of '{tooSmall.Node.Name}' is {tooSmall.LimitBytes} bytes.";
-        var failure = new InvalidOperationException(
+        request.Refusal = new InvalidOperationException(
             $"A reservation of {request.Bytes} bytes at '{claims.Node.Name}' can never fit: {reason}"
         );
         claims.CountRefusal();
+        tooSmall?.Progress.NoteFailure(request.StartedAt, request.Bytes, request.Origin);
         Finish(request, isGranted: false);
-        request.Completion.SetException(failure);
+        finished.Add(request);
     }
 
     private void Cancel(ReservationRequest request, CancellationToken cancellationToken)
     {
-        lock (_lock)
+        FinishedRequests finished = default;
+        using (_lock.EnterUninterrupted())
         {
-            if (request.Completion.Task.IsCompleted)
+            if (!request.IsWaiting)
                 return;
 
+            request.CanceledBy = cancellationToken;
+            request.Reservation.Claims.CountCancellation();
+            request.Line!.Quota.Progress.NoteFailure(request.StartedAt, request.Bytes, request.Origin);
             Finish(request, isGranted: false);
-            ServeDueLines();
-            request.Completion.SetCanceled(cancellationToken);
+            ServeDueLines(ref finished);
+            finished.Add(request);
         }
+
+        finished.Complete();
     }
 
     // Granted bytes count before their promises end, so that nobody else can take the room in between.
     private void Finish(ReservationRequest request, bool isGranted)
     {
+        request.IsWaiting = false;
         request.Reservation.Claims.RemoveWaiter(request, isGranted ? request.Reservation.Claim : null);
         MakeLinesDue(request);
         request.Withdraw();
-        request.Cancellation.Unregister();
         _count--;
     }
 }

@@ -2,14 +2,33 @@ namespace MemTrace;
 
 /// <summary>A request that waits for a reservation. Used under the lock of its queue.</summary>
 /// <remarks>It has all objects that serving it needs, because the call that frees memory must not run out of it.</remarks>
-internal sealed class ReservationRequest(MemoryReservation reservation, long bytes, long number) : Holding
+internal sealed class ReservationRequest(MemoryReservation reservation, long bytes, long startedAt) : Holding
 {
     public MemoryReservation Reservation => reservation;
 
     public long Bytes => bytes;
 
     /// <summary>Requests of one tree in the order of their arrival.</summary>
-    public long Number => number;
+    public long Number { get; set; }
+
+    /// <summary>When it arrived, by <see cref="TreeState.Clock"/>.</summary>
+    public long StartedAt => startedAt;
+
+    /// <summary>Whether it is in the queue. May be read without the lock.</summary>
+    public bool IsWaiting
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Why it was refused, if it was.</summary>
+    public Exception? Refusal { get; set; }
+
+    /// <summary>The token that ended the wait, if one did.</summary>
+    public CancellationToken CanceledBy { get; set; }
+
+    /// <summary>The link of <see cref="FinishedRequests"/>.</summary>
+    public ReservationRequest? NextFinished { get; set; }
 
     public TaskCompletionSource<MemoryReservation> Completion { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -21,6 +40,8 @@ internal sealed class ReservationRequest(MemoryReservation reservation, long byt
 
     /// <summary>How many limits of <see cref="Route"/> have promised it room. It waits for the next one.</summary>
     public int Passed { get; private set; }
+
+    public bool IsInLastLine => Passed == Route.Count - 1;
 
     public bool HasPassedAll => Passed == Route.Count;
 
@@ -83,7 +104,45 @@ internal sealed class ReservationRequest(MemoryReservation reservation, long byt
     {
         WithdrawFrom(0);
         foreach ((WaitingLine line, _) in Route)
+        {
             line.BySize.Remove(this);
+            line.EndUnusedAdvance();
+        }
+    }
+
+    /// <summary>Whether it is in its last line, and a limit that it has passed on an advance still has no room.</summary>
+    public bool NeedsInnerEviction()
+    {
+        if (!IsInLastLine)
+            return false;
+
+        for (int at = 0; at < Passed; at++)
+        {
+            if (Route[at].Line is { Advance: > 0 } line && line.Quota.MissingBytes(bytes) > 0)
+                return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Completes the task. Called outside of all locks, after the request has left the queue.</summary>
+    public void Complete()
+    {
+        try
+        {
+            if (Refusal is not null)
+                Completion.SetException(Refusal);
+            else if (CanceledBy.IsCancellationRequested)
+                Completion.SetCanceled(CanceledBy);
+            else
+                Completion.SetResult(reservation);
+            Cancellation.Unregister();
+        }
+        catch (ThreadInterruptedException)
+        {
+            // The caller has other requests to complete. Its next wait gets the interrupt.
+            Thread.CurrentThread.Interrupt();
+        }
     }
 
     public override bool TryDescribe(MemoryTrace node, out HoldingRecord record)

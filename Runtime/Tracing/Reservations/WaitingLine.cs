@@ -22,4 +22,16 @@ internal sealed class WaitingLine(Quota quota)
     public bool IsDue { get; set; }
 
     public WaitingLine? NextDue { get; set; }
+
+    /// <summary>
+    /// Evictable bytes that this limit may promise before they are evicted. A request thus gets its place in an outer line,
+    /// and the caches stay until that line can serve it.
+    /// </summary>
+    public long Advance { get; set; }
+
+    public void EndUnusedAdvance()
+    {
+        if (Passed.Count == 0)
+            Advance = 0;
+    }
 }
