@@ -28,9 +28,9 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync("#tree", odd.Name);
         await ShowsAsync("#copies", "<b>Apply.cs:7");
         MemoryReservation held = await odd.ReserveAsync(1000, Token, "<b>Held.cs", 8);
-        using var writer = new CancellationTokenSource();
-        _ = odd.ReserveAsync(15_000, writer.Token, "<b>Blocked.cs", 9).AsTask();
-        await ShowsAsync("#stall:not([hidden])", "stalled");
+        Task<MemoryReservation> blocked = odd.ReserveAsync(12_000, Token, "<b>Blocked.cs", 9).AsTask();
+        await ShowsAsync("#stall:not([hidden])", "stalled at the limit of <b>store</b>");
+        await ShowsAsync("#caches", "Not registered");
         await ShowsAsync("#waiting", "held up by the limit of <b>store</b>");
         await ShowsAsync("#reservations", "<b>Held.cs:8");
         Assert.Single(await page.QuerySelectorAllAsync("#parts line.limit"));
@@ -49,7 +49,10 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync("#parts", "added 2.0 KiB");
         Assert.Empty(errors);
 
-        await writer.CancelAsync();
+        App.Services.GetRequiredService<MemoryPressure>().Register(cache);
+        await ShowsAsync("#caches", "Evicted 1 time for requests");
+
+        (await blocked).Dispose();
         held.Dispose();
         copy.Dispose();
         cache.Dispose();

@@ -49,7 +49,7 @@ public sealed class EndpointTests : HostTest
     {
         await StartAsync("TraceLimit=100B ProcessLimit=1TB");
         foreach (int bytes in Enumerable.Range(1, 12))
-            await Root.Child($"{bytes}").ReserveAsync(bytes, Token);
+            await Root.Child($"{bytes}").ReserveAsync(bytes, Token, lineNumber: bytes);
         _ = Root.Child("writer").ReserveAsync(50, Token).AsTask();
 
         JsonNode report = await ReportAsync();
@@ -61,6 +61,27 @@ public sealed class EndpointTests : HostTest
         Assert.Equal((2, 3), ((int?)reservations["omittedCount"], (int?)reservations["omittedBytes"]));
         JsonNode waiter = Assert.Single(report["waiting"]!["items"]!.AsArray())!;
         Assert.Equal((50, "[]"), ((int?)waiter["bytes"], waiter["limitedBy"]?.ToJsonString()));
+    }
+
+    [Theory]
+    [InlineData("reservations", 20 * 10)]
+    [InlineData("rented", 20 * 16)]
+    [InlineData("waiting", 20 * 100)]
+    public async Task Json_SumsOneLineOverAllNodes(string list, int bytes)
+    {
+        await StartAsync();
+        List<IDisposable> held = [];
+        foreach (MemoryTrace group in Enumerable.Range(0, 20).Select(number => Root.Child($"{number}")))
+        {
+            group.LimitBytes = 100;
+            held.AddRange(await group.ReserveAsync(10, Token), new TracedMemoryPool<byte>(group).Rent(16));
+            _ = group.ReserveAsync(100, Token).AsTask();
+        }
+
+        JsonNode site = Assert.Single((await ReportAsync())[list]!["items"]!.AsArray())!;
+
+        Assert.Equal((20, 20, bytes), ((int?)site["nodes"], (int?)site["count"], (int?)site["bytes"]));
+        held.ForEach(one => one.Dispose());
     }
 
     [Fact]
@@ -158,9 +179,6 @@ public sealed class EndpointTests : HostTest
 
         Assert.Contains("AddMemTrace", Assert.Throws<InvalidOperationException>(() => app.MapMemTrace()).Message);
     }
-
-    private async Task<JsonNode> ReportAsync(string query = "") =>
-        (await Http.GetFromJsonAsync<JsonNode>($"/debug/memory/json{query}", Token))!;
 
     private sealed class NobodyIsSignedIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers)
         : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, UrlEncoder.Default)

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 
 namespace MemTrace.Hosting.Tests;
 
@@ -41,6 +42,9 @@ public abstract class HostTest : IAsyncDisposable
         while (!await condition())
             await Task.Delay(10, deadline.Token);
     }
+
+    protected async Task<JsonNode> ReportAsync(string query = "") =>
+        (await Http.GetFromJsonAsync<JsonNode>($"/debug/memory/json{query}", Token))!;
 
     /// <param name="settings">Lines such as <c>Name=store</c>, separated by spaces.</param>
     /// <param name="map">Maps the endpoints. The default maps the page.</param>

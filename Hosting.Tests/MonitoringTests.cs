@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 using Microsoft.Extensions.Logging.Testing;
@@ -164,13 +165,145 @@ public sealed class MonitoringTests : HostTest
         );
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task RequestsThatKeepFailing_ShowInHealthLogMetricsAndPage(bool areCanceled)
+    {
+        await StartAsync("StallAge=00:00:00.05 CheckInterval=00:00:00.01");
+        MemoryTrace group = Root.Child("group");
+        group.LimitBytes = 100;
+        group.Add(100);
+
+        await UntilAsync(() =>
+        {
+            using var client = new CancellationTokenSource();
+            Assert.False(
+                areCanceled ? group.ReserveAsync(1, client.Token).AsTask().IsCompleted : group.TryReserve(1, out _)
+            );
+            client.Cancel();
+            return Events.Length > 0;
+        });
+
+        Assert.Equal(
+            (HealthStatus.Degraded, "app/group"),
+            (await HealthAsync(), Events[0].GetStructuredStateValue("Node"))
+        );
+        Assert.Equal(
+            "app/group",
+            Assert.Single(Measure<double>("reservations.longest_stall"), one => one.Value > 0).Tags["trace"]
+        );
+        Assert.Equal("group", (string?)(await ReportAsync())["stalls"]?[0]?["path"]?[0]);
+        group.Subtract(1);
+        Assert.Equal(HealthStatus.Healthy, await HealthAsync());
+    }
+
+    [Fact]
+    public async Task RootLimitThatIsSetLater_Decides_AndIsNamedEverywhere()
+    {
+        await StartAsync("Source=GarbageCollector CheckInterval=00:00:00.01");
+
+        Root.Add(95);
+        Root.LimitBytes = 100;
+        await UntilAsync(() => Events.Length > 0);
+
+        const string Expected = "Memory pressure is High: 95 of 100 bytes are in use. Measure: Trace.";
+        Assert.Equal((Expected, Expected), (Events[0].Message, (await HealthEntryAsync()).Description));
+        Assert.Equal("trace", Assert.Single(Measure<long>("measure.deciding"), one => one.Value == 1).Tags["measure"]);
+        JsonNode deciding = (await ReportAsync())["measures"]![0]!;
+        Assert.Equal("""{"kind":"Trace","usedBytes":95,"limitBytes":100}""", deciding.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Health_IsNeverWorseThanItsFailureStatus(bool isSourceBroken)
+    {
+        Builder.Services.AddSingleton<IMemoryUsageSource>(new BrokenSource { IsFixed = !isSourceBroken });
+        Builder.Services.PostConfigure<HealthCheckServiceOptions>(options =>
+            options.Registrations.Single().FailureStatus = HealthStatus.Degraded
+        );
+
+        await StartAsync("TraceLimit=100B", map: _ => Root.Add(200));
+
+        Assert.Equal(HealthStatus.Degraded, await HealthAsync());
+    }
+
+    [Fact]
+    public async Task Checks_RunWhileAnEarlierServiceStartsAndStops_ThoughEveryLogCallThrows()
+    {
+        Builder.Logging.AddFakeLogging(log =>
+            log.OutputSink = line =>
+            {
+                if (line.Contains("pressure", StringComparison.Ordinal))
+                    throw new IOException("The disk is full.");
+            }
+        );
+        Builder.Services.AddHostedService<OverfillingService>();
+
+        await StartAsync("TraceLimit=100B CheckInterval=00:00:00.01");
+        await App.StopAsync(Token);
+        await UntilAsync(() => Events.Length >= 4);
+
+        Assert.Equal([1, 1, 1, 1], Events.Select(one => one.Id.Id));
+        Assert.Equal(HealthStatus.Healthy, await HealthAsync());
+    }
+
+    [Fact]
+    public async Task OldReservationsAndBuffers_AreLoggedWhileTheHostRuns()
+    {
+        await StartAsync("LeakAge=00:00:00.02");
+        using MemoryReservation room = await Root.ReserveAsync(30, Token, "Held.cs");
+        List<object> buffers = [];
+        await Task.Run(() => buffers.Add(new TracedMemoryPool<byte>(Root).Rent(64, "Rented.cs")), Token);
+        await UntilAsync(() => Events.Length >= 2);
+
+        buffers.Clear();
+        await UntilAsync(() =>
+        {
+            GC.Collect();
+            return Events.Length >= 3;
+        });
+
+        Assert.Equal(
+            [(10, "Held.cs"), (11, "Rented.cs"), (12, "Rented.cs")],
+            Events.Select(one => (one.Id.Id, one.GetStructuredStateValue("FilePath")))
+        );
+    }
+
     private static FakeLogRecord[] EventsIn(FakeLogCollector log) =>
         [.. log.GetSnapshot().Where(one => one.Category == "MemTrace")];
 
-    private async Task<HealthStatus> HealthAsync() =>
-        (await App.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Token))
-            .Entries["memtrace"]
-            .Status;
+    private IReadOnlyList<CollectedMeasurement<T>> Measure<T>(string name)
+        where T : struct
+    {
+        using var collector = new MetricCollector<T>(
+            App.Services.GetRequiredService<IMeterFactory>(),
+            "MemTrace",
+            $"memtrace.{name}"
+        );
+        collector.RecordObservableInstruments();
+        return collector.GetMeasurementSnapshot();
+    }
+
+    private async Task<HealthStatus> HealthAsync() => (await HealthEntryAsync()).Status;
+
+    private async Task<HealthReportEntry> HealthEntryAsync() =>
+        (await App.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Token)).Entries["memtrace"];
+
+    /// <summary>It starts and stops only if checks run meanwhile.</summary>
+    private sealed class OverfillingService(MemoryTrace root, MemoryPressure pressure) : IHostedService
+    {
+        public async Task StartAsync(CancellationToken cancellationToken)
+        {
+            root.Add(200);
+            await UntilAsync(() => pressure.Level == MemoryPressureLevel.High);
+            root.Subtract(200);
+            await UntilAsync(() => pressure.Level == MemoryPressureLevel.Normal);
+        }
+
+        public Task StopAsync(CancellationToken cancellationToken) => StartAsync(cancellationToken);
+    }
 
     private sealed class BrokenSource : IMemoryUsageSource
     {

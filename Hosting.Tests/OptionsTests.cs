@@ -24,6 +24,7 @@ public sealed class OptionsTests : HostTest
     [InlineData("SampleInterval=00:00:00", "SampleInterval")]
     [InlineData("LeakAge=-00:00:01", "LeakAge")]
     [InlineData("MetricsDepth=-1", "MetricsDepth")]
+    [InlineData("MetricsMaxSeries=8", "MetricsMaxSeries")]
     [InlineData("StallAge=00:00:00", "StallAge")]
     [InlineData("TraceLimit=512M", "MemTrace:TraceLimit: '512M'")]
     [InlineData("TraceLimit=0GB", "MemTrace:TraceLimit")]

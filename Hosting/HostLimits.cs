@@ -13,7 +13,6 @@ internal sealed class HostLimits
         Source = options is { Source: UsageSource.Trace, ProcessLimit: not null }
             ? UsageSource.Process
             : options.Source;
-        AreSeparate = options.TraceLimit is not null || options.ProcessLimit is not null;
     }
 
     public long? TraceBytes { get; }
@@ -22,7 +21,4 @@ internal sealed class HostLimits
     public long? SourceBytes { get; }
 
     public UsageSource Source { get; }
-
-    /// <summary>Whether the trace and the source can each reach their limit first, so that both need checks.</summary>
-    public bool AreSeparate { get; }
 }

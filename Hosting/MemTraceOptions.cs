@@ -47,12 +47,15 @@ public sealed class MemTraceOptions
     /// <summary>The time between the samples in the page's chart, which shows the last 300.</summary>
     public TimeSpan SampleInterval { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The age from which a copy is logged as a possible leak. It is also the time between searches.</summary>
+    /// <summary>The age from which a copy, reservation or buffer is logged as a possible leak. It is also the time between searches.</summary>
     public TimeSpan LeakAge { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long a request may wait for a reservation before the log, the health check and the page call it a stall.</summary>
+    /// <summary>How long requests may wait, or fail without a success, before the log, the health check and the page call it a stall.</summary>
     public TimeSpan StallAge { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How many levels below the root get metric series of their own.</summary>
     public int MetricsDepth { get; set; } = MemoryTraceMetrics.DefaultDepth;
+
+    /// <summary>How many series one metric ever gets. See <see cref="MemoryTraceMetrics.MaxSeries"/>.</summary>
+    public int MetricsMaxSeries { get; set; } = 2000;
 }

@@ -11,6 +11,12 @@ internal sealed class MemTraceOptionsValidator : IValidateOptions<MemTraceOption
         Require(options.LimitBytes is null or > 0, nameof(options.LimitBytes), options.LimitBytes, "positive");
         Require(options.MetricsDepth >= 0, nameof(options.MetricsDepth), options.MetricsDepth, "zero or more");
         Require(
+            options.MetricsMaxSeries >= 9,
+            nameof(options.MetricsMaxSeries),
+            options.MetricsMaxSeries,
+            "at least the 9 of the root"
+        );
+        Require(
             Enum.IsDefined(options.Source),
             nameof(options.Source),
             options.Source,

@@ -1,5 +1,7 @@
 using MemTrace;
 using MemTrace.Hosting;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
 namespace Microsoft.Extensions.DependencyInjection;
@@ -30,14 +32,56 @@ public static class MemTraceServiceCollectionExtensions
                 .BindConfiguration("MemTrace", binder => binder.ErrorOnUnknownConfiguration = true);
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
-            services.AddSingleton<HostLimits>().AddSingleton<StallMonitor>();
+            services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
+            services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);
-            services.AddHostedService<MonitorService>();
+            services.AddHostedService(MonitorService.CreateRunning);
             services.AddHealthChecks().AddCheck<MemoryHealthCheck>("memtrace");
         }
 
         return configure is null ? services : services.Configure(configure);
     }
+
+    /// <summary>
+    /// Counts the application's <see cref="IMemoryCache"/> in the trace, keeps it within the trace's limits, and compacts it
+    /// under pressure. It calls <see cref="AddMemTrace"/>, and may come before or after <c>AddMemoryCache</c>.
+    /// </summary>
+    /// <param name="services">The host's services.</param>
+    /// <param name="configure">Names the cache's node, and gives sizes to your own types.</param>
+    /// <returns>The same services.</returns>
+    /// <exception cref="ArgumentNullException"><paramref name="services"/> is null.</exception>
+    /// <exception cref="InvalidOperationException">The services have an <see cref="IMemoryCache"/> of your own.</exception>
+    public static IServiceCollection AddTracedMemoryCache(
+        this IServiceCollection services,
+        Action<TracedMemoryCacheOptions>? configure = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        if (services.Any(IsCustomMemoryCache))
+        {
+            throw new InvalidOperationException(
+                "AddTracedMemoryCache would replace an IMemoryCache that AddMemoryCache did not register. "
+                    + "Remove that registration, or implement IEvictable for that cache."
+            );
+        }
+
+        services.AddMemTrace().RemoveAll<IMemoryCache>().AddSingleton<IMemoryCache, TracedMemoryCache>();
+        services.TryAddSingleton<MemoryCacheLedger>();
+        services
+            .AddOptions<TracedMemoryCacheOptions>()
+            .Validate(
+                options => !string.IsNullOrEmpty(options.Name),
+                "TracedMemoryCacheOptions.Name must not be empty."
+            )
+            .ValidateOnStart();
+        return configure is null ? services : services.Configure(configure);
+    }
+
+    private static bool IsCustomMemoryCache(ServiceDescriptor service) =>
+        service.ServiceType == typeof(IMemoryCache)
+        && !service.IsKeyedService
+        && service.ImplementationType != typeof(MemoryCache)
+        && service.ImplementationType != typeof(TracedMemoryCache);
 }

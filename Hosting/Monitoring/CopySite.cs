@@ -22,7 +22,7 @@ internal sealed record CopySite(
                     site.Sum(holder => holder.Count),
                     site.Sum(holder => holder.UnreportedCopies),
                     site.Sum(holder => holder.Entries),
-                    site.SumBytes(),
+                    site.SumBytes(holder => holder.Bytes),
                     site.Max(holder => holder.Age.TotalSeconds)
                 ))
                 .OrderByDescending(site => site.Bytes),

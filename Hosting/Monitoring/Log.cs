@@ -4,21 +4,20 @@ namespace MemTrace.Hosting;
 
 internal static partial class Log
 {
-    public const string Category = "MemTrace";
-
     [LoggerMessage(
         EventId = 1,
-        Message = "Memory pressure is {Pressure}: {UsedBytes} of {LimitBytes} bytes are in use."
+        Message = "Memory pressure is {Pressure}: {UsedBytes} of {LimitBytes} bytes are in use. Measure: {Measure}."
     )]
     public static partial void PressureChanged(
         this ILogger logger,
         LogLevel level,
         MemoryPressureLevel pressure,
         long usedBytes,
-        long limitBytes
+        long limitBytes,
+        MemoryMeasureKind measure
     );
 
-    [LoggerMessage(2, LogLevel.Error, "The memory pressure check failed. Nothing is evicted until it succeeds again.")]
+    [LoggerMessage(2, LogLevel.Error, "The memory pressure check failed. Checks continue.")]
     public static partial void CheckFailed(this ILogger logger, Exception exception);
 
     [LoggerMessage(
@@ -74,6 +73,64 @@ internal static partial class Log
         long bytes,
         string filePath,
         int lineNumber,
-        int buffers
+        long buffers
+    );
+
+    [LoggerMessage(
+        9,
+        LogLevel.Warning,
+        "No request has been granted under the limit of '{Node}' for {Age}, and {UsedBytes} of {LimitBytes} bytes are in use. "
+            + "Refused or canceled: {Requests}. One came from {FilePath}:{LineNumber}."
+    )]
+    public static partial void RequestsFailing(
+        this ILogger logger,
+        string node,
+        TimeSpan age,
+        long usedBytes,
+        long? limitBytes,
+        long requests,
+        string filePath,
+        int lineNumber
+    );
+
+    [LoggerMessage(
+        10,
+        LogLevel.Warning,
+        "Reservations of {Bytes} bytes taken at {FilePath}:{LineNumber} are older than {Age} and may have leaked. Count: {Reservations}."
+    )]
+    public static partial void OldReservations(
+        this ILogger logger,
+        long bytes,
+        string filePath,
+        int lineNumber,
+        TimeSpan age,
+        long reservations
+    );
+
+    [LoggerMessage(
+        11,
+        LogLevel.Warning,
+        "Buffers of {Bytes} bytes rented at {FilePath}:{LineNumber} are older than {Age} and may have leaked. Count: {Buffers}."
+    )]
+    public static partial void OldBuffers(
+        this ILogger logger,
+        long bytes,
+        string filePath,
+        int lineNumber,
+        TimeSpan age,
+        long buffers
+    );
+
+    [LoggerMessage(
+        12,
+        LogLevel.Warning,
+        "Buffers of {Bytes} bytes rented at {FilePath}:{LineNumber} were garbage collected without a return. Count: {Buffers}."
+    )]
+    public static partial void BuffersCollected(
+        this ILogger logger,
+        long bytes,
+        string filePath,
+        int lineNumber,
+        long buffers
     );
 }

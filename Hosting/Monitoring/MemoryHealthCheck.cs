@@ -6,24 +6,28 @@ internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor st
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken)
     {
+        HealthStatus worst = context.Registration.FailureStatus;
         if (monitor.Failure is { } failure)
-            return Task.FromResult(HealthCheckResult.Unhealthy("The memory pressure check failed.", failure));
+            return Task.FromResult(new HealthCheckResult(worst, "The memory pressure check failed.", failure));
 
         MemoryPressureLevel level = monitor.Pressure.Level;
-        string description = $"Memory pressure is {level}: {monitor.Pressure.UsedBytes} bytes are in use.";
-        Stall? stall = stalls.Find();
+        IReadOnlyList<MemoryMeasure> measures = monitor.Pressure.Measures;
+        string description = measures is [var deciding, ..] ? Describe(level, deciding) : "Memory is not measured yet.";
+        Stall? stall = stalls.Find().FirstOrDefault();
         if (stall is not null)
-        {
-            description +=
-                $" Requests have waited up to {stall.Oldest.Age.TotalSeconds:F0} s for the limit of '{stall.LimitedNode}'."
-                + $" Count: {stall.Requests}.";
-        }
+            description += " " + stall.Describe();
 
         // A full cache passes through NearHigh before every eviction, so that level is healthy.
         HealthStatus status =
-            level == MemoryPressureLevel.High && monitor.IsOverLimit ? HealthStatus.Unhealthy
+            measures.Any(measure => measure.UsedBytes > measure.LimitBytes) ? HealthStatus.Unhealthy
             : level == MemoryPressureLevel.High || stall is not null ? HealthStatus.Degraded
             : HealthStatus.Healthy;
-        return Task.FromResult(new HealthCheckResult(status, description));
+        return Task.FromResult(new HealthCheckResult(status < worst ? worst : status, description));
+    }
+
+    private static string Describe(MemoryPressureLevel level, MemoryMeasure measure)
+    {
+        string limit = measure.LimitBytes == long.MaxValue ? "" : $" of {measure.LimitBytes}";
+        return $"Memory pressure is {level}: {measure.UsedBytes}{limit} bytes are in use. Measure: {measure.Kind}.";
     }
 }

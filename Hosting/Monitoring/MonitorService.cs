@@ -1,57 +1,77 @@
 using System.Diagnostics.Metrics;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
 /// <summary>Publishes the metrics and runs the periodic work.</summary>
+/// <remarks>
+/// The work lasts from the creation of the service to its disposal. The host creates all hosted services before it starts
+/// the first, so checks also run while the others start and stop.
+/// </remarks>
 internal sealed class MonitorService(
     RootTrace root,
     PressureMonitor monitor,
     StallMonitor stalls,
+    LeakMonitor leaks,
     MemoryHistory history,
+    GuardedLogger logger,
     IMeterFactory meters,
     IOptions<MemTraceOptions> options
-) : BackgroundService
+) : IHostedService, IDisposable
 {
-    private readonly MemoryTraceMetrics _metrics = new(
-        root.Trace,
-        options.Value.MetricsDepth,
-        monitor.Pressure,
-        meters
-    );
+    private readonly List<PeriodicTimer> _timers = [];
+    private readonly MemoryTraceMetrics _metrics = new(root.Trace, options.Value.MetricsDepth, monitor.Pressure, meters)
+    {
+        MaxSeries = options.Value.MetricsMaxSeries,
+    };
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public static MonitorService CreateRunning(IServiceProvider services)
+    {
+        MonitorService service = ActivatorUtilities.CreateInstance<MonitorService>(services);
+        service.Run();
+        return service;
+    }
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public void Dispose()
+    {
+        _timers.ForEach(timer => timer.Dispose());
+        _metrics.Dispose();
+    }
+
+    private void Run()
     {
         // The first request must already see the limit and the level.
         monitor.Check();
-        return base.StartAsync(cancellationToken);
+        _ = RepeatAsync(monitor.Check, options.Value.CheckInterval);
+        _ = RepeatAsync(stalls.LogChanges, options.Value.CheckInterval);
+        _ = RepeatAsync(history.Record, options.Value.SampleInterval);
+        _ = RepeatAsync(leaks.LogChanges, options.Value.LeakAge);
     }
 
-    public override void Dispose()
+    private async Task RepeatAsync(Action action, TimeSpan interval)
     {
-        _metrics.Dispose();
-        base.Dispose();
-    }
+        var timer = new PeriodicTimer(interval);
+        _timers.Add(timer);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(
-            RepeatAsync(Check, options.Value.CheckInterval, stoppingToken),
-            RepeatAsync(history.Record, options.Value.SampleInterval, stoppingToken),
-            RepeatAsync(root.LogOldCopies, options.Value.LeakAge, stoppingToken)
-        );
-
-    private void Check()
-    {
-        monitor.Check();
-        stalls.LogChange();
-    }
-
-    private static async Task RepeatAsync(Action action, TimeSpan interval, CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(interval);
-        using CancellationTokenRegistration stop = stoppingToken.Register(timer.Dispose);
-        while (await timer.WaitForNextTickAsync(CancellationToken.None).ConfigureAwait(false))
-            action();
+        // The caller must not be held here if every tick is already due.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        while (await timer.WaitForNextTickAsync().ConfigureAwait(false))
+        {
+            try
+            {
+                action();
+            }
+            catch (Exception exception)
+            {
+                // Memory can run out here, which is when the next check matters most.
+                logger.CheckFailed(exception);
+            }
+        }
     }
 }

@@ -7,34 +7,33 @@ namespace MemTrace.Hosting;
 internal sealed class PressureMonitor
 {
     private readonly ILogger _logger;
-    private readonly MemoryTrace? _guardedTrace;
     private volatile Exception? _failure;
 
     public PressureMonitor(
         MemoryTrace trace,
         IOptions<MemTraceOptions> accessor,
         HostLimits limits,
-        ILoggerFactory loggers,
+        GuardedLogger logger,
         IMemoryUsageSource? source = null
     )
     {
         MemTraceOptions options = accessor.Value;
-        _logger = loggers.CreateLogger(Log.Category);
+        _logger = logger;
         SourceName = source is null ? limits.Source.ToString() : "Custom";
+        bool isRootTheSource = source is null && limits.Source == UsageSource.Trace;
         source ??= limits.Source switch
         {
             UsageSource.GarbageCollector => new GarbageCollectorMemoryUsage(),
             UsageSource.Process => new ProcessMemoryUsage(),
             UsageSource.Cgroup => new CgroupMemoryUsage(),
-            _ => new RootUsage(trace),
+            _ => new TraceMemoryUsage(trace),
         };
-        _guardedTrace = limits.AreSeparate && source is not RootUsage ? trace : null;
         Pressure = new MemoryPressure(
             source,
             new MemoryPressureOptions
             {
-                LimitBytes = source is RootUsage ? null : limits.SourceBytes,
-                Trace = _guardedTrace,
+                LimitBytes = isRootTheSource ? null : limits.SourceBytes,
+                Trace = isRootTheSource ? null : trace,
                 HighMark = options.HighMark,
                 NearHighMark = options.NearHighMark,
                 LowMark = options.LowMark,
@@ -52,9 +51,6 @@ internal sealed class PressureMonitor
     /// <summary>Why the last check failed, or null.</summary>
     public Exception? Failure => _failure;
 
-    public bool IsOverLimit =>
-        Pressure.UsedBytes > Pressure.LimitBytes || _guardedTrace?.TotalBytes > _guardedTrace?.LimitBytes;
-
     public void Check()
     {
         try
@@ -64,7 +60,7 @@ internal sealed class PressureMonitor
         }
         catch (Exception exception)
         {
-            // A source that cannot be read must neither stop the host nor flood its log.
+            // A source or a cache that keeps failing must neither stop the host nor flood its log.
             if (_failure is null)
                 _logger.CheckFailed(exception);
             _failure = exception;
@@ -76,14 +72,7 @@ internal sealed class PressureMonitor
             level == MemoryPressureLevel.High ? LogLevel.Warning : LogLevel.Information,
             level,
             usage.UsedBytes,
-            usage.LimitBytes
+            usage.LimitBytes,
+            Pressure.Measures[0].Kind
         );
-
-    /// <summary>Unlike <see cref="TraceMemoryUsage"/>, it follows a limit that changes.</summary>
-    private sealed class RootUsage(MemoryTrace trace) : IMemoryUsageSource
-    {
-        public bool ShowsFreedBytesAtOnce => true;
-
-        public MemoryUsage Read() => new(trace.TotalBytes, trace.LimitBytes ?? long.MaxValue);
-    }
 }

@@ -1,52 +1,55 @@
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Notices requests that have waited for <see cref="MemTraceOptions.StallAge"/>.</summary>
-internal sealed class StallMonitor(MemoryTrace root, IOptions<MemTraceOptions> options, ILoggerFactory loggers)
+/// <summary>Notices requests that have waited, or failed without a success, for <see cref="MemTraceOptions.StallAge"/>.</summary>
+internal sealed class StallMonitor(MemoryTrace root, IOptions<MemTraceOptions> options, GuardedLogger logger)
 {
-    private readonly ILogger _logger = loggers.CreateLogger(Log.Category);
-    private bool _isLogged;
+    private const int MaxLoggedAtOnce = 10;
 
-    public TimeSpan StallAge => options.Value.StallAge;
+    private readonly HashSet<MemoryTrace> _logged = [];
 
-    /// <summary>What stalls now, or null. Thread-safe.</summary>
-    public Stall? Find()
+    private TimeSpan StallAge => options.Value.StallAge;
+
+    /// <summary>The limits that stall now, the longest first. Thread-safe.</summary>
+    public Stall[] Find()
     {
-        IReadOnlyList<MemoryHolder> waiters = root.FindWaiters(StallAge);
-        if (waiters is not [MemoryHolder oldest, ..])
-            return null;
-
-        MemoryTrace limited = oldest.LimitedBy ?? oldest.Node;
-        string path = string.Join('/', [root.Name, .. limited.PathFromRoot()]);
-        return new Stall(waiters.Sum(waiter => waiter.Count), oldest, path, limited.TotalBytes, limited.LimitBytes);
+        // In this order, a wait that is old enough for the first list is in the second too.
+        IReadOnlyList<MemoryStall> limits = root.FindStalls(StallAge);
+        IEnumerable<Stall> waits = root.FindWaiters(StallAge)
+            .GroupBy(waiter => waiter.LimitedBy ?? waiter.Node)
+            .Select(waiters => Stall.OfWaiters(waiters.Key, [.. waiters]));
+        IEnumerable<Stall> failures = limits.Where(limit => limit.FailedRequests > 0).Select(Stall.OfFailures);
+        return [.. waits.UnionBy(failures, stall => stall.Node).OrderByDescending(stall => stall.Age)];
     }
 
-    /// <summary>Logs the start and the end of a stall. Called after each pressure check.</summary>
-    public void LogChange()
+    /// <summary>Logs each limit that starts to stall, and the end of all stalls. Not thread-safe.</summary>
+    public void LogChanges()
     {
-        Stall? stall = Find();
-        if (stall is { Oldest: var oldest } && !_isLogged)
-        {
-            _logger.RequestsStalled(
-                stall.Requests,
-                StallAge,
-                oldest.FilePath,
-                oldest.LineNumber,
-                stall.LimitedNode,
-                stall.UsedBytes,
-                stall.LimitBytes
-            );
-        }
-        else if (stall is null && _isLogged)
-        {
-            _logger.StallEnded(StallAge);
-        }
+        Stall[] stalls = Find();
+        if (stalls.Length == 0 && _logged.Count != 0)
+            logger.StallEnded(StallAge);
+        foreach (Stall stall in stalls.Where(stall => !_logged.Contains(stall.Node)).Take(MaxLoggedAtOnce))
+            LogStart(stall);
 
-        _isLogged = stall is not null;
+        _logged.Clear();
+        _logged.UnionWith(stalls.Select(stall => stall.Node));
+    }
+
+    private void LogStart(Stall stall)
+    {
+        (string name, long used, long? limit) = (stall.Node.FullName(), stall.Node.LimitedBytes, stall.Node.LimitBytes);
+        if (stall.WaitingRequests > 0)
+            logger.RequestsStalled(
+                stall.WaitingRequests,
+                StallAge,
+                stall.FilePath,
+                stall.LineNumber,
+                name,
+                used,
+                limit
+            );
+        else
+            logger.RequestsFailing(name, StallAge, used, limit, stall.FailedRequests, stall.FilePath, stall.LineNumber);
     }
 }
-
-/// <summary>How many requests stall, and the limit that holds up the oldest.</summary>
-internal sealed record Stall(int Requests, MemoryHolder Oldest, string LimitedNode, long UsedBytes, long? LimitBytes);

@@ -6,9 +6,12 @@ internal sealed class JsonEndpoint(
     MemoryTrace root,
     PressureMonitor monitor,
     StallMonitor stalls,
-    MemoryHistory history
+    MemoryHistory history,
+    MemoryCacheLedger? memoryCache = null
 )
 {
+    private const int MaxStalls = 10;
+
     public Task HandleAsync(HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
@@ -30,22 +33,37 @@ internal sealed class JsonEndpoint(
         var summary = new TreeSummary(node);
         MemoryPressure pressure = monitor.Pressure;
         IReadOnlyList<MemoryHolder> holders = node.FindHolders();
+        Stall[] stalled = [.. stalls.Find().Take(MaxStalls)];
         var report = new MemoryReport(
             root.Name,
             pressure.Level,
             monitor.SourceName,
-            pressure.LimitBytes is not long.MaxValue and long limit ? limit : null,
+            LimitOrNull(pressure.LimitBytes),
             root.LimitBytes,
-            IsStalled: stalls.Find() is not null,
+            IsStalled: stalled.Length != 0,
             MemorySample.Now(root, pressure),
             history.ToArray(),
             summary.Tree,
             summary.Largest,
             CopySite.LargestFirst(holders),
-            HolderList.Of(holders.Where(holder => holder.Kind == MemoryHolderKind.Reservation)),
-            HolderList.Of(holders.Where(holder => holder.Kind == MemoryHolderKind.RentedBuffer)),
-            HolderList.Of(node.FindWaiters())
+            HolderList.Of(HolderSite.LargestFirst(holders, MemoryHolderKind.Reservation)),
+            HolderList.Of(HolderSite.LargestFirst(holders, MemoryHolderKind.RentedBuffer)),
+            HolderList.Of(HolderSite.Sum(node.FindWaiters())),
+            [.. pressure.Measures.Select(RowOf)],
+            [.. stalled.Select(RowOf)],
+            [.. node.FindCaches().Select(RowOf)],
+            new EvictionTotals(pressure.Evictions, pressure.EvictedBytes)
         );
         return Results.Json(report, ReportJsonContext.Default.MemoryReport);
     }
+
+    private static long? LimitOrNull(long bytes) => bytes == long.MaxValue ? null : bytes;
+
+    private static MeasureRow RowOf(MemoryMeasure measure) =>
+        new(measure.Kind, measure.UsedBytes, LimitOrNull(measure.LimitBytes));
+
+    private static StallRow RowOf(Stall stall) =>
+        new(stall.Node.PathFromRoot(), stall.Age.TotalSeconds, stall.WaitingRequests, stall.FailedRequests);
+
+    private CacheRow RowOf(CacheStatus cache) => new(cache, cache.Node == memoryCache?.Trace ? memoryCache : null);
 }

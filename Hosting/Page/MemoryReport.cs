@@ -18,8 +18,18 @@ internal sealed record MemoryReport(
     CopySite[] Copies,
     HolderList Reservations,
     HolderList Rented,
-    HolderList Waiting
+    HolderList Waiting,
+    MeasureRow[] Measures,
+    StallRow[] Stalls,
+    CacheRow[] Caches,
+    EvictionTotals Evictions
 );
+
+internal sealed record MeasureRow(MemoryMeasureKind Kind, long UsedBytes, long? LimitBytes);
+
+internal sealed record StallRow(string[] Path, double AgeSeconds, int WaitingRequests, long FailedRequests);
+
+internal sealed record EvictionTotals(long Count, long Bytes);
 
 internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, long UsedBytes, MemoryTraceStatistics Trace)
 {

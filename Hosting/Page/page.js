@@ -3,18 +3,26 @@
 /**
  * These mirror MemoryReport.cs.
  * @typedef {{ parts: Record<string, number>, addedBytes: number, reservedBytes: number, rentedBytes: number,
- *   totalBytes: number, hits: number, misses: number, waitingRequests: number, refusedRequests: number }} Statistics
+ *   totalBytes: number, hits: number, misses: number, waitingRequests: number, refusedRequests: number,
+ *   canceledRequests: number }} Statistics
  * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics }} Sample
  * @typedef {{ name: string, totalBytes: number, limitBytes: number | null, own: Statistics, children: TreeNode[],
  *   omittedChildren: number, omittedBytes: number }} TreeNode
  * @typedef {{ filePath: string, lineNumber: number, bytes: number, ageSeconds: number }} Place
  * @typedef {Place & { copies: number, unreportedCopies: number, entries: number }} Site
- * @typedef {Place & { path: string[], count: number, limitedBy: string[] | null }} Holder
+ * @typedef {Place & { path: string[], nodes: number, count: number, collectedCount: number,
+ *   limitedBy: string[] | null }} Holder
+ * @typedef {{ kind: string, usedBytes: number, limitBytes: number | null }} Measure
+ * @typedef {{ path: string[], ageSeconds: number, waitingRequests: number, failedRequests: number }} Stall
+ * @typedef {{ path: string[], isRegistered: boolean, bytes: number, evictableBytes: number, unpersistedBytes: number,
+ *   sharedBytes: number, evictionsForRequests: number, evictionsForPressure: number, evictedBytes: number,
+ *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null }} CacheRow
  * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
  *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
- *   waiting: HolderList }} MemoryReport
+ *   waiting: HolderList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
+ *   evictions: { count: number, bytes: number } }} MemoryReport
  */
 
 /** @typedef {Node | string} Content */
@@ -173,9 +181,10 @@ const figure = (name, value, note, style = "") =>
     element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
 
 /** @type {(report: MemoryReport) => void} */
-function showFigures({ current: { trace, heapBytes, usedBytes }, source, limitBytes, traceLimitBytes, level, isStalled }) {
+function showFigures({ current, source, limitBytes, traceLimitBytes, level, isStalled, measures: [deciding], evictions }) {
+    const { trace, heapBytes, usedBytes } = current;
     /** @type {(limit: number | null) => string} */
-    const of = (limit) => (limit === null ? "no limit" : `of ${size(limit)}`);
+    const of = (limit) => (limit === null ? "without a limit" : `of ${size(limit)}`);
     const lookups = trace.hits + trace.misses;
     const measured = sources[source];
     fill("figures", [
@@ -184,15 +193,16 @@ function showFigures({ current: { trace, heapBytes, usedBytes }, source, limitBy
         figure(
             "Pressure",
             level === "NearHigh" ? "Near high" : level,
-            measured ? "at the last check" : `${size(usedBytes)} at the last check`,
+            deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
             level,
         ),
         figure(
             "Waiting requests",
             trace.waitingRequests.toLocaleString("en"),
-            `${trace.refusedRequests.toLocaleString("en")} refused so far`,
+            `${trace.refusedRequests.toLocaleString("en")} refused, ${trace.canceledRequests.toLocaleString("en")} canceled`,
             isStalled ? "High" : "",
         ),
+        figure("Evictions", evictions.count.toLocaleString("en"), `${size(evictions.bytes)} freed`),
         figure("Managed heap", size(heapBytes), "with garbage"),
         figure(
             "Cache hit rate",
@@ -257,11 +267,47 @@ function holderItems({ items, omittedCount, omittedBytes }, noun, nodeLink) {
             holder,
             `${count(holder.count, noun, `${noun}s`)} at `,
             nodeLink(holder.path),
+            holder.nodes > 1 ? ` and ${count(holder.nodes - 1, "more node", "more nodes")}` : "",
+            holder.collectedCount ? `, ${holder.collectedCount.toLocaleString("en")} leaked and garbage collected` : "",
             ...(holder.limitedBy ? [", held up by the limit of ", nodeLink(holder.limitedBy)] : []),
         ),
     );
     const rest = element("li", {}, row(count(omittedCount, `more ${noun}`, `more ${noun}s`), size(omittedBytes)));
     return omittedCount ? [...shown, rest] : shown;
+}
+
+/** @type {(stall: Stall, limit: Element) => Element} */
+function stallItem({ ageSeconds, waitingRequests, failedRequests }, limit) {
+    const requests = waitingRequests
+        ? `${count(waitingRequests, "request has", "requests have")} waited up to`
+        : `none granted and ${failedRequests.toLocaleString("en")} refused or canceled in`;
+    return element("div", {}, "Requests are stalled at the limit of ", limit, `: ${requests} ${age(ageSeconds)}.`);
+}
+
+/** @type {(...phrases: (string | 0 | null)[]) => string} */
+const joinPresent = (...phrases) => phrases.filter(Boolean).join(", ");
+
+/** @type {(cache: CacheRow) => string} */
+function evictionsOf({ isRegistered, evictionsForRequests, evictionsForPressure, evictedBytes, lastEvictionAgeSeconds }) {
+    if (!isRegistered) return "Not registered, so it is never evicted";
+    if (lastEvictionAgeSeconds === null) return "Not evicted so far";
+    const causes = joinPresent(
+        evictionsForRequests && `${count(evictionsForRequests, "time", "times")} for requests`,
+        evictionsForPressure && `${count(evictionsForPressure, "time", "times")} at the high mark`,
+    );
+    return `Evicted ${causes}: ${size(evictedBytes)} freed, last ${age(lastEvictionAgeSeconds)} ago`;
+}
+
+/** @type {(cache: CacheRow, node: Element) => Element} */
+function cacheItem(cache, node) {
+    const content = joinPresent(
+        `${size(cache.evictableBytes)} evictable`,
+        cache.unpersistedBytes && `${size(cache.unpersistedBytes)} not persisted`,
+        cache.sharedBytes && `${size(cache.sharedBytes)} held by copies`,
+        cache.entries && count(cache.entries, "entry", "entries"),
+        cache.unsizedEntries && `${cache.unsizedEntries.toLocaleString("en")} without a size`,
+    );
+    return element("li", {}, row(node, size(cache.bytes)), small(content), small(evictionsOf(cache)));
 }
 
 /** @type {(report: MemoryReport, path: string[]) => void} */
@@ -273,7 +319,9 @@ function show(report, path) {
     fill("tree", [treeItem(report.tree, path, report.tree.totalBytes || 1)]);
     /** @type {(path: string[]) => Element} */
     const nodeLink = (path) => link(path, path.join(" › ") || report.name);
+    fill("stall", report.stalls.map((stall) => stallItem(stall, nodeLink(stall.path))));
     const lists = {
+        caches: report.caches.map((cache) => cacheItem(cache, nodeLink(cache.path))),
         largest: report.largest.map((node) => element("li", {}, row(nodeLink(node.path), size(node.ownBytes)))),
         copies: report.copies.map(siteItem),
         waiting: holderItems(report.waiting, "request", nodeLink),

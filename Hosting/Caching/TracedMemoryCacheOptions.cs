@@ -1,0 +1,15 @@
+namespace MemTrace.Hosting;
+
+/// <summary>The options of <c>AddTracedMemoryCache</c>. They are read once.</summary>
+public sealed class TracedMemoryCacheOptions
+{
+    /// <summary>The name of the cache's node, which is a child of the root.</summary>
+    public string Name { get; set; } = "memory-cache";
+
+    /// <summary>
+    /// Gets an entry's key and value, and returns its size in bytes. With null, arrays, memories and strings count with their
+    /// length, and other entries have no size. It is called from any thread. If it throws or returns a negative number,
+    /// setting the entry throws, and the cache is unchanged.
+    /// </summary>
+    public Func<object, object?, long?>? SizeOf { get; set; }
+}
