@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using MemTrace.Tests;
 
 namespace RaftStore.Tests;
 
@@ -11,6 +12,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task Faults_LoseNoWrite_AndKeepTheTraceExactAndUnderItsLimit()
     {
+        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         using var cluster = new LocalCluster();
         var run = new FaultRun(cluster, output.WriteLine, Token);
 
@@ -21,6 +23,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task Command_ServesKeysAndThePage_UntilItIsStopped()
     {
+        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The test sends a Unix signal.");
         using Process demo = Start("--seconds", "1", "--stay");
         try

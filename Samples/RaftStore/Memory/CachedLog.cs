@@ -103,7 +103,7 @@ internal sealed class CachedLog(NodeSettings settings, StoreStateMachine machine
         if (budget.Log.TryReserve(bytes, out MemoryReservation? room))
             return room;
 
-        cache.Evict(EvictionScope.Half);
+        // The refusal has evicted the cache, if that makes room.
         return budget.Log.TryReserve(bytes, out room) ? room : null;
     }
 

@@ -32,19 +32,10 @@ internal sealed class QueuedStateMachine(
             return;
         }
 
-        using MemoryReservation room = await ReserveAsync(entry.Length.GetValueOrDefault(), token);
+        using MemoryReservation room = await budget.Apply.ReserveAsync(entry.Length.GetValueOrDefault(), token);
         byte[] payload = await entry.ToByteArrayAsync(token: token);
         CachedEntries loaded = cache.CopyOf([new LogEntry(entry.Index, entry.Term, type: 0, payload)]);
         budget.Apply.Report(loaded);
         _queue.Enqueue(loaded);
-    }
-
-    private ValueTask<MemoryReservation> ReserveAsync(long bytes, CancellationToken token)
-    {
-        // Join the queue before evicting, so that no append takes the room.
-        ValueTask<MemoryReservation> room = budget.Apply.ReserveAsync(bytes, token);
-        if (!room.IsCompleted)
-            cache.Evict(EvictionScope.All);
-        return room;
     }
 }
