@@ -34,9 +34,10 @@ internal sealed class JsonEndpoint(
         MemoryPressure pressure = monitor.Pressure;
         IReadOnlyList<MemoryHolder> holders = node.FindHolders();
         Stall[] stalled = [.. stalls.Find().Take(MaxStalls)];
+        (MemoryPressureLevel level, IReadOnlyList<MemoryMeasure> measures) = (pressure.Level, pressure.Measures);
         var report = new MemoryReport(
             root.Name,
-            pressure.Level,
+            level,
             monitor.SourceName,
             LimitOrNull(pressure.LimitBytes),
             root.LimitBytes,
@@ -49,7 +50,7 @@ internal sealed class JsonEndpoint(
             HolderList.Of(HolderSite.LargestFirst(holders, MemoryHolderKind.Reservation)),
             HolderList.Of(HolderSite.LargestFirst(holders, MemoryHolderKind.RentedBuffer)),
             HolderList.Of(HolderSite.Sum(node.FindWaiters())),
-            [.. pressure.Measures.Select(RowOf)],
+            [.. measures.Select(RowOf)],
             [.. stalled.Select(RowOf)],
             [.. node.FindCaches().Select(RowOf)],
             new EvictionTotals(pressure.Evictions, pressure.EvictedBytes)

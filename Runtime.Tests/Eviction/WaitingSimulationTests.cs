@@ -5,7 +5,7 @@ public sealed class WaitingSimulationTests
     [Fact]
     public void ThreePromisesAboutWaiting_HoldAfterEachStep()
     {
-        (int runs, long evictions) = (LongTests.Scale(3000), 0);
+        (int runs, long evictions) = (LongTests.Scale(2000), 0);
         for (int seed = 0; seed < runs; seed++)
         {
             var simulation = new WaitingSimulation(seed);

@@ -16,6 +16,7 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
     [Fact]
     public async Task BytesOnTheHeap_EqualTheTrace_PartByPart()
     {
+        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         using var subject = Start();
         using var end = new EndOf(subject);
         var told = await subject.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);

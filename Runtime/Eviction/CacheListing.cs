@@ -46,10 +46,13 @@ internal static class CacheListing
         var ledger = cache.Key as CopyLedger;
         EvictionForecast forecast = ledger?.Forecast(RootOf(cache.Node))
             ?? new(registrations[0].EstimateEvictable(), 0);
+
+        // The cache may have changed since it was chosen, and its size must match the forecast.
+        long bytes = ledger?.Home.TotalBytes ?? cache.Node.TotalBytes;
         long evictedAt = registrations.Select(one => one.LastEvictedAt).DefaultIfEmpty().Max();
         return new CacheStatus(cache.Node)
         {
-            Bytes = cache.Bytes,
+            Bytes = bytes,
             IsRegistered = registrations.Length != 0,
             EvictableBytes = forecast.FreedBytes,
             UnpersistedBytes = forecast.UnpersistedBytes,
