@@ -1,0 +1,34 @@
+using System.Diagnostics;
+
+namespace MemTrace.Sanitizer.Tracking;
+
+/// <summary>Takes the stacks of some rentals. A stack costs many times more than the rest of a rental. Thread-safe.</summary>
+internal sealed class StackSampler
+{
+    public const int AlwaysPerSite = 32;
+    private const int DensePerTest = 64;
+    private const double ShareOfTime = 0.03;
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private long _spentTicks;
+
+    /// <param name="inRun">The one-based number of the rental at its site.</param>
+    /// <param name="inTest">The same within the current test, or null outside of tests.</param>
+    public StackTrace? Sample(long inRun, long? inTest)
+    {
+        if (inRun <= AlwaysPerSite || inTest == 1)
+            return new StackTrace();
+
+        // One test with a hot loop must not use up the time of the tests after it.
+        bool isCandidate = inTest is not { } number || number <= DensePerTest || IsPowerOfTwo(number);
+        long start = _clock.ElapsedTicks;
+        if (!isCandidate || Interlocked.Read(ref _spentTicks) > start * ShareOfTime)
+            return null;
+
+        var stack = new StackTrace();
+        Interlocked.Add(ref _spentTicks, _clock.ElapsedTicks - start);
+        return stack;
+    }
+
+    private static bool IsPowerOfTwo(long number) => (number & (number - 1)) == 0;
+}
