@@ -30,18 +30,17 @@ internal sealed record ProjectFacts
     /// <summary>The template for its test framework.</summary>
     public required string? TestHook { get; init; }
 
-    /// <summary>The major version of Microsoft.Testing.Platform, if it is referenced.</summary>
-    public required int? TestingPlatformVersion { get; init; }
+    /// <summary>Null unless it references Microsoft.Testing.Platform.</summary>
+    public required TestingPlatformApi? TestingPlatform { get; init; }
 
     /// <summary>Every start of an app is a run. A test program is also started to list its tests.</summary>
-    public bool IsApp => IsExecutable && TestHook is null && TestingPlatformVersion is null;
+    public bool IsApp => IsExecutable && TestHook is null && TestingPlatform is null;
 
     public static ProjectFacts Of(Compilation compilation)
     {
         LanguageVersion language = ((CSharpCompilation)compilation).LanguageVersion;
         IAssemblySymbol core = compilation.ObjectType.ContainingAssembly;
-        bool referencesBuildHost =
-            Reference("Microsoft.CodeAnalysis") is not null || Reference("Microsoft.Build.Framework") is not null;
+        bool referencesBuildHost = compilation.ReferencedAssemblyNames.Any(assembly => assembly.Name is "Microsoft.CodeAnalysis" or "Microsoft.Build.Framework");
         return new ProjectFacts
         {
             AssemblyName = compilation.Assembly.Name,
@@ -54,11 +53,8 @@ internal sealed record ProjectFacts
             TestHook = s_testHooks
                 .FirstOrDefault(hook => compilation.GetTypeByMetadataName(hook.Type) is not null)
                 .Template,
-            TestingPlatformVersion = Reference("Microsoft.Testing.Platform")?.Version.Major,
+            TestingPlatform = TestingPlatformApi.Of(compilation),
         };
-
-        AssemblyIdentity? Reference(string name) =>
-            compilation.ReferencedAssemblyNames.FirstOrDefault(assembly => assembly.Name == name);
     }
 
     private static bool Declares(IAssemblySymbol assembly, string attribute) =>

@@ -33,8 +33,8 @@ public sealed class SanitizerGenerator : IIncrementalGenerator
             AddTemplate(output, template);
         if (project.TestHook is not null)
             AddTemplate(output, project.TestHook);
-        if (project.TestingPlatformVersion is { } version)
-            AddTemplate(output, "TestingPlatformHook", version == 1 ? "#define MEMTRACE_PLATFORM_1\n" : "");
+        if (project.TestingPlatform is { } platform)
+            AddTemplate(output, "TestingPlatformHook", platform.Defines);
     }
 
     private static void AddTemplate(SourceProductionContext output, string name, string defines = "")

@@ -24,7 +24,11 @@ namespace MemTrace.Sanitizer.Generated
         public Type[] DataTypesProduced => new[] { typeof(SessionFileArtifact) };
 
         public static void AddExtensions(ITestApplicationBuilder builder, string[] arguments) =>
+#if MEMTRACE_OLD_REGISTRATION
             builder.TestHost.AddTestSessionLifetimeHandle(services => new TestingPlatformHook(services));
+#else
+            builder.TestHost.AddTestSessionLifetimeHandler(services => new TestingPlatformHook(services));
+#endif
 
         public Task<bool> IsEnabledAsync() => Task.FromResult(true);
 
