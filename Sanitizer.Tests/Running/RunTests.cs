@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
+using MemTrace.Sanitizer.Reporting;
 using MemTrace.Sanitizer.Running;
 using MemTrace.Sanitizer.Testing;
 using MemTrace.Sanitizer.Tests.Checking;
+using MemTrace.Sanitizer.Tracking;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Sanitizer.Tests.Running;
@@ -103,6 +105,10 @@ public sealed class RunTests : LedgerFixture
         Assert.EndsWith(".0-faults.1-leaking-site.txt", path);
         Assert.Contains("Leak at A.cs:1", File.ReadAllText(path!));
     }
+
+    [Fact]
+    public void RunWithoutSites_SaysWhereThePackageIsNeeded() =>
+        Assert.Contains("each project that rents", Summary.Write(new Ledger().CreateReport(), "App", "report.json"));
 
     private Run Start(string reports, bool leaksAreErrors = false, string? statusFolder = null) =>
         new(Ledger, new Settings("App", "net10.0", leaksAreErrors, reports), _console, statusFolder);

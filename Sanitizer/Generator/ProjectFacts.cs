@@ -40,7 +40,9 @@ internal sealed record ProjectFacts
     {
         LanguageVersion language = ((CSharpCompilation)compilation).LanguageVersion;
         IAssemblySymbol core = compilation.ObjectType.ContainingAssembly;
-        bool referencesBuildHost = compilation.ReferencedAssemblyNames.Any(assembly => assembly.Name is "Microsoft.CodeAnalysis" or "Microsoft.Build.Framework");
+        bool referencesBuildHost = compilation.ReferencedAssemblyNames.Any(assembly =>
+            assembly.Name is "Microsoft.CodeAnalysis" or "Microsoft.Build.Framework"
+        );
         return new ProjectFacts
         {
             AssemblyName = compilation.Assembly.Name,

@@ -6,10 +6,14 @@ namespace MemTrace.Sanitizer.Generator;
 internal sealed record TestingPlatformApi(bool IsVersion1, bool HasOldRegistration)
 {
     public string Defines =>
-        (IsVersion1 ? "#define MEMTRACE_PLATFORM_1\n" : "") + (HasOldRegistration ? "#define MEMTRACE_OLD_REGISTRATION\n" : "");
+        (IsVersion1 ? "#define MEMTRACE_PLATFORM_1\n" : "")
+        + (HasOldRegistration ? "#define MEMTRACE_OLD_REGISTRATION\n" : "");
 
     public static TestingPlatformApi? Of(Compilation compilation) =>
         compilation.GetTypeByMetadataName("Microsoft.Testing.Platform.TestHost.ITestHostManager") is { } manager
-            ? new(IsVersion1: manager.ContainingAssembly.Identity.Version.Major == 1, HasOldRegistration: manager.GetMembers("AddTestSessionLifetimeHandler").IsEmpty)
+            ? new(
+                IsVersion1: manager.ContainingAssembly.Identity.Version.Major == 1,
+                HasOldRegistration: manager.GetMembers("AddTestSessionLifetimeHandler").IsEmpty
+            )
             : null;
 }

@@ -11,7 +11,7 @@ internal sealed record FailedTest(string Name, IReadOnlyList<Route> Returns);
 /// <summary>The first failed tests that returned a buffer. The ledger's lock guards it.</summary>
 internal sealed class FailedTestLog
 {
-    public const int MaxTests = 1000;
+    private const int MaxTests = 1000;
 
     private readonly List<FailedTest> _tests = [];
 

@@ -8,7 +8,8 @@ internal sealed record Sample(string? Test, IReadOnlyList<string> Stack, long Co
 /// <summary>A bounded number of samples for each site that leaks. Thread-safe.</summary>
 internal sealed class LeakLog
 {
-    public const int MaxSamplesPerSite = 32;
+    // One frequent cause comes with many stacks, and must leave room for the rare ones.
+    private const int MaxSamplesPerSite = 128;
 
     private readonly Dictionary<Site, Dictionary<string, Sample>> _samples = [];
 

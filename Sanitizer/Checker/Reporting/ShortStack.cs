@@ -29,8 +29,10 @@ internal static class ShortStack
         return [.. methods.OfType<MethodBase>().Where(IsShown).Select(Name).Distinct().Take(MaxFrames)];
     }
 
+    /// <summary>Hides the checker, .NET, the test frameworks, and the helpers that the compiler adds for base calls.</summary>
     private static bool IsShown(MethodBase method) =>
         method.DeclaringType is { FullName: { } name } type
+        && !method.Name.StartsWith("<>", StringComparison.Ordinal)
         && type.Assembly != typeof(ShortStack).Assembly
         && !s_hiddenNamespaces.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
 

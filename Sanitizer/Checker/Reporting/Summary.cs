@@ -57,6 +57,9 @@ internal static class Summary
 
     private static IEnumerable<string> Notes(Report report)
     {
+        if (report.Sites.Count == 0)
+            yield return "  No pool call is intercepted. Add the package MemTrace.Analyzers to each project that rents buffers.";
+
         int omitted = report.LeakingSites.Count() - MaxLeaks;
         if (omitted > 0)
             yield return $"  The report has {Count(omitted, "more leaking site")}.";
