@@ -6,8 +6,7 @@ using MemTrace.Sanitizer.Tracking;
 namespace MemTrace.Sanitizer.Tests.Checking;
 
 /// <summary>A ledger with real pool events. Its methods stand for intercepted calls, and direct calls to the pool for a library's.</summary>
-/// <remarks>Events reach every listener of the process, so these tests run one at a time.</remarks>
-[Collection(nameof(LedgerFixture))]
+[Collection(typeof(PoolEventsCollection))]
 public abstract class LedgerFixture : IDisposable
 {
     protected LedgerFixture()

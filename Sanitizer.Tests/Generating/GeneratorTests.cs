@@ -121,7 +121,10 @@ public sealed class GeneratorTests
 
         Assert.Empty(diagnostics);
         // The SDK turns off CS1701 and CS1702, which are about references to older versions of .NET.
-        Assert.All(output.Emit(Stream.Null).Diagnostics.Where(diagnostic => diagnostic.Id is not ("CS1701" or "CS1702")), diagnostic => Assert.Equal(DiagnosticSeverity.Hidden, diagnostic.Severity));
+        Assert.All(
+            output.Emit(Stream.Null).Diagnostics.Where(diagnostic => diagnostic.Id is not ("CS1701" or "CS1702")),
+            diagnostic => Assert.Equal(DiagnosticSeverity.Hidden, diagnostic.Severity)
+        );
         return output;
     }
 }

@@ -3,7 +3,6 @@ using static MemTrace.Sanitizer.Tests.Package.UserSolution;
 
 namespace MemTrace.Sanitizer.Tests.Package;
 
-[Collection(nameof(UserSolution))]
 public sealed class BuildTests(UserSolution solution)
 {
     private const string Plain = "Late read: 7";

@@ -4,7 +4,6 @@ using static MemTrace.Sanitizer.Tests.Package.UserSolution;
 
 namespace MemTrace.Sanitizer.Tests.Package;
 
-[Collection(nameof(UserSolution))]
 public sealed class RunnerTests(UserSolution solution)
 {
     public static TheoryData<string> Projects => [.. TestProject.All.Select(project => project.Name)];
@@ -83,6 +82,18 @@ public sealed class RunnerTests(UserSolution solution)
         (await TestAsync("Xunit2OnVSTest", ["Correct"], "-p:MemTraceSanitizeReports=../Ann's #1 é")).Passed();
 
         Assert.Single(Directory.GetFiles(solution.PathOf("Ann's #1 é")));
+    }
+
+    [Fact]
+    public async Task Solution_GetsAVerdictForEachProject()
+    {
+        string[] projects = ["Library", "Xunit2OnVSTest", "NUnitOnVSTest"];
+        string entries = string.Concat(projects.Select(name => $"<Project Path='{name}/{name}.csproj' />"));
+        solution.Write("Both.slnx", $"<Solution>{entries}</Solution>");
+
+        DotNetResult run = await solution.RunAsync(".", "test", Sanitize, "--filter", "Correct|Cleanup");
+
+        run.Failed("MEMTRACE11: MemTrace sanitizer, Xunit2OnVSTest: 1 fault,", "NUnitOnVSTest: 0 faults");
     }
 
     /// <summary>Only the first run of a project builds it.</summary>

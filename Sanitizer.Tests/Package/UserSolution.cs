@@ -26,6 +26,9 @@ public sealed class UserSolution : IAsyncLifetime
 
     private static string Programs => Path.Combine(Repository, "Sanitizer.Tests", "Package", "Programs");
 
+    /// <summary>The projects share a compiler process that nobody else uses.</summary>
+    private string CompilerPipe => Path.GetFileName(_folder.Path) + "-compiler";
+
     /// <summary>The file and line in the library that has this comment.</summary>
     public static string Place(string comment)
     {
@@ -64,6 +67,8 @@ public sealed class UserSolution : IAsyncLifetime
                 "PackageCache"
             )}</RestoreAdditionalProjectFallbackFolders>
                 <RestorePackagesPath>{PathOf("packages")}</RestorePackagesPath>
+                <UseSharedCompilation>true</UseSharedCompilation>
+                <SharedCompilationId>{CompilerPipe}</SharedCompilationId>
                 <NuGetAudit>false</NuGetAudit>
                 <NoWarn>NU1603</NoWarn>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
@@ -78,13 +83,21 @@ public sealed class UserSolution : IAsyncLifetime
             AddTests(project);
     }
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        string[] shutdown = [Metadata("CompilerServer"), $"-pipename:{CompilerPipe}", "-shutdown"];
+        if (IsEnabled)
+            await DotNet.RunAsync(_folder.Path, packageCache: null, shutdown, CancellationToken.None);
         _folder.Dispose();
-        return ValueTask.CompletedTask;
     }
 
     public string PathOf(string path) => Path.Combine(_folder.Path, path);
+
+    public void Write(string path, string content)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(path))!);
+        File.WriteAllText(PathOf(path), content);
+    }
 
     /// <summary>Adds a signed library that has an outer build and is packed by every build.</summary>
     public void AddLibrary(string name) =>
@@ -132,8 +145,12 @@ public sealed class UserSolution : IAsyncLifetime
         if (Directory.Exists(ReportFolder(project)))
             Directory.Delete(ReportFolder(project), recursive: true);
 
-        // These processes end before profile-guided optimization pays off.
-        Dictionary<string, string> environment = new() { ["DOTNET_TieredPGO"] = "0" };
+        // These processes end before compiling their methods again pays off.
+        Dictionary<string, string> environment = new()
+        {
+            ["DOTNET_TieredPGO"] = "0",
+            ["DOTNET_TC_CallCountThreshold"] = "0x2000",
+        };
         return DotNet.RunAsync(
             PathOf(project),
             packageCache: null,
@@ -172,11 +189,5 @@ public sealed class UserSolution : IAsyncLifetime
         );
         if (project.UsesPlatform)
             Write($"{project.Name}/global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
-    }
-
-    private void Write(string path, string content)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(path))!);
-        File.WriteAllText(PathOf(path), content);
     }
 }
