@@ -8,8 +8,12 @@ namespace MemTrace.Sanitizer.Generator;
 internal static class InterceptorSource
 {
     // The build recognizes an instrumented assembly by this namespace, so the class is written even without calls.
-    public static string Write(ImmutableArray<PoolCall> calls, ProjectFacts project) =>
-        $$"""
+    public static string Write(ImmutableArray<PoolCall> calls, ProjectFacts project)
+    {
+        (string atModuleStart, string initializer) = project.HasModuleInitializers
+            ? ("true", "[global::System.Runtime.CompilerServices.ModuleInitializer]")
+            : ("false", "");
+        return $$"""
             namespace MemTrace.Sanitizer.Generated
             {
                 [global::System.Diagnostics.CodeAnalysis.ExcludeFromCodeCoverage]
@@ -20,14 +24,10 @@ internal static class InterceptorSource
             {{string.Join("\n", calls.Select(call => Site(call, project)))}}
                     };
 
-                    static Interceptors() => Checker.Register(Sites, atModuleStart: {{(
-                project.HasModuleInitializers ? "true" : "false"
-            )}});
+                    static Interceptors() => Checker.Register(Sites, atModuleStart: {{atModuleStart}});
 
                     // Calling this runs the static constructor.
-                    {{(
-                project.HasModuleInitializers ? "[global::System.Runtime.CompilerServices.ModuleInitializer]" : ""
-            )}}
+                    {{initializer}}
                     internal static void Initialize() { {{(project.IsApp ? "Checker.Start();" : "")}} }
 
             {{string.Join("\n", calls.Select(Interceptor))}}
@@ -36,6 +36,7 @@ internal static class InterceptorSource
 
             {{(calls.IsEmpty || project.DeclaresInterceptsLocation ? "" : AttributeClass(project))}}
             """;
+    }
 
     private static string Site(PoolCall call, ProjectFacts project)
     {
