@@ -23,6 +23,20 @@ public sealed class BuildTests(UserSolution solution)
     }
 
     [Fact]
+    public async Task PlatformRunOfAnOrdinaryBuild_FailsAndSaysWhy()
+    {
+        solution.AddExecutable(
+            "Ordinary",
+            ["Library"],
+            $"""<ItemGroup>{AnalyzersPackage}<PackageReference Include="xunit.v3" Version="4.0.2" /></ItemGroup>"""
+        );
+        solution.UsePlatform("Ordinary");
+
+        (await solution.RunAsync("Ordinary", "build")).Passed();
+        (await solution.RunAsync("Ordinary", "test", "--no-build", Sanitize)).Failed("MEMTRACE12");
+    }
+
+    [Fact]
     public async Task Pack_NeverShipsInstrumentedCode()
     {
         solution.AddLibrary("Packed");

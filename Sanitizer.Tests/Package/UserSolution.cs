@@ -99,6 +99,9 @@ public sealed class UserSolution : IAsyncLifetime
         File.WriteAllText(PathOf(path), content);
     }
 
+    public void UsePlatform(string project) =>
+        Write($"{project}/global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
+
     /// <summary>Adds a signed library that has an outer build and is packed by every build.</summary>
     public void AddLibrary(string name) =>
         AddProject(
@@ -188,6 +191,6 @@ public sealed class UserSolution : IAsyncLifetime
             """
         );
         if (project.UsesPlatform)
-            Write($"{project.Name}/global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
+            UsePlatform(project.Name);
     }
 }
