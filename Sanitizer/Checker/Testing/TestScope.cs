@@ -3,7 +3,7 @@ using MemTrace.Sanitizer.Reporting;
 
 namespace MemTrace.Sanitizer.Testing;
 
-/// <summary>One execution of a test. The ledger's lock guards its collections and its fault.</summary>
+/// <summary>One execution of a test. The ledger's lock guards its collections, its count and its fault.</summary>
 internal sealed class TestScope(string name, OptOut optOut = OptOut.None)
 {
     private volatile bool _hasEnded;
@@ -16,6 +16,9 @@ internal sealed class TestScope(string name, OptOut optOut = OptOut.None)
     public bool HasEnded => _hasEnded;
 
     public Fault? FirstFault { get; set; }
+
+    /// <summary>How many of the arrays that it returned are in the quarantine now.</summary>
+    public int QuarantinedArrays { get; set; }
 
     public Exception? LastException { get; set; }
 

@@ -265,7 +265,7 @@ internal sealed class Ledger
 
         // Outside of tests, most library rentals are the test runner's own.
         if (test is not null || !rental.IsByLibrary || inRun <= StackSampler.AlwaysPerSite)
-            rental.Stack = _stacks.Sample(inRun, inTest);
+            rental.Stack = _stacks.Sample(inRun, inTest, rental.IsByLibrary);
     }
 
     /// <summary>Counts a return. It is a library's unless the caller goes on to retire the rental.</summary>

@@ -10,7 +10,7 @@ internal sealed class Quarantine(FaultLog faults)
     public const int MaxArrays = 4096;
     public const long MaxBytes = 64 << 20;
 
-    private readonly Queue<Entry> _entries = new();
+    private readonly LinkedList<Entry> _entries = new();
     private readonly Dictionary<BufferId, Entry> _byId = [];
     private long _bytes;
 
@@ -19,7 +19,8 @@ internal sealed class Quarantine(FaultLog faults)
 
     public void Add(Entry entry)
     {
-        _entries.Enqueue(entry);
+        _entries.AddLast(entry);
+        entry.Test?.QuarantinedArrays += 1;
         _byId[BufferId.Of(entry.Array)] = entry;
         _bytes += entry.Pool.BytesOf(entry.Array);
         while (IsOverLimit)
@@ -31,10 +32,14 @@ internal sealed class Quarantine(FaultLog faults)
     /// <summary>Checks the arrays that a test returned. They stay, because its background work may write later.</summary>
     public void Check(TestScope test)
     {
-        foreach (Entry entry in _entries)
+        // They are among the newest, so the search ends early.
+        int remaining = test.QuarantinedArrays;
+        for (LinkedListNode<Entry> node = _entries.Last; remaining > 0; node = node.Previous)
         {
-            if (entry.Test == test)
-                Check(entry);
+            if (node.Value.Test != test)
+                continue;
+            Check(node.Value);
+            remaining--;
         }
     }
 
@@ -46,7 +51,9 @@ internal sealed class Quarantine(FaultLog faults)
 
     private void RemoveOldest()
     {
-        Entry entry = _entries.Dequeue();
+        Entry entry = _entries.First.Value;
+        _entries.RemoveFirst();
+        entry.Test?.QuarantinedArrays -= 1;
         _byId.Remove(BufferId.Of(entry.Array));
         _bytes -= entry.Pool.BytesOf(entry.Array);
         Check(entry);

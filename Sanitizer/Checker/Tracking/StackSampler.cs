@@ -14,9 +14,10 @@ internal sealed class StackSampler
 
     /// <param name="inRun">The one-based number of the rental at its site.</param>
     /// <param name="inTest">The same within the current test, or null outside of tests.</param>
-    public StackTrace? Sample(long inRun, long? inTest)
+    /// <param name="isByLibrary">Nearly every test has such a rental, so it gets a stack only if time allows.</param>
+    public StackTrace? Sample(long inRun, long? inTest, bool isByLibrary)
     {
-        if (inRun <= AlwaysPerSite || inTest == 1)
+        if (inRun <= AlwaysPerSite || (inTest == 1 && !isByLibrary))
             return new StackTrace();
 
         // One test with a hot loop must not use up the time of the tests after it.
