@@ -4,7 +4,7 @@
   <CodeCoverage>
     <ModulePaths>
       <Include>
-        <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes|\.Hosting)?\.dll$</ModulePath>
+        <ModulePath>.*[/\\]MemTrace(\.Analyzers|\.CodeFixes|\.Hosting|\.Sanitizer(\.Generator)?)?\.dll$</ModulePath>
       </Include>
     </ModulePaths>
     <Sources>

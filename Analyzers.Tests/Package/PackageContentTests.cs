@@ -14,6 +14,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "_rels/.rels",
             "analyzers/dotnet/cs/MemTrace.Analyzers.dll",
             "analyzers/dotnet/cs/MemTrace.CodeFixes.dll",
+            "buildMultiTargeting/MemTrace.Analyzers.targets",
             "buildTransitive/AnnotationFileNames.targets",
             "buildTransitive/Attributes.g.cs",
             "buildTransitive/CompileInputs.targets",
@@ -29,6 +30,15 @@ public sealed class PackageContentTests(Consumers consumers)
                 .Select(page => Path.GetRelativePath(Repository.Folder, page).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),
             "package/services/metadata/core-properties/nuget.psmdcp",
+            "sanitizer/Instrumentation.targets",
+            "sanitizer/MemTrace.Sanitizer.Generator.dll",
+            "sanitizer/MemTrace.Sanitizer.Tasks.dll",
+            "sanitizer/MemTrace.Sanitizer.dll",
+            "sanitizer/PackOnBuild.targets",
+            "sanitizer/Sanitizer.targets",
+            "sanitizer/Shipping.targets",
+            "sanitizer/VSTest.targets",
+            "sanitizer/VSTestOnError.targets",
         ],
         consumers.Feed.Entries("MemTrace.Analyzers"));
 
