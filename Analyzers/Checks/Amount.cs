@@ -9,6 +9,8 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
 {
     public const string OtherCopy = "it is the size of another copy";
 
+    public const string WrongSign = "it is subtracted where it should be added";
+
     private const string MixedSigns = "sizes are subtracted from each other";
 
     private readonly State _state = path.State;
@@ -153,7 +155,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         else if (_isRelease != isNegative)
         {
             if (!isReported && (isNegative || !copy.Layout.NeedsRelease))
-                Suspect(part.Copy!, "it is subtracted where it should be added");
+                Suspect(part.Copy!, WrongSign);
             Ledger.Subtract(path, part, portion);
         }
         else

@@ -34,7 +34,7 @@ internal sealed class AmountCheck : Check
 
     public override void OnCount(PathRun path, Value amount, Accounting how)
     {
-        new Amount(path, new PlainAmount(path, amount).WithExactSizes(), how).Account();
+        new Amount(path, new PlainAmount(path, amount, how).WithExactSizes(), how).Account();
         var isReport = path.Instruction.Op == OpCode.Report && !path.IsOver;
         if (isReport && Sizes.AsWholeSize(path, amount) is (var whole, 1) && path.State.ObligationOf(whole) is { } copy)
         {

@@ -115,12 +115,9 @@ internal sealed class BorrowCheck : Check
             Fail(path, copy, kept);
     }
 
-    /// <summary>The length of an array of copied payload is its byte count, which has to be released again.</summary>
+    /// <summary>An amount from the length of copied payload is its size, which has to be released again.</summary>
     private static bool IsExactSize(State state, (Symbol Symbol, double Factor) term) =>
-        term.Symbol is { IsSizeOfCopy: true, Copy: { } copy }
-        && Math.Abs(term.Factor) == 1
-        && copy.Has(TypeTraits.ByteBuffer)
-        && state[copy].Obligation!.IsPayload;
+        term.Symbol is { IsSizeOfCopy: true, Copy: { } copy } && state[copy].Obligation!.IsPayload;
 
     /// <summary>Code that reports a number from a borrow, or from a destination of payload, counts those bytes itself.</summary>
     private static void NoteCounted(State state, (Symbol Symbol, double Factor)[] terms, bool isReservation)

@@ -9,6 +9,8 @@ internal sealed class CheckSet
 
     public AmountCheck Amounts { get; } = new();
 
+    public PlainCopyCheck PlainCopies { get; } = new();
+
     public TraceCheck Traces { get; } = new();
 
     public OwnerCheck Owners { get; } = new();
@@ -28,7 +30,7 @@ internal sealed class CheckSet
             new ReportCheck(),
             new BackgroundUseCheck(),
             Traces,
-            new PlainCopyCheck(),
+            PlainCopies,
             Amounts,
             Owners,
             Contracts,

@@ -9,7 +9,7 @@ namespace MemTrace.Analyzers.Checks;
 /// No attribute says what the size of such a copy is, so <c>2 * text.Length</c> is as right as <c>text.Length</c>. For the same
 /// reason, two amounts for one copy prove a repeat only if they are equal and go to the same trace.
 /// </remarks>
-internal sealed class PlainAmount(PathRun path, Value amount)
+internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
 {
     private readonly State _state = path.State;
     private readonly int _direction = path.Instruction.Op == OpCode.Release ? -1 : 1;
@@ -43,11 +43,29 @@ internal sealed class PlainAmount(PathRun path, Value amount)
         if (!_state[copy].Obligation!.Version.Equals(Value.Zero))
             return share;
 
-        var counted = new CountedAmount(TraceCheck.Current(path), share.Times(_direction));
+        var counted = new CountedAmount(TraceCheck.Current(path), share.Times(_direction))
+        {
+            CanBeSubtracted = how.CanBeSubtracted,
+        };
+        if (RestAfter(copy, counted) is { } rest)
+        {
+            _state.Update(copy, obligation => obligation.With(CopyFlags.PartlySubtracted) with { LastAmount = rest });
+            return Value.Zero;
+        }
+
         if (DoubtAbout(copy, counted) is { } reason)
             path.Abandon([copy], path.DoubtHere(reason));
         _state.Update(copy, obligation => obligation with { LastAmount = counted });
         return Sizes.Measure(path, copy, Portion.All).Times(Math.Sign(share.Terms[0].Factor));
+    }
+
+    /// <summary>What stays in the trace after a subtraction that is smaller than the addition. Null for any other amount.</summary>
+    private CountedAmount? RestAfter(Symbol copy, CountedAmount counted)
+    {
+        if (_state[copy].Obligation!.LastAmount is not { } added || counted.Amount.Terms[0].Factor > 0)
+            return null;
+        var rest = added.Amount.Plus(counted.Amount);
+        return IsLinear(rest) && rest.Terms is [(_, > 0), ..] ? added with { Amount = rest } : null;
     }
 
     private string? DoubtAbout(Symbol copy, CountedAmount counted)
@@ -63,9 +81,10 @@ internal sealed class PlainAmount(PathRun path, Value amount)
                 ? null
                 : "its length is counted in more than one place";
 
-        var isComparable = !isAdded && last is not null && IsLinear(last.Amount) && IsLinear(counted.Amount);
+        // Two functions that are not run are presumed to agree. That can only make the copy clean.
+        var isComparable = !isAdded && last is not null && (IsLinear(last.Amount) || IsLinear(counted.Amount));
         return isComparable && !last!.Amount.Plus(counted.Amount).Equals(Value.Zero)
-            ? "the amount that is subtracted differs from the one that was added"
+            ? "the amount that is subtracted may differ from the one that was added"
             : null;
     }
 

@@ -12,6 +12,9 @@ namespace MemTrace.Analyzers.Checks;
 /// </remarks>
 internal sealed class PlainCopyCheck : Check
 {
+    /// <summary>The counted copies whose subtraction is left to other members.</summary>
+    public List<OpenCount> OpenCounts { get; } = [];
+
     /// <summary>A class that counts the lengths of a type, and neither rents nor returns a buffer, has no rented ones.</summary>
     public override void OnAcquire(PathRun path, Symbol copy)
     {
@@ -26,7 +29,7 @@ internal sealed class PlainCopyCheck : Check
         foreach (var copy in PlainCopies.MeasuredBy(path.State, amount))
         {
             if (path.State.Unreported(copy) != Portion.None && !path.State[copy].Obligation!.Layout.NeedsRelease)
-                path.State.Flag(copy, CopyFlags.Exempt);
+                Ledger.Report(path, copy, Portion.All, isNumber: false);
         }
     }
 
@@ -56,24 +59,70 @@ internal sealed class PlainCopyCheck : Check
     public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
     {
         var state = path.State;
-        if (state.ObligationOf(copy) is not { Layout.IsPlain: true } plain || !state.IsOpen(copy))
+        if (state.ObligationOf(copy) is not { Layout.IsPlain: true } plain)
             return;
 
-        // The check of the counter compares a collection with what is subtracted for its elements.
-        var isStored = plain.StoredIn is not null || plain.Has(CopyFlags.InExistingObject);
-        if (state.OwesOnlyNumber(copy) && isStored)
-            state.Flag(copy, CopyFlags.Exempt);
-        else if (exception is not { IsExplicit: false } && DoubtAbout(path, copy, plain) is { } reason)
+        var isStored = IsStored(plain);
+        if (exception is null && IsLeftCounted(state, copy, plain, isStored))
+            OpenCounts.Add(new(plain.Origin, FieldsThatHold(state, copy)));
+
+        // Storing the value stores its length, and so transfers the release of that number.
+        if (isStored)
+            state.Flag(copy, CopyFlags.SizeStored);
+        if (state.IsOpen(copy) && exception is not { IsExplicit: false } && DoubtAbout(path, copy, plain) is { } reason)
             path.Abandon([copy], new(plain.LossSite, reason));
+    }
+
+    /// <summary>Whether the path has added a length that some code should subtract, and neither an owner nor this path answers for that.</summary>
+    private static bool IsLeftCounted(State state, Symbol copy, Obligation plain, bool isStored)
+    {
+        var isCountedHere = plain.LastAmount is not null && state[copy].Progress == Progress.Reported;
+        var hasOwner = plain.KeptPortion is not null || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored);
+        return isCountedHere
+            && !hasOwner
+            && !copy.Has(TypeTraits.Reportable)
+            && (plain.NeedsRelease ? isStored : plain.LastAmount!.CanBeSubtracted);
+    }
+
+    /// <summary>The program's fields that lead to a copy from an object which the path has not created, or which has stored it.</summary>
+    private static List<Field> FieldsThatHold(State state, Symbol copy)
+    {
+        var outer =
+            from holder in state.Heap
+            where holder.Key.Source != SymbolSource.Created
+            from entry in holder.Value.Fields
+            where entry.Field.Member is not null && state.Contents(entry.Value).Contains(copy)
+            select entry.Field;
+        return [.. outer.Append(state[copy].Obligation!.StoredIn).OfType<Field>()];
     }
 
     private static string? DoubtAbout(PathRun path, Symbol copy, Obligation plain)
     {
+        if (MayBeRefused(path, copy, plain))
+            return "it is dropped after its length is compared with a limit";
         if (!path.State.OwesOnlyNumber(copy))
             return plain.Has(CopyFlags.MayBeCounted) ? "the amount that is reported may be its size" : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
         return plain.Has(CopyFlags.MayBeCounted) || mayBeAcknowledged ? "its length may be subtracted elsewhere" : null;
     }
+
+    /// <summary>A test such as <c>used + copy.Length &gt; limit</c> is a refused report that is written by hand.</summary>
+    private static bool MayBeRefused(PathRun path, Symbol copy, Obligation plain)
+    {
+        var isDroppedUncounted = path.State[copy].Progress == Progress.None && !plain.IsPayload && !IsStored(plain);
+        return isDroppedUncounted
+            && path.Facts.All.Any(fact => fact.Key.Terms.Length > 1 && IsTooLarge(fact.Key, fact.Value.Range));
+
+        bool IsTooLarge(Value sum, Interval range) =>
+            sum.Terms.Any(term =>
+                PlainCopies.MeasuredBy(path.State, term.Symbol).Contains(copy)
+                && double.IsInfinity(term.Factor > 0 ? range.Max : range.Min)
+                && !range.HasNoBounds
+            );
+    }
+
+    private static bool IsStored(Obligation plain) =>
+        plain.StoredIn is not null || plain.Has(CopyFlags.InExistingObject | CopyFlags.OutlivesCall);
 
     private static bool OwesSubtraction(State state, Symbol copy) =>
         state[copy].Obligation!.Layout.IsPlain && state.OwesOnlyNumber(copy);
@@ -86,4 +135,13 @@ internal sealed class PlainCopyCheck : Check
         && callee.Implementations.Any(target =>
             flows.OfArgument(target, argument).Has(Effect.Keeps | Effect.Settles | Effect.Escapes)
         );
+}
+
+/// <summary>A plain copy that is still counted when its member ends, and the fields that have it.</summary>
+internal sealed record OpenCount(Origin Origin, List<Field> Fields)
+{
+    public string Reason =>
+        Fields is [.., var keeper]
+            ? $"it stays counted in {keeper.Words}, and its subtraction is not checked there"
+            : "its length is added, and its subtraction was not found";
 }

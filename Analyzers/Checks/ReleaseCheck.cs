@@ -86,7 +86,8 @@ internal sealed class ReleaseCheck : Check
                 Reason =
                     isReleased && obligation.Has(CopyFlags.NeedsNumber)
                         ? "its bytes were reported as a number, and must be released as a number"
-                        : null,
+                    : obligation.Has(CopyFlags.PartlySubtracted) ? "less is subtracted than was added"
+                    : null,
                 IsSelfContained = obligation.IsSingleContent && obligation.Has(CopyFlags.Used),
             }
         );

@@ -142,6 +142,10 @@ internal sealed class MemoryContracts
         (member is IMethodSymbol { IsExtensionMethod: true, Parameters: [var receiver, ..] } ? receiver.Type : member.IsStatic ? null : member.ContainingType)?.OriginalDefinition is not { } type
         || !(_returned.Contains(type) || _single.Contains(type));
 
+    /// <summary>Whether a trace has a method that releases a number.</summary>
+    public bool SubtractsNumbers(ITypeSymbol trace) => trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).Any(method =>
+        method.Parameters.Any(parameter => NumericTypes.IsNumeric(parameter.Type) && For(method).Parameter(parameter.Ordinal).Releases));
+
     /// <summary>Whether a trace has a method that reports copies of the type.</summary>
     public bool Accepts(ITypeSymbol trace, ITypeSymbol copy) => trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).Any(method =>
         method.Parameters.Any(parameter => copy.SelfAndBases().Contains(parameter.Type, SymbolEqualityComparer.Default) && For(method).Parameter(parameter.Ordinal).Reports is not null));
@@ -151,8 +155,7 @@ internal sealed class MemoryContracts
     /// </summary>
     public bool TakesBack(INamedTypeSymbol trace, ITypeSymbol copy) => _takenBack.GetOrAdd((trace, copy), pair =>
     {
-        var methods = pair.Trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).ToArray();
-        return methods.Any(method => method.Parameters.Any(parameter => NumericTypes.IsNumeric(parameter.Type) && For(method).Parameter(parameter.Ordinal).Releases))
+        return SubtractsNumbers(pair.Trace)
             && (Accepts(pair.Trace, pair.Copy)
                || pair.Copy.SelfAndBases().SelectMany(type => type.GetMembers().OfType<IMethodSymbol>()).Any(method =>
                    For(method).ReportsReceiver is not null && method.Parameters.Any(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, pair.Trace))));

@@ -90,7 +90,11 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 internal sealed record Resize(Site Site, Value Charged);
 
 /// <summary>What a trace has got for one copy. A release has a negative amount. The trace is null for a static method.</summary>
-internal sealed record CountedAmount(TraceId? Trace, Value Amount);
+internal sealed record CountedAmount(TraceId? Trace, Value Amount)
+{
+    /// <inheritdoc cref="Accounting.CanBeSubtracted"/>
+    public bool CanBeSubtracted { get; init; }
+}
 
 /// <summary>Where a copy comes from.</summary>
 /// <param name="Source">The acquisition.</param>
@@ -155,6 +159,9 @@ internal enum CopyFlags
 
     /// <summary>It is plain, and the path has counted a number that may stand for its size.</summary>
     MayBeCounted = 262144,
+
+    /// <summary>It is plain, and less was subtracted for it than was added.</summary>
+    PartlySubtracted = 524288,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -21,11 +21,11 @@ internal sealed class GroupCheck
 
     /// <summary>The places at which such a counter changes.</summary>
     private readonly HashSet<Site> _sizeUpdates = [];
-    private LoweringContext? _counterContext;
+    private readonly TypeCounters _counters;
 
     public GroupCheck(FileGroup group, MemberChecks members)
     {
-        _members = members;
+        (_members, _counters) = (members, new(members.Context));
         if ((Context.Inferred.Failure ?? Failures.Catch(() => CheckAll(group))) is { } reason)
             GiveUp(group, reason);
     }
@@ -81,6 +81,7 @@ internal sealed class GroupCheck
         {
             var verdicts = WrongTraces(check.Outcome)
                 .Concat(NumberReports(check.Outcome))
+                .Concat(UncheckedSubtractions(check.Outcome))
                 .Concat(StaleFields.Check(check, Context, HistoryOf(check.Method.ContainingType)));
             Verdicts.AddRange(
                 verdicts
@@ -109,13 +110,9 @@ internal sealed class GroupCheck
     {
         foreach (var counter in CountingTypes.CountersOf(type, Context))
         {
-            _counterContext ??= new(Context.Project, InferredContracts.None, Context.Cancellation)
-            {
-                IsForCounter = true,
-            };
             Collect(type, null, SourceSite.Of(type)!, () =>
             {
-                var checks = new CounterChecks(type, counter, _counterContext);
+                var checks = _counters.Of(type, counter);
                 _measured.UnionWith(
                     checks
                         .Measured.Select(collection => Context.Fields.Of((ISymbol)collection.Member!).Owned)
@@ -221,6 +218,16 @@ internal sealed class GroupCheck
                 };
         }
     }
+
+    /// <summary>A plain copy that stays counted is checked further only in a collection that a counter measures.</summary>
+    private IEnumerable<Verdict> UncheckedSubtractions(Outcome seen) =>
+        from run in seen.Runs
+        from open in run.Checks.PlainCopies.OpenCounts
+        where !open.Fields.Any(_counters.IsMeasured)
+        select Verdict.Undecided(open.Origin, new(null, open.Reason), open.Origin.Site) with
+        {
+            Variable = seen.NameOf(open.Origin),
+        };
 
     private static IEnumerable<Verdict> NumberReports(Outcome seen) =>
         seen

@@ -54,7 +54,9 @@ internal static class PlainCopies
         if (path.State.Copies.IsEmpty || !isFunction || call.ResultType?.Has(TypeTraits.Number) != true)
             return null;
         var operands = Array.ConvertAll(call.Arguments, argument =>
-            Behind(path.State, argument) is null ? argument : Lists.Length(path, argument)
+            call.Callee.Has(CalleeTraits.MayMeasure) && Behind(path.State, argument) is not null
+                ? Lists.Length(path, argument)
+                : argument
         );
         var isMeasure = operands.Any(operand =>
             MeasuredBy(path.State, operand).Exists(copy => IsTracked(path.State, copy))

@@ -42,6 +42,9 @@ internal static class Sizes
     public static Value Recount(PathRun path, Value old, Value value)
     {
         var difference = value.Minus(old);
+        if (old.Terms.Any(term => term.Symbol.Field is { IsCounter: true } && value.Terms.Contains(term)))
+            return difference;
+
         if (
             !value.Equals(Value.Zero)
             && difference.Terms.All(term => term.Symbol.Source == SymbolSource.Size || value.Terms.Contains(term))

@@ -24,6 +24,9 @@ internal sealed class FieldFacts
     /// <summary>Its content is settled through an annotated member, and not only by a disposal.</summary>
     public bool IsSettledAsCopy { get; set; }
 
+    /// <summary>It has one array, string or stream, whose length is subtracted. No counter measures such a field.</summary>
+    public bool IsSettledByLength { get; set; }
+
     public bool IsDisposedByOwnType { get; set; }
 
     public bool IsReleased { get; set; }

@@ -180,13 +180,15 @@ internal sealed class FieldInference(
         var settles = (isMiscounted || (content.Whole & (Effect.Settles | Effect.Empties)) != 0) && !isBeingBuilt;
         var isMoved = (content.Whole & Effect.Changes) != 0 || user.Clears(field);
         var targets = content.Fields.Cast<ISymbol>().Where(other => !SymbolFacts.Same(other, field)).ToList();
-        facts.IsSettled |= settles || (isMoved && targets.Exists(IsOwned));
+        facts.IsSettledByLength |=
+            content.Length.HasFlag(Effect.Releases) && ByteHolders.IsOne(field.HeldType()) && !isBeingBuilt;
+        facts.IsSettled |= settles || facts.IsSettledByLength || (isMoved && targets.Exists(IsOwned));
         facts.IsSettledAsCopy |= (content.Whole & (Effect.Reports | Effect.Releases)) != 0;
         facts.IsDisposedByOwnType |= (content.Whole & Effect.Disposes) != 0 && IsInOwnType(user.Method, field);
         facts.IsIndex |= !isMoved && targets.Exists(IsWritten);
         facts.IsReleased |= content.Has(Effect.Releases | Effect.Disposes);
         facts.IsPassedOn |= (content.Whole & (Effect.Keeps | Effect.Escapes | Effect.Invokes)) != 0;
-        facts.Reported |= content.Reported;
+        facts.Reported |= settles || content.Length == Effect.None ? content.Reported : Portion.None;
         if (settles && !IsInOwnType(user.Method, field))
             found.SettledByOthers.Add(field);
 
@@ -219,7 +221,11 @@ internal sealed class FieldInference(
     {
         if (IsLink(field) || context.Fields.Of(field).Kind == FieldKind.Computed)
             return false;
-        if ((HoldsCopies(field) && !IsArrayOfObjects(field.HeldType())) || facts.IsSettledAsCopy)
+        if (
+            (HoldsCopies(field) && !IsArrayOfObjects(field.HeldType()))
+            || facts.IsSettledAsCopy
+            || facts.IsSettledByLength
+        )
             return true;
 
         var isOneObject = !field.IsStatic && context.Fields.Of(field).Type?.Element is null;

@@ -13,6 +13,9 @@ internal sealed record Accounting(Portion Portion, ArgumentForm Form, IrType? Ty
     /// <summary>A constructor gives a counter its first value.</summary>
     public bool IsInitial { get; init; }
 
+    /// <summary>The trace has a method that releases a number, so it is no total that only grows.</summary>
+    public bool CanBeSubtracted { get; init; }
+
     /// <summary>The call disposes its receiver. That does nothing to the elements of a collection.</summary>
     public bool IsDisposal { get; init; }
 

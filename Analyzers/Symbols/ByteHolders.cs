@@ -25,10 +25,16 @@ internal static class ByteHolders
             _ => null,
         };
 
-    /// <summary>Whether a member gives a number for such a value, which it gets as its receiver or as an argument.</summary>
-    public static bool IsMeasuredBy(IMethodSymbol method) =>
-        NumericTypes.IsNumeric(method.ReturnType)
-        && (IsOne(method.ContainingType) || method.Parameters.Any(parameter => IsOne(parameter.Type)));
+    /// <summary>Whether a member may give the size of such a value. A .NET member that needs more than the value reads its content.</summary>
+    public static bool IsMeasuredBy(IMethodSymbol method)
+    {
+        if (!NumericTypes.IsNumeric(method.ReturnType))
+            return false;
+        if (IsOne(method.ContainingType))
+            return method.Parameters.IsEmpty;
+        var readsContent = IsSystem(method.ContainingType) && method.Parameters.Length > 1;
+        return !readsContent && method.Parameters.Any(parameter => IsOne(parameter.Type));
+    }
 
     /// <summary>A string beside other elements may be only their key.</summary>
     private static ITypeSymbol? InTuple(INamedTypeSymbol tuple)

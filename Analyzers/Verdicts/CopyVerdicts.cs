@@ -128,7 +128,8 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             return null;
         var isEverReported = HasProgress(any, Progress.Reported);
         var estimated = losses.Where(loss =>
-            loss.Copy.WrongAmount is { } amount && !(isEverReported && amount.Reason == Amount.OtherCopy)
+            loss.Copy.WrongAmount is { } amount
+            && !(isEverReported && amount.Reason is Amount.OtherCopy or Amount.WrongSign)
         );
         var verdict = Best(
             Judge(

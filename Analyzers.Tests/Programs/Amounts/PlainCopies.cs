@@ -212,9 +212,9 @@ namespace OtherMultipleIsSubtracted.Faulty
     {
         public void Send()
         {
-            var copy = store.Read();
+            var copy = store.Read(); // MT2001
             trace.Add(copy.Length * 2);
-            trace.Subtract(copy.Length); // MT5001
+            trace.Subtract(copy.Length);
         }
     }
 }
@@ -245,5 +245,204 @@ namespace RentedArrayIsOnlySubtracted.Faulty
         }
 
         public void Drop() => _bytes -= _frames.Dequeue().Length; // MT2001
+    }
+}
+
+namespace CopyAboveTheLimitIsDropped.Correct
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Sender(IStore store, long limit)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        public void Send(Stream peer)
+        {
+            var copy = store.Read(); // MT5001
+            if (_bytes + copy.Length > limit)
+                return;
+            _bytes += copy.Length;
+            peer.Write(copy);
+            _bytes -= copy.Length;
+        }
+    }
+}
+
+namespace CopyWithinTheLimitIsNotCounted.Faulty
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Sender(IStore store, MemoryTrace trace)
+    {
+        public void Send(Stream peer)
+        {
+            var copy = store.Read(); // MT1002
+            if (copy.Length > 100)
+                trace.Add(copy.Length);
+            peer.Write(copy);
+            if (copy.Length > 100)
+                trace.Subtract(copy.Length);
+        }
+    }
+}
+
+namespace CountedFieldIsReplaced.Correct
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Latest(IStore store)
+    {
+        private byte[]? _last;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Load()
+        {
+            _bytes -= _last?.Length ?? 0;
+            _last = store.Read();
+            _bytes += _last.Length;
+        }
+
+        public void Forget()
+        {
+            _bytes -= _last?.Length ?? 0;
+            _last = null;
+        }
+    }
+}
+
+namespace CountedFieldIsReplaced.Faulty
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Latest(IStore store)
+    {
+        private byte[]? _last;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Load()
+        {
+            _last = store.Read(); // MT2001
+            _bytes += _last.Length;
+        }
+
+        public void Forget()
+        {
+            _bytes -= _last?.Length ?? 0;
+            _last = null;
+        }
+    }
+}
+
+namespace LengthIsNeverSubtracted.Faulty
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Sender(IStore store, MemoryTrace trace)
+    {
+        public void Send(Stream peer)
+        {
+            var copy = store.Read(); // MT5001
+            trace.Add(copy.Length);
+            peer.Write(copy);
+        }
+    }
+}
+
+namespace CountedInANestedCollection.Correct
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public class Mailboxes(IStore store)
+    {
+        private readonly Dictionary<int, Queue<byte[]>> _boxes = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(int box)
+        {
+            var copy = store.Read(); // MT5001
+            _bytes += copy.Length;
+            _boxes[box].Enqueue(copy);
+        }
+
+        public void Take(int box) => _bytes -= _boxes[box].Dequeue().Length;
+    }
+}
+
+namespace DecodedTextIsCountedWithItsKey.Correct
+{
+    public interface IStore
+    {
+        [LendsMemory]
+        byte[] Peek();
+    }
+
+    public class Printer(IStore store)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        public void Print(string key, TextWriter output)
+        {
+            var text = System.Text.Encoding.UTF8.GetString(store.Peek());
+            _bytes += 2L * (key.Length + text.Length);
+            output.Write(text[0]);
+            _bytes -= 2L * (key.Length + text.Length);
+        }
+    }
+}
+
+namespace DecodedTextIsCountedWithItsKey.Faulty
+{
+    public interface IStore
+    {
+        [LendsMemory]
+        byte[] Peek();
+    }
+
+    public class Printer(IStore store)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        public void Print(string key, TextWriter output)
+        {
+            var text = System.Text.Encoding.UTF8.GetString(store.Peek()); // MT2001
+            _bytes += 2L * (key.Length + text.Length);
+            if (key == "")
+                return;
+            output.Write(text[0]);
+            _bytes -= 2L * (key.Length + text.Length);
+        }
     }
 }

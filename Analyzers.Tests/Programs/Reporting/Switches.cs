@@ -516,9 +516,9 @@ namespace String_OneArmForgets.Faulty
         public string? Title(string key)
         {
             var text = cache.Read(key);
-            switch (text.IndexOf('\n'))
+            switch (text.IndexOf('\n')) // MT5001
             {
-                case < 0: // MT5001
+                case < 0:
                     meter.Count(text);
                     return null;
                 case 0:

@@ -1,0 +1,27 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Driver;
+
+/// <summary>The counters of each type, with what they measure. That is found once, when it is first asked for.</summary>
+internal sealed class TypeCounters(LoweringContext context)
+{
+    private readonly Dictionary<(INamedTypeSymbol, ISymbol), CounterChecks> _checks = [];
+
+    private LoweringContext CounterContext =>
+        field ??= new(context.Project, InferredContracts.None, context.Cancellation) { IsForCounter = true };
+
+    public CounterChecks Of(INamedTypeSymbol type, ISymbol counter) =>
+        _checks.TryGetValue((type, counter), out var known)
+            ? known
+            : _checks[(type, counter)] = new(type, counter, CounterContext);
+
+    /// <summary>Whether a counter of its own type is compared with the elements of a field.</summary>
+    public bool IsMeasured(Field collection) =>
+        collection.Member is ISymbol { ContainingType: var type } member
+        && CountingTypes
+            .CountersOf(type, context)
+            .Any(counter => Of(type, counter).Measured.Any(measured => member.Equals(measured.Member)));
+}
