@@ -13,7 +13,7 @@ public class WideningTests
         var state = TestState.With(Value.One);
         var copy = state.AddCopy(1);
         Forget(state, DetailKind.Register);
-        Assert.Equal(Widening.Reason, Assert.IsType<Symbol>(state.Frame.Registers[0]).Doubt?.Reason);
+        Assert.Equal(DoubtKind.Merged, Assert.IsType<Symbol>(state.Frame.Registers[0]).Doubt?.Kind);
         Assert.Same(copy, state.Frame.Registers[1]);
     }
 

@@ -7,10 +7,6 @@ namespace MemTrace.Analyzers.Checks;
 /// <summary>One number that is reported or released. It relates each summand to the copy that it came from.</summary>
 internal sealed class Amount(PathRun path, Value amount, Accounting how)
 {
-    public const string OtherCopy = "it is the size of another copy";
-
-    public const string WrongSign = "it is subtracted where it should be added";
-
     private const string MixedSigns = "sizes are subtracted from each other";
 
     private readonly State _state = path.State;
@@ -155,7 +151,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         else if (_isRelease != isNegative)
         {
             if (!isReported && (isNegative || !copy.Layout.NeedsRelease))
-                Suspect(part.Copy!, WrongSign);
+                Suspect(part.Copy!, "it is subtracted where it should be added", AmountFault.WrongSign);
             Ledger.Subtract(path, part, portion);
         }
         else
@@ -244,7 +240,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
                     path.DoubtHere("its size is reported in several shares")
                 );
             foreach (var copy in copies.Except(_counted))
-                Suspect(copy, reason);
+                Suspect(copy, reason, AmountFault.Estimate);
         }
     }
 
@@ -265,18 +261,18 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             if (hasCountedSibling && copy.Parent is not null && path.Instruction.Region.Handler is null)
                 _state.Flag(copy, CopyFlags.LeftOut);
             else if (!hasCountedSibling && mayBeMistaken)
-                Suspect(copy, OtherCopy);
+                Suspect(copy, "it is the size of another copy", AmountFault.OtherCopy);
         }
     }
 
     /// <summary>Remembers the number as the likely cause, in case the copy is never reported or released.</summary>
-    private void Suspect(Symbol copy, string reason)
+    private void Suspect(Symbol copy, string reason, AmountFault fault)
     {
         if (_state.IsOpen(copy))
             _state.Update(copy, obligation =>
                 obligation with
                 {
-                    WrongAmount = obligation.WrongAmount ?? new(path.SiteFor(obligation, how.Argument), reason),
+                    WrongAmount = obligation.WrongAmount ?? new(path.SiteFor(obligation, how.Argument), reason, fault),
                 }
             );
     }

@@ -8,7 +8,6 @@ namespace MemTrace.Analyzers.Checks;
 internal sealed class BorrowCheck : Check
 {
     private const string Held = "held across an await or yield";
-    private const string InTask = "given to a task that is not awaited";
 
     public override void OnCount(PathRun path, Value amount, Accounting how) =>
         NoteCounted(
@@ -42,12 +41,17 @@ internal sealed class BorrowCheck : Check
     {
         var state = path.State;
         var isAwait = path.Instruction.Op == OpCode.Await && state.Frame.Function.IsAsync;
-        foreach (var lender in state.Copies.Where(copy => state[copy].Obligation!.Kept?.Reason == InTask))
+        foreach (var lender in state.Copies.Where(copy => state[copy].Obligation!.Kept?.By == RetainedBy.Task))
         {
             if (!isAwait)
                 state.Update(lender, copy => copy with { Kept = null });
             else if (state.Frame.Function.Kind != FunctionKind.Synthetic)
-                state.Update(lender, copy => copy with { Kept = copy.Kept! with { Reason = Held } });
+                state.Update(lender, copy =>
+                    copy with
+                    {
+                        Kept = copy.Kept! with { How = Held, By = RetainedBy.Suspension },
+                    }
+                );
         }
     }
 
@@ -107,7 +111,7 @@ internal sealed class BorrowCheck : Check
 
         var isUncounted = !lender.Has(CopyFlags.BorrowsCounted) && (lender.IsBorrow || state.HasReleasedLender(copy));
         var isSubtractedPayload =
-            lender.IsPayload && kept.Reason is not (Held or InTask) && state[copy].Progress.HasFlag(Progress.Counted);
+            lender.IsPayload && kept.By == RetainedBy.Object && state[copy].Progress.HasFlag(Progress.Counted);
         if (
             (isUncounted && lender.KeptPortion is null or Portion.None)
             || (isSubtractedPayload && lender.KeptPortion is null)
@@ -157,7 +161,11 @@ internal sealed class BorrowCheck : Check
                     ? copy
                     : copy with
                     {
-                        Kept = copy.Kept ?? KeptHere(path, copy, InTask),
+                        Kept = copy.Kept
+                            ?? KeptHere(path, copy, "given to a task that is not awaited") with
+                            {
+                                By = RetainedBy.Task,
+                            },
                     }
             );
     }
@@ -183,14 +191,14 @@ internal sealed class BorrowCheck : Check
         );
     }
 
-    public static Doubt KeptIn(PathRun path, Symbol lender, Field? field) =>
+    public static Retention KeptIn(PathRun path, Symbol lender, Field? field) =>
         KeptHere(
             path,
             path.State[lender].Obligation!,
             "stored in " + (field?.Words ?? "a collection that outlives the call")
         );
 
-    private static Doubt KeptHere(PathRun path, Obligation lender, string how) =>
+    private static Retention KeptHere(PathRun path, Obligation lender, string how) =>
         path.InCallee(lender) is { } inner ? new(path.SiteFor(lender), how) { InCallee = inner } : new(path.Site, how);
 
     /// <summary>The method waits while it holds borrows from these lenders.</summary>
@@ -198,7 +206,7 @@ internal sealed class BorrowCheck : Check
     {
         foreach (var lender in lenders)
         {
-            var kept = new Doubt(path.Site, Held);
+            var kept = new Retention(path.Site, Held, RetainedBy.Suspension);
             if (path.State[lender].Obligation!.IsBorrow)
                 Fail(path, lender, kept);
             else if (path.State[lender].Obligation!.IsPayload)
@@ -238,14 +246,14 @@ internal sealed class BorrowCheck : Check
     }
 
     /// <summary>Records the fault, and flags the lender so that it is not found again.</summary>
-    public static void Fail(PathRun path, Symbol lender, Doubt kept, CopyFlags? done = null)
+    public static void Fail(PathRun path, Symbol lender, Retention kept, CopyFlags? done = null)
     {
         var obligation = path.State[lender].Obligation!;
         kept = obligation.Kept ?? kept;
         path.Record(
-            path.Violation(ViolationKind.BorrowKept, obligation, kept.Site!) with
+            path.Violation(ViolationKind.BorrowKept, obligation, kept.Site) with
             {
-                Reason = "it is " + kept.Reason,
+                Reason = "it is " + kept.How,
                 InCallee = kept.InCallee,
             }
         );

@@ -199,6 +199,9 @@ internal enum MismatchKind
     /// <summary>This path is undecided.</summary>
     Unclear,
 
+    /// <summary>The exploration has not finished.</summary>
+    OutOfBudget,
+
     /// <summary>The counter changes, and no collection does. This path is undecided.</summary>
     OtherAmount,
 

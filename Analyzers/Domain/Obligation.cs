@@ -20,7 +20,7 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public Value Version { get; init; } = Value.Zero;
 
     /// <summary>A reported number that was probably meant for this copy, and what is wrong with it.</summary>
-    public Doubt? WrongAmount { get; init; }
+    public SuspectAmount? WrongAmount { get; init; }
 
     /// <summary>Where it was overwritten in a field or removed from a collection.</summary>
     public Site? RemovedAt { get; init; }
@@ -35,7 +35,7 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public Trail? Start { get; init; }
 
     /// <summary>Where and how a borrow from it is kept.</summary>
-    public Doubt? Kept { get; init; }
+    public Retention? Kept { get; init; }
 
     /// <summary>The object that copied payload was written to, or that was made from it.</summary>
     public Symbol? Destination { get; init; }
@@ -84,6 +84,30 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
 
     public Obligation Without(CopyFlags flags) => this with { Flags = Flags & ~flags };
+}
+
+/// <summary>A reported number, and what is wrong with it.</summary>
+internal sealed record SuspectAmount(Site Site, string Reason, AmountFault Fault);
+
+internal enum AmountFault
+{
+    Estimate,
+    OtherCopy,
+    WrongSign,
+}
+
+/// <summary>Where a borrow is kept, and how in words.</summary>
+internal sealed record Retention(Site Site, string How, RetainedBy By = RetainedBy.Object)
+{
+    /// <summary>The site is a call of another type's code, and this is the place in that code.</summary>
+    public Site? InCallee { get; init; }
+}
+
+internal enum RetainedBy
+{
+    Object,
+    Suspension,
+    Task,
 }
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>

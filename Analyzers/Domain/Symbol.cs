@@ -113,16 +113,6 @@ internal enum SymbolSource
     Size,
 }
 
-/// <summary>Where and why the analysis stopped being exact.</summary>
-internal sealed record Doubt(Site? Site, string Reason)
-{
-    /// <summary>The value depends on no input.</summary>
-    public bool IsConstant { get; init; }
-
-    /// <summary>The site is a call of another type's code, and this is the place in that code.</summary>
-    public Site? InCallee { get; init; }
-}
-
 /// <summary>A pure function with its operands. Equal formulas have the same symbol.</summary>
 internal sealed record Formula(object Function, Value[] Operands)
 {

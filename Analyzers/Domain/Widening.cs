@@ -5,11 +5,9 @@ namespace MemTrace.Analyzers.Domain;
 /// <summary>Makes a state stand for several by forgetting details. Later tests of these details are inexact.</summary>
 internal static class Widening
 {
-    public const string Reason = "the member has too many paths to keep this value";
-
     public static void Forget(State state, IEnumerable<Detail> details)
     {
-        var doubt = new Doubt(null, Reason);
+        var doubt = Doubt.Merged(null);
         var frames = new Dictionary<Frame, Frame>();
         var forgotten = new List<Symbol>();
         Frame? top = null;

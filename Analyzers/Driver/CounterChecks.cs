@@ -140,7 +140,7 @@ internal sealed class CounterChecks
         // A recursive call is presumed to be right.
         _results[method] = new([], IsLeftToCallers: false);
         var found = Check(method, hasFreeKeys: true);
-        var isSettled = found.Count == 0 || found.Exists(mismatch => mismatch.Reason == Gaps.OutOfBudget);
+        var isSettled = found.Count == 0 || found.Exists(mismatch => mismatch.Kind == MismatchKind.OutOfBudget);
         var callers = isSettled ? [] : CallersInSight(method);
         var outsideCallers = callers.FindAll(caller => !IsOwn(caller));
         if (callers.Count == 0 || outsideCallers.Exists(caller => UsesNoOtherMember(method, caller)))
@@ -256,6 +256,7 @@ internal sealed class CounterChecks
                 HasFreeKeys = hasFreeKeys,
             },
             Flows = users.Flows,
+            Statistics = _context.Project.Statistics,
             Cancellation = _context.Cancellation,
         };
 

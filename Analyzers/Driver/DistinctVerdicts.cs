@@ -56,8 +56,8 @@ internal static class DistinctVerdicts
     /// <summary>Whether the whole member is undecided anyway, or only merged paths suggest that the value is a copy at all.</summary>
     private static bool IsImplied(FoundVerdict doubt) =>
         doubt.Check?.Outcome.RanOutOfBudget == true
-            ? doubt.Verdict.Doubt!.Reason != Gaps.OutOfBudget
-            : doubt.Verdict is { Doubt.Reason: Widening.Reason, Origin.Source.IsForeign: true };
+            ? doubt.Verdict.Doubt!.Kind != DoubtKind.OutOfBudget
+            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source.IsForeign: true };
 
     /// <summary>A copy with a fault needs no note that something else about it is undecided.</summary>
     private static bool Covers(FoundVerdict fault, FoundVerdict doubt) =>

@@ -26,6 +26,7 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
             YieldOf = YieldOf,
             SizeUses = context.SizeFlowsOf(type).Of,
             UsesPool = context.SizeFlowsOf(type).UsesPool,
+            Statistics = context.Project.Statistics,
             Cancellation = context.Cancellation,
         };
 

@@ -179,7 +179,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         var self = Undisposed(code);
         End(code, self, methods, [field]);
         var seen = Refinement.Explore(
-            code.Build(),
+            code.Build($"the disposal of {type.Name}"),
             EntryBuilder.SiteOf(methods[0]),
             members.OptionsFor(type) with
             {

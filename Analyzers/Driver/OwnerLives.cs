@@ -57,7 +57,7 @@ internal sealed class OwnerLives
             });
         }
 
-        return _code.Build();
+        return _code.Build($"the lives of {_type.Name}");
     }
 
     private static bool IsOfConstructor(IParameterSymbol parameter) =>

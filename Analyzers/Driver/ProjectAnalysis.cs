@@ -29,6 +29,8 @@ internal sealed class ProjectAnalysis
         _settings = [compilation.Options, .. compilation.References, .. annotations ?? []];
     }
 
+    public Statistics Statistics => _project.Statistics;
+
     /// <summary>Whether the files of a group surely have no copies. This is much cheaper than a check.</summary>
     public bool IsUnrelated(FileGroup group, CancellationToken cancellation) =>
         !_hasInferred && InferenceFootprint.RulesOut(group, _project, _settings, cancellation);

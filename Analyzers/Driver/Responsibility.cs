@@ -217,7 +217,7 @@ internal sealed class Responsibility(MemberChecks members)
         && verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
 
     private static bool IsAsCertain(Verdict atCaller, Verdict verdict) =>
-        atCaller.Doubt is null or { Reason: Widening.Reason } || verdict.Doubt is not null;
+        atCaller.Doubt is null or { IsShortcut: true } || verdict.Doubt is not null;
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>

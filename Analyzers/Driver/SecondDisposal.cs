@@ -40,7 +40,12 @@ internal sealed class SecondDisposal(INamedTypeSymbol type, MemberChecks members
             code.Try(() => code.Call(disposal, self), _ => code.Do(OpCode.Stop, []));
         var options = members.OptionsFor(type) with { AllExceptions = false, Reach = Reach.Unlimited };
         return Refinement
-            .Seek(FindingKind.ReleasedTwice, code.Build(), EntryBuilder.SiteOf(disposal), options)
+            .Seek(
+                FindingKind.ReleasedTwice,
+                code.Build($"a second disposal of {type.Name}"),
+                EntryBuilder.SiteOf(disposal),
+                options
+            )
             .Verdicts.FindAll(verdict =>
                 verdict
                     is {

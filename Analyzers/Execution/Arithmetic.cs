@@ -120,7 +120,7 @@ internal static class Arithmetic
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
                 ?? path.DoubtHere($"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model") with
                 {
-                    IsConstant = symbols.Count == 0,
+                    Kind = symbols.Count == 0 ? DoubtKind.Constant : DoubtKind.NotModeled,
                 };
         doubt = symbols.Find(symbol => symbol.Doubt is { IsConstant: false })?.Doubt ?? doubt;
         return path.Explorer.Intern(formula, () => new(SymbolSource.Computed, type)

@@ -101,6 +101,8 @@ internal static class CallResults
     {
         // A more detailed exploration follows a small helper, and must not be contradicted.
         var couldBeFollowed = CallPolicy.MayRunForResult(path, call.Callee);
+        if (couldBeFollowed && path.State.Frame.Slice is not null)
+            return Doubt.Sliced(path.Site);
 
         // A record or struct that is made from a copy may carry it.
         var isRecord =
@@ -108,11 +110,7 @@ internal static class CallResults
             && type.Has(TypeTraits.ValueEquality)
             && !type.Has(TypeTraits.Scalar | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
-            ? path.DoubtHere(
-                couldBeFollowed && path.State.Frame.Slice is not null
-                    ? Widening.Reason
-                    : $"the code of {call.Callee.Words} is not followed"
-            )
+            ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
             : null;
     }
 

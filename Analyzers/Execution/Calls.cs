@@ -33,7 +33,7 @@ internal static class Calls
         if (
             target is Symbol symbol
             && (
-                symbol.Doubt is { Reason: not Widening.Reason }
+                symbol.Doubt is { IsShortcut: false }
                 || symbol.Formula is not null
                 || (
                     symbol.Parent?.Parent is not null

@@ -254,7 +254,7 @@ internal static class Conditions
                     )
                 )
             )
-                return doubt.Site is null ? path.DoubtHere(doubt.Reason) : doubt;
+                return doubt.Site is null ? doubt with { Site = path.Site } : doubt;
             if (
                 value.Terms.Length == 1
                     && path.Facts.All.Keys.Any(key =>
@@ -277,7 +277,7 @@ internal static class Conditions
             if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
                 return path.DoubtHere("this test may depend on an earlier one");
             if (symbol.Inputs.Append(symbol).Any(input => path.Facts.About(input).IsPartial))
-                return path.DoubtHere(Widening.Reason);
+                return Doubt.Merged(path.Site);
         }
 
         return path.Facts.IsEntangled(value) ? path.DoubtHere("this test may depend on an earlier one") : null;

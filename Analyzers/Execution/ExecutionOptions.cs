@@ -66,6 +66,8 @@ internal sealed record ExecutionOptions
     /// <summary>The inferred contracts of callees. Without them, every callee that gets a copy is run.</summary>
     public FlowTable? Flows { get; init; }
 
+    public Statistics? Statistics { get; init; }
+
     public CancellationToken Cancellation { get; init; }
 }
 

@@ -40,6 +40,7 @@ internal sealed class Explorer
             explorer.Run(path, joins);
         }
 
+        options.Statistics?.Count(entry, explorer.Result.Effort);
         return explorer.Result;
     }
 

@@ -205,7 +205,7 @@ internal static class Fields
         if (parent.Depth > MaxDepth && parent.Copy is not null)
             path.Cut();
         if (parent.Depth > MaxDepth)
-            return Symbol.Unknown(parent.Doubt ?? path.DoubtHere(Widening.Reason), field.Type);
+            return Symbol.Unknown(parent.Doubt ?? Doubt.Merged(path.Site), field.Type);
         var content = path.State[parent];
         var isStored =
             field.Kind is not (FieldKind.Computed or FieldKind.Volatile or FieldKind.Preset)
@@ -246,7 +246,7 @@ internal static class Fields
         )
             doubt ??= path.DoubtHere($"the value of {field.Words} is not tracked") with
             {
-                IsConstant = field.Kind == FieldKind.Preset,
+                Kind = field.Kind == FieldKind.Preset ? DoubtKind.Constant : DoubtKind.NotModeled,
             };
         return new Symbol(SymbolSource.Input, field.Type ?? path.Instruction.Type)
         {

@@ -118,7 +118,7 @@ internal static class PayloadCopies
         )
             return false;
         var lenders = sources.SelectMany(source => Borrows.LendersIn(state, source)).ToList();
-        return length is Symbol { Doubt.Reason: Sampling.SizeAsLength }
+        return length is Symbol { Doubt.Kind: DoubtKind.SizeAsLength }
             || length
                 .Terms.SelectMany(term => term.Symbol.Inputs)
                 .SelectMany(number => number.Holders)

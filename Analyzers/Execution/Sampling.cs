@@ -9,7 +9,6 @@ internal static class Sampling
 {
     public const int Bound = 2;
 
-    public const string SizeAsLength = "its size is used as the length of an array";
     public const string LimitTooHigh = "the limit is above the two elements or iterations that are checked";
 
     /// <summary>A collection whose length is known keeps up to this many elements.</summary>
@@ -19,7 +18,8 @@ internal static class Sampling
 
     /// <summary>A long array for copies is analyzed as a short one.</summary>
     public static Value ArrayLength(Value length, IrType? type, bool isHistory) =>
-        length.Terms.Any(term => term.Symbol.Source == SymbolSource.Size) ? Symbol.Unknown(new(null, SizeAsLength))
+        length.Terms.Any(term => term.Symbol.Source == SymbolSource.Size)
+            ? Symbol.Unknown(new(null, "its size is used as the length of an array", DoubtKind.SizeAsLength))
         : length.IsConstant
         && length.Offset > (isHistory ? ShortenedLength : MaxLength)
         && type?.Element?.Has(TypeTraits.Scalar) == false

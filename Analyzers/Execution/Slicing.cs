@@ -41,7 +41,7 @@ internal static class Slicing
 
         if (instruction.Op == OpCode.Branch && !frame.Registers.ContainsKey(instruction.Args[0]))
         {
-            path.Fork(other => other.JumpTo(instruction.Target!), path.DoubtHere(Widening.Reason));
+            path.Fork(other => other.JumpTo(instruction.Target!), Doubt.Sliced(path.Site));
         }
         else if (IsNumber(instruction, frame))
         {
@@ -58,8 +58,7 @@ internal static class Slicing
     }
 
     /// <summary>What a register has if the instruction that writes it was skipped.</summary>
-    public static Value Skipped(PathRun path, IrType? type = null) =>
-        Symbol.Unknown(path.DoubtHere(Widening.Reason), type);
+    public static Value Skipped(PathRun path, IrType? type = null) => Symbol.Unknown(Doubt.Sliced(path.Site), type);
 
     /// <summary>Skips a model of a collection or query, inside a slice too, unless its arguments have to do with copies.</summary>
     public static bool TrySkipModel(PathRun path, Callee model, Value[] arguments)
@@ -68,7 +67,7 @@ internal static class Slicing
         if (!path.Explorer.Options.IsSliced || Matters(path, arguments))
             return false;
 
-        var doubt = path.DoubtHere(Widening.Reason);
+        var doubt = Doubt.Sliced(path.Site);
         if (!model.Has(CalleeTraits.Pure) && arguments is [Symbol list, ..])
             ForgetElements(state, list, doubt);
         foreach (var argument in arguments.OfType<Symbol>().Where(argument => state[argument].IsReferenceCell))
@@ -108,7 +107,7 @@ internal static class Slicing
                     && path.Arguments().All(argument => argument is Symbol { Type: null, Doubt: not null })
                     && TrySkipModel(path, model, []);
             case { Op: OpCode.SetItem } when !Matters(path, path.Arguments()) && path.Argument(0) is Symbol list:
-                ForgetElements(state, list, path.DoubtHere(Widening.Reason));
+                ForgetElements(state, list, Doubt.Sliced(path.Site));
                 return true;
             case { Op: OpCode.Item } when !Matters(path, path.Arguments()):
                 state.Frame.Registers[instruction.Result] = Skipped(path, instruction.Type);

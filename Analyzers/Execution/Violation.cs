@@ -11,7 +11,7 @@ internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site,
     /// <summary>Completes the message.</summary>
     public string? Reason { get; init; }
 
-    /// <inheritdoc cref="Doubt.InCallee"/>
+    /// <inheritdoc cref="Retention.InCallee"/>
     public Site? InCallee { get; init; }
 
     /// <summary>Some bytes of the copy were reported.</summary>

@@ -39,7 +39,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             );
         if (!member.EndsOwner(context))
             code.Do(OpCode.Check, [self], member.BoundaryAfter(context));
-        return code.Build();
+        return code.Build(MemberWords.Of(member));
     }
 
     /// <summary>A finalizer runs after the life of its object, and an <c>init</c> accessor before it.</summary>
@@ -70,7 +70,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
     public int Owner(ITypeSymbol type, InputRole role) => Emit(OpCode.Input, [], role, context.TypeOf(type));
 
-    public Function Build() => Build("entry", FunctionKind.Synthetic, Null());
+    public Function Build(string name) => Build(name, FunctionKind.Synthetic, Null());
 
     public int Call(IMethodSymbol method, int self)
     {

@@ -110,6 +110,7 @@ internal sealed class MemberLowering
                 functions.Add(operation);
         }
 
+        context.Project.Statistics.CountLoweredBody();
         return new(context, method, declaration, body, initializers, functions);
 
         IOperation? Bind(SyntaxNode node) => context.ModelOf(node.SyntaxTree).GetOperation(node, context.Cancellation);

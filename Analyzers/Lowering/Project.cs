@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Execution;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Lowering;
@@ -12,6 +13,8 @@ internal sealed class Project(Compilation compilation, MemoryContracts contracts
     public Compilation Compilation => compilation;
 
     public MemoryContracts Contracts => contracts;
+
+    public Statistics Statistics { get; } = new();
 
     public TypeShapes Shapes { get; } = new(contracts);
 

@@ -87,7 +87,7 @@ internal sealed class Certainty
             return inexact.Find(node => !LeadsOnlyTo(node, _leading)) ?? inexact[0];
         }
 
-        private static bool IsForgotten(PathNode fork) => fork.Doubt?.Reason == Widening.Reason;
+        private static bool IsForgotten(PathNode fork) => fork.Doubt is { IsShortcut: true };
 
         /// <summary>
         /// The nodes from which the fault is certain. An acquisition counts only once what follows it does. Otherwise each copy

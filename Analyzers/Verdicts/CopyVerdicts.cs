@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Checks;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -20,7 +19,10 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             .ToList();
 
         // The size of one copy, reported in place of another's, is one mistake.
-        var mistaken = verdicts.FindAll(verdict => verdict is { Reason: Amount.OtherCopy, Doubt: null });
+        var mistaken = verdicts.FindAll(verdict =>
+            verdict
+                is { Kind: FindingKind.WrongAmount, Example.Copy.WrongAmount.Fault: AmountFault.OtherCopy, Doubt: null }
+        );
         verdicts.RemoveAll(verdict =>
             verdict.Kind == FindingKind.ReportedTwice && mistaken.Exists(other => verdict.Site.Contains(other.Site))
         );
@@ -96,7 +98,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                 loss with
                 {
                     Site = loss.Copy.Origin.Source.Site,
-                    Reason = "it is " + (loss.Copy.Kept?.Reason ?? "returned from a member without [TracksMemory]"),
+                    Reason = "it is " + (loss.Copy.Kept?.How ?? "returned from a member without [TracksMemory]"),
                 }
             );
 
@@ -128,8 +130,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             return null;
         var isEverReported = HasProgress(any, Progress.Reported);
         var estimated = losses.Where(loss =>
-            loss.Copy.WrongAmount is { } amount
-            && !(isEverReported && amount.Reason is Amount.OtherCopy or Amount.WrongSign)
+            loss.Copy.WrongAmount is { } amount && (!isEverReported || amount.Fault == AmountFault.Estimate)
         );
         var verdict = Best(
             Judge(

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Counters;
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 
@@ -20,7 +21,7 @@ internal static class CounterVerdicts
         if (found.Exists(mismatch => mismatch.Kind == MismatchKind.Fault))
             found.RemoveAll(mismatch => mismatch.Kind is MismatchKind.Unclear or MismatchKind.OtherAmount);
         else if (exploration.Effort.RanOutOfBudget)
-            found.Add(new(MismatchKind.Unclear, member, exploration.Start, Gaps.OutOfBudget));
+            found.Add(new(MismatchKind.OutOfBudget, member, exploration.Start, Doubt.OutOfBudget(member).Reason));
         return found;
 
         Mismatch Weigh(List<Mismatch> same)

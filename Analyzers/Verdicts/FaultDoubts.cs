@@ -7,8 +7,6 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Decides whether the violations of one copy prove a fault, and otherwise names the doubt that the fault depends on.</summary>
 internal sealed class FaultDoubts(Run run, ExecutionOptions options)
 {
-    public const string PresumedRelease = "the disposal of the object that holds it may not release it";
-
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
 
     private Certainty Certainty => field ??= new(run.Exploration.Start);
@@ -21,7 +19,14 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         var followsRelease =
             verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept;
         if (followsRelease && run.Copies.PresumedReleases.Contains(example.Copy.Origin.Source))
-            return verdict with { Doubt = new(example.Site, PresumedRelease) };
+            return verdict with
+            {
+                Doubt = new(
+                    example.Site,
+                    "the disposal of the object that holds it may not release it",
+                    DoubtKind.PresumedRelease
+                ),
+            };
         if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
             return verdict;
 
@@ -112,7 +117,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         var abandoned = run
             .Copies.Abandoned.Where(lost => lost.Origin?.Source == origin.Source)
             .Select(lost => lost.Doubt)
-            .Where(doubt => doubt.Reason != Widening.Reason)
+            .Where(doubt => !doubt.IsShortcut)
             .ToList();
         HashSet<PathNode> correct =
         [
@@ -123,7 +128,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         var onlyLent = abandoned.TrueForAll(doubt => run.Copies.Loans.ContainsValue(doubt));
         if (correct.Count == 0 || !onlyLent)
             return abandoned.FirstOrDefault();
-        var inexact = Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { Reason: not Widening.Reason });
+        var inexact = Certainty.Obstacle(correct, acquisitions, node => node.Doubt is { IsShortcut: false });
         return inexact is null ? null : abandoned.FirstOrDefault() ?? inexact.Doubt;
     }
 

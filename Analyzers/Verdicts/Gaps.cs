@@ -7,8 +7,6 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Finds what an exploration has not checked, so that it gets a verdict too.</summary>
 internal static class Gaps
 {
-    public const string OutOfBudget = "the member has too many paths";
-
     /// <summary>The copies that were lost from sight.</summary>
     public static IEnumerable<Verdict> AbandonedCopies(Run run, Site member) =>
         run
@@ -22,7 +20,7 @@ internal static class Gaps
 
     /// <summary>The verdict for code that no path has run. Null if there is none that matters.</summary>
     public static Verdict? UnexploredCode(Run run, Site member) =>
-        run.Effort.RanOutOfBudget ? Verdict.Undecided(null, new(member, OutOfBudget), member)
+        run.Effort.RanOutOfBudget ? Verdict.Undecided(null, Doubt.OutOfBudget(member), member)
         : Unreached(run) is { } site
             ? Verdict.Undecided(
                 null,

@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <param name="Runs">The explorations that they come from. There are several if each source of copies was followed alone.</param>
 internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 {
-    public bool RanOutOfBudget => Verdicts.Exists(verdict => verdict.Doubt?.Reason == Gaps.OutOfBudget);
+    public bool RanOutOfBudget => Verdicts.Exists(verdict => verdict.Doubt?.Kind == DoubtKind.OutOfBudget);
 
     public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);
 

@@ -78,7 +78,7 @@ internal sealed class Refinement
         Effort.Took(Shortcuts.Widened)
         && _outcome.Verdicts.Exists(verdict =>
             verdict.Doubt is { } doubt
-            && ((verdict.Example is not null && Effort.Steps < CheapSteps) || doubt.Reason == Widening.Reason)
+            && ((verdict.Example is not null && Effort.Steps < CheapSteps) || doubt.IsShortcut)
         );
 
     public static Outcome Explore(Function entry, Site member, ExecutionOptions options)
@@ -107,7 +107,7 @@ internal sealed class Refinement
         if (Effort.RanOutOfBudget)
             return _options.Focus is null ? OneSourceAtATime() : _outcome;
 
-        if (_outcome.Verdicts.Exists(verdict => verdict.Doubt?.Reason == FaultDoubts.PresumedRelease))
+        if (_outcome.Verdicts.Exists(verdict => verdict.Doubt?.Kind == DoubtKind.PresumedRelease))
             TryWith(_options with { RunsDisposals = true });
 
         var hasGrown = true;
@@ -178,7 +178,7 @@ internal sealed class Refinement
 
     /// <summary>More detail makes more states. A retry that merges them, and so doubts a proven fault, knows less than before.</summary>
     private bool ForgetsProof(Verdict retried) =>
-        retried.Doubt?.Reason == Widening.Reason
+        retried.Doubt is { IsShortcut: true }
         && _outcome.Verdicts.Exists(earlier =>
             earlier.Doubt is null && earlier.Kind == retried.Kind && earlier.Site == retried.Site
         );

@@ -1,0 +1,43 @@
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Domain;
+
+/// <summary>Where and why the analysis stopped being exact. The reason is only for people: code asks for the kind.</summary>
+internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKind.NotModeled)
+{
+    private const string ValueNotKept = "the member has too many paths to keep this value";
+
+    /// <summary>The analysis could know the value, and has dropped it to save work.</summary>
+    public bool IsShortcut => Kind is DoubtKind.Sliced or DoubtKind.Merged;
+
+    public bool IsConstant => Kind == DoubtKind.Constant;
+
+    public static Doubt Sliced(Site site) => new(site, ValueNotKept, DoubtKind.Sliced);
+
+    public static Doubt Merged(Site? site) => new(site, ValueNotKept, DoubtKind.Merged);
+
+    public static Doubt OutOfBudget(Site member) => new(member, "the member has too many paths", DoubtKind.OutOfBudget);
+}
+
+internal enum DoubtKind
+{
+    /// <summary>The code is outside of what the analysis understands. No retry cures that.</summary>
+    NotModeled,
+
+    /// <summary>The same, for a value that depends on no input.</summary>
+    Constant,
+
+    /// <summary>The same, for the length of an array that is made to fit a copy.</summary>
+    SizeAsLength,
+
+    /// <summary>The value is outside of the slice. A retry with all values may cure that.</summary>
+    Sliced,
+
+    /// <summary>Paths with different values were merged. A retry with more states may cure that.</summary>
+    Merged,
+
+    /// <summary>A disposal was presumed to release the copy. A retry that runs it may cure that.</summary>
+    PresumedRelease,
+
+    OutOfBudget,
+}
