@@ -39,6 +39,6 @@ public sealed class CancellationTests
     {
         var (compilation, tree) = TestCompilation.Create(Source);
         var contracts = MemoryContracts.TryCreate(compilation, [], TestContext.Current.CancellationToken)!;
-        Assert.ThrowsAny<OperationCanceledException>(() => new ProjectAnalysis(compilation, contracts).Check(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), FlowOptions.Default, new CancellationToken(canceled: true)));
+        Assert.ThrowsAny<OperationCanceledException>(() => new ProjectAnalysis(compilation, contracts).Check(FileGroup.Of(compilation.GetSemanticModel(tree), CancellationToken.None), FlowOptions.Default, check => check, new CancellationToken(canceled: true)));
     }
 }

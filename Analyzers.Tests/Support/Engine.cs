@@ -20,8 +20,8 @@ internal static class Engine
             problem.Severity == DiagnosticSeverity.Error
         );
         var project = new ProjectAnalysis(compilation, MemoryContracts.TryCreate(compilation, [], token)!);
-        return GroupFindings
-            .Of(project.Check(FileGroup.Of(model, token), options ?? FlowOptions.Default, token))
+        return project
+            .Check(FileGroup.Of(model, token), options ?? FlowOptions.Default, GroupFindings.Of, token)
             .Findings;
     }
 }

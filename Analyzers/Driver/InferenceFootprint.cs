@@ -25,24 +25,23 @@ internal sealed class InferenceFootprint
     private readonly HashSet<string> _owners;
     private readonly WeakReference[] _settings;
 
-    private InferenceFootprint(LoweringContext context, InferredContracts inferred, IEnumerable<object> settings)
+    private InferenceFootprint(LoweringContext context, IEnumerable<object> settings)
     {
         (_files, _read, _searched) = (
             [.. context.Compilation.SyntaxTrees],
-            context.Callees.Files,
-            context.Index.Searched
+            [.. context.Callees.Files],
+            [.. context.Index.Searched]
         );
-        _read.UnionWith(inferred.Members.Select(member => EntryBuilder.SiteOf(member).Tree));
-        _owners = [.. inferred.OwnedFields.Keys.Select(field => field.ContainingType.Name)];
+        _read.UnionWith(context.Inferred.Members.Select(member => EntryBuilder.SiteOf(member).Tree));
+        _owners = [.. context.Inferred.OwnedFields.Keys.Select(field => field.ContainingType.Name)];
         _settings = [.. settings.Select(setting => new WeakReference(setting))];
     }
 
     /// <param name="context">The context in which the inference has run.</param>
-    /// <param name="inferred">Its result.</param>
     /// <param name="settings">All that the result depends on besides the files.</param>
-    public static void Record(LoweringContext context, InferredContracts inferred, IEnumerable<object> settings)
+    public static void Record(LoweringContext context, IEnumerable<object> settings)
     {
-        var footprint = new InferenceFootprint(context, inferred, settings);
+        var footprint = new InferenceFootprint(context, settings);
         if (context.Compilation.SyntaxTrees.FirstOrDefault(footprint._read.Contains) is { } key)
             s_latest.GetOrCreateValue(key).Value = footprint;
     }

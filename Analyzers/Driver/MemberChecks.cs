@@ -9,11 +9,13 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Driver;
 
 /// <summary>Checks each member by itself, once.</summary>
-internal sealed class MemberChecks(LoweringContext context, Yields yields, bool allExceptions)
+internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 {
     private const int MaxHelperWeight = 500;
 
     private readonly Dictionary<ISymbol, List<MemberCheck>> _checks = new(SymbolEqualityComparer.Default);
+
+    private readonly Yields _yields = new();
 
     public LoweringContext Context => context;
 
@@ -126,7 +128,7 @@ internal sealed class MemberChecks(LoweringContext context, Yields yields, bool 
         );
     }
 
-    private Yield YieldOf(Callee callee) => yields.Of(((MethodCallee)callee).Method, this);
+    private Yield YieldOf(Callee callee) => _yields.Of(((MethodCallee)callee).Method, this);
 
     private bool HasToDoWithCopies(Instruction instruction) =>
         instruction switch

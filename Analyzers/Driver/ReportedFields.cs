@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Inference;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Driver;
@@ -16,17 +17,13 @@ internal static class ReportedFields
     private const int Passes = 3;
 
     /// <param name="fields">The fields. They are owned so far, with nothing to report.</param>
-    /// <param name="inferred">Gets the answers.</param>
-    /// <param name="newChecks">Makes checks that know the answers so far.</param>
-    public static void Decide(
-        List<(ISymbol Field, FieldFacts Facts)> fields,
-        InferredContracts inferred,
-        Func<MemberChecks> newChecks
-    )
+    /// <param name="context">Gets the answers.</param>
+    public static void Decide(List<(ISymbol Field, FieldFacts Facts)> fields, LoweringContext context)
     {
+        var inferred = context.Inferred;
         for (var pass = 1; fields.Count > 0; pass++)
         {
-            var members = newChecks();
+            var members = new MemberChecks(context, allExceptions: false);
             var found = fields.ConvertAll(field =>
                 (field.Field, field.Facts, Portion: LeftUnreported(field.Field, field.Facts, members))
             );
@@ -36,6 +33,7 @@ internal static class ReportedFields
             );
             found.ForEach(one => inferred.OwnedFields[one.Field] = (MemoryPortion)one.Portion);
             unowned.ForEach(one => inferred.OwnedFields.Remove(one.Field));
+            context.Adopt(inferred);
             fields =
             [
                 .. found.Where(one => !isLast && one.Portion == Portion.None).Select(one => (one.Field, one.Facts)),

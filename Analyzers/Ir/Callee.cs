@@ -14,7 +14,11 @@ internal abstract class Callee(string name, CalleeKind kind)
 
     public CalleeKind Kind { get; } = kind;
 
-    public CalleeTraits Traits { get; init; }
+    public CalleeTraits Traits
+    {
+        get;
+        set { (field, _neverThrows) = (value, null); }
+    }
 
     /// <summary>The property to read or write if the call is an accessor that is not followed.</summary>
     public Field? Property { get; init; }

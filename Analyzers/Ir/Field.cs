@@ -32,7 +32,7 @@ internal sealed class Field(string name, IrType? type = null)
     public bool IsInPlainRecord { get; init; }
 
     /// <summary>What becomes of an owner that is stored here, if the field is not <see cref="Owned"/>.</summary>
-    public Custody Custody { get; init; }
+    public Custody Custody { get; set; }
 
     public bool IsCounter { get; init; }
 
@@ -51,8 +51,8 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Its possible values, if these are fewer than those of its type.</summary>
     public Interval Range { get; init; } = Interval.All;
 
-    /// <summary>What the field holds if it has <c>[OwnsMemory]</c>.</summary>
-    public Acquisition? Owned { get; init; }
+    /// <summary>What the field holds if it is owned, by an attribute or by inference.</summary>
+    public Acquisition? Owned { get; set; }
 
     /// <summary>The content of a <c>ref</c> or <c>out</c> argument.</summary>
     public static Field Variable(IrType? type) => new(Value.Name, type) { Kind = FieldKind.Reference };

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
@@ -45,12 +46,19 @@ internal sealed class CalleeTable(LoweringContext context)
     /// <summary>The lowered member. Null if it has no body in this compilation, or does not compile.</summary>
     public MemberLowering? Lower(IMethodSymbol method)
     {
-        if (_members.TryGetValue(method = method.Definition(), out var known))
-            return known;
-
-        if (DeclarationOf(method) is { } declaration)
+        if (!_members.TryGetValue(method = method.Definition(), out var member))
+            _members[method] = member = MemberLowering.TryCreate(context, method);
+        if ((member?.Declaration ?? DeclarationOf(method)) is { } declaration)
             Files.Add(declaration.SyntaxTree);
-        return _members[method] = MemberLowering.TryCreate(context, method);
+        return member;
+    }
+
+    public void UpdateInferredTraits()
+    {
+        foreach (var callee in _callees.Values)
+            callee.Traits |= MethodTraits.InferredFor(callee.Method.Definition(), context.Inferred);
+        foreach (var method in context.Inferred.Members.Where(DependsOnOwnership))
+            _members.Remove(method);
     }
 
     /// <summary>The same, but also null if the member is too large or too deeply nested. Its own check then says so.</summary>
@@ -75,6 +83,20 @@ internal sealed class CalleeTable(LoweringContext context)
             .FirstOrDefault(reference => context.Compilation.ContainsSyntaxTree(reference.SyntaxTree))
             ?.GetSyntax(context.Cancellation);
     }
+
+    /// <summary>An attribute is expanded according to the fields that the program's types own, so these few bodies are lowered again.</summary>
+    private bool DependsOnOwnership(IMethodSymbol method) =>
+        context.Contracts.For(method) != MemberContract.None
+        || (TryLower(method)?.Functions ?? [])
+            .SelectMany(function => function.Code)
+            .Any(instruction =>
+                instruction.Data switch
+                {
+                    Callee callee => callee.Has(CalleeTraits.Annotated) && !callee.IsLibrary,
+                    Field { Owned: not null, Type: { } content } => content.Has(TypeTraits.Lazy),
+                    _ => false,
+                }
+            );
 
     private CalleeKind KindOf(IMethodSymbol method, ISymbol caller)
     {

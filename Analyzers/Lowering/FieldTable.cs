@@ -24,7 +24,21 @@ internal sealed class FieldTable(LoweringContext context)
             IFieldSymbol { AssociatedSymbol: IPropertySymbol property } when property.IsAutomatic() => property,
             _ => member,
         };
-        return _fields.TryGetValue(member, out var known) ? known : _fields[member] = Create(member, use);
+        var field = _fields.TryGetValue(member, out var known) ? known : _fields[member] = Create(member, null);
+
+        // Each use gets its own field, so that no finding depends on which file was lowered first.
+        var isOwnedElsewhere =
+            use is not null
+            && field is { Owned: null, Member: not null }
+            && context.Contracts.For(member).Owns is not null;
+        return isOwnedElsewhere ? Create(member, use) : field;
+    }
+
+    public void UpdateOwnership()
+    {
+        _owned.Clear();
+        foreach (var entry in _fields.Where(entry => entry.Value.Member is not null).ToList())
+            SetOwnership(entry.Value, entry.Key, null);
     }
 
     /// <summary>The owned instance fields of a type and its base classes.</summary>
@@ -49,16 +63,11 @@ internal sealed class FieldTable(LoweringContext context)
 
     private Field Create(ISymbol member, Site? use)
     {
-        var name = member is IFieldSymbol { AssociatedSymbol: { } declared }
-            ? declared.Name
-            : CapturedParameters.NameOf(member);
+        var name = NameOf(member);
         var type = (member as IEventSymbol)?.Type ?? member.HeldType();
         var kind = KindOf(member, type);
-        var declaration = SourceSite.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member);
-        var site =
-            declaration is not null && context.Compilation.ContainsSyntaxTree(declaration.Tree) ? declaration : use;
         var fullName = member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name;
-        return new(fullName, context.TypeOf(type))
+        var field = new Field(fullName, context.TypeOf(type))
         {
             Words = $"'{fullName}'",
             Kind = kind,
@@ -68,20 +77,37 @@ internal sealed class FieldTable(LoweringContext context)
                     : member.OriginalDefinition,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             Lends = context.Contracts.For(member).Lends,
-            Custody = CustodyOf(member.OriginalDefinition),
+
             IsCounter = context.Contracts.For(member).Counts,
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
-            Owned =
-                context.OwnershipOf(member) is { } owns && kind != FieldKind.Computed && site is not null
-                    ? new(AcquisitionKind.Field, site, name, (Portion)owns.Portion, ContentOf(member))
-                    {
-                        IsInferred = context.Contracts.For(member).Owns is null,
-                        HoldsOwner = context.Inferred.ObjectFields.Contains(member.StorageDefinition()),
-                    }
-                    : null,
         };
+        SetOwnership(field, member, use);
+        return field;
     }
+
+    private void SetOwnership(Field field, ISymbol member, Site? use)
+    {
+        (field.Custody, field.Owned) = (CustodyOf(member.OriginalDefinition), null);
+        if (context.OwnershipOf(member) is not { } owns || field.Kind == FieldKind.Computed)
+            return;
+
+        var declaration = SourceSite.Of(
+            (member is IFieldSymbol backing ? CapturedParameters.In(backing) : null) ?? member
+        );
+        if (
+            (declaration is not null && context.Compilation.ContainsSyntaxTree(declaration.Tree) ? declaration : use) is
+            { } site
+        )
+            field.Owned = new(AcquisitionKind.Field, site, NameOf(member), (Portion)owns.Portion, ContentOf(member))
+            {
+                IsInferred = context.Contracts.For(member).Owns is null,
+                HoldsOwner = context.Inferred.ObjectFields.Contains(member.StorageDefinition()),
+            };
+    }
+
+    private static string NameOf(ISymbol member) =>
+        member is IFieldSymbol { AssociatedSymbol: { } declared } ? declared.Name : CapturedParameters.NameOf(member);
 
     private Custody CustodyOf(ISymbol member) =>
         context.Inferred.SettledFields.Contains(member) ? Custody.Released

@@ -11,20 +11,22 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
     private readonly Dictionary<ISymbol, NameIndex> _names = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, SizeFlows> _sizeFlows = new(SymbolEqualityComparer.Default);
 
+    private FlowTable? _flows;
+
     public Project Project => project;
 
     public Compilation Compilation => project.Compilation;
 
     public MemoryContracts Contracts => project.Contracts;
 
-    public InferredContracts Inferred => inferred;
+    public InferredContracts Inferred { get; private set; } = inferred;
 
     /// <summary>The code is lowered for the check of a counter, with the models of <c>Weighed.models</c>.</summary>
     public bool IsForCounter { get; init; }
 
     public TypeShapes Shapes => project.Shapes;
 
-    public CancellationToken Cancellation => cancellation;
+    public CancellationToken Cancellation { get; set; } = cancellation;
 
     public FieldTable Fields => field ??= new(this);
 
@@ -34,7 +36,19 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
 
     public MemberIndex Index => field ??= new(this);
 
-    public FlowTable Flows => field ??= new(new FlowFacts(this, inferred));
+    public FlowTable Flows => _flows ??= new(new FlowFacts(this, Inferred));
+
+    /// <summary>Takes over new inferred facts. The lowered code stays, because it reads them from its fields, callees and types.</summary>
+    public void Adopt(InferredContracts facts)
+    {
+        (Inferred, _flows) = (facts, null);
+        _sizeFlows.Clear();
+        foreach (var type in _types.Values)
+            type.ForgetOwnership();
+        Index.ForgetCallers();
+        Fields.UpdateOwnership();
+        Callees.UpdateInferredTraits();
+    }
 
     [return: System.Diagnostics.CodeAnalysis.NotNullIfNotNull(nameof(type))]
     public SourceType? TypeOf(ITypeSymbol? type) =>
@@ -45,7 +59,7 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
     /// <summary>A written attribute wins.</summary>
     public PortionContract? OwnershipOf(ISymbol member) =>
         Contracts.For(member).Owns
-        ?? (inferred.OwnedFields.TryGetValue(member.StorageDefinition(), out var portion) ? new(portion) : null);
+        ?? (Inferred.OwnedFields.TryGetValue(member.StorageDefinition(), out var portion) ? new(portion) : null);
 
     public SizeFlows SizeFlowsOf(INamedTypeSymbol type) =>
         type.ContainingType is { } outer ? SizeFlowsOf(outer)

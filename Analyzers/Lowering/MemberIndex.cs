@@ -61,6 +61,8 @@ internal sealed class MemberIndex(LoweringContext context)
             .Distinct<IMethodSymbol>(SymbolEqualityComparer.Default);
     }
 
+    public void ForgetCallers() => _callers.Clear();
+
     public Callers CallersOf(IMethodSymbol method)
     {
         if (_callers.TryGetValue(method = method.Definition(), out var known))

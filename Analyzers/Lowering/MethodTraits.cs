@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
@@ -113,12 +114,15 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(_isLibrary && HasRow("unknown"), CalleeTraits.Unknown)
             | If(_isLibrary && HasRow("moves"), CalleeTraits.MovesElements)
             | If(_isLibrary && HasRow("waits"), CalleeTraits.Waits)
-            | If(context.Inferred.Members.Contains(method.Definition()), CalleeTraits.HandlesCopies)
-            | If(context.Inferred.Producers.Contains(method.Definition()), CalleeTraits.MakesCopies)
-            | If(context.Inferred.Consumers.Contains(method.Definition()), CalleeTraits.SettlesArguments);
-
-        static CalleeTraits If(bool condition, CalleeTraits traits) => condition ? traits : CalleeTraits.None;
+            | InferredFor(method.Definition(), context.Inferred);
     }
+
+    public static CalleeTraits InferredFor(IMethodSymbol definition, InferredContracts inferred) =>
+        If(inferred.Members.Contains(definition), CalleeTraits.HandlesCopies)
+        | If(inferred.Producers.Contains(definition), CalleeTraits.MakesCopies)
+        | If(inferred.Consumers.Contains(definition), CalleeTraits.SettlesArguments);
+
+    private static CalleeTraits If(bool condition, CalleeTraits traits) => condition ? traits : CalleeTraits.None;
 
     private static bool IsPassedByValue(IParameterSymbol parameter) => parameter.RefKind is RefKind.None or RefKind.In;
 

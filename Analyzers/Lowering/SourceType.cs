@@ -37,6 +37,12 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
         return (_traits & traits) != 0;
     }
 
+    public void ForgetOwnership()
+    {
+        const TypeTraits Inferred = TypeTraits.Owner | TypeTraits.Trace;
+        (_asked, _traits) = (_asked & ~Inferred, _traits & ~Inferred);
+    }
+
     public override bool IsSubtypeOf(IrType other) =>
         ((SourceType)other).Symbol is var target
         && (

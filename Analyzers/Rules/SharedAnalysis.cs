@@ -81,7 +81,7 @@ internal sealed class SharedAnalysis
     private CancellableLazy<GroupFindings> Begin(FileGroup group, FlowOptions options)
     {
         var findings = new CancellableLazy<GroupFindings>(token =>
-            _project.Get(token) is { } project && !project.IsUnrelated(group, token) ? GroupFindings.Of(project.Check(group, options, token)) : GroupFindings.None);
+            _project.Get(token) is { } project && !project.IsUnrelated(group, token) ? project.Check(group, options, GroupFindings.Of, token) : GroupFindings.None);
         foreach (var file in group.Files)
             findings = _findings.GetOrAdd((file.Model.SyntaxTree, options), findings);
         return findings;

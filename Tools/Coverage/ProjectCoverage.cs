@@ -35,7 +35,7 @@ internal sealed record ProjectCoverage(
                 var same in trees.GroupBy(tree => AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, tree))
             )
             {
-                var (check, files) = (project.Check(group, same.Key, default), same.ToHashSet());
+                var (check, files) = (project.Check(group, same.Key, check => check, default), same.ToHashSet());
                 copies.Add(check, [.. new PlaceFinder(check.Members).In(group)], files);
                 shown.AddRange(
                     GroupFindings

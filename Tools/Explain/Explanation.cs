@@ -47,7 +47,7 @@ internal static class Explanation
         }
 
         var options = AnalysisOptions.For(loaded.Options.AnalyzerConfigOptionsProvider, model.SyntaxTree);
-        var group = project.Check(FileGroup.Of(model, default), options, default);
+        var group = project.Check(FileGroup.Of(model, default), options, check => check, default);
         var outcomes = group
             .Checks.Where(check => SymbolFacts.Same(check.Method, method.Definition()))
             .Select(check => check.Outcome)
