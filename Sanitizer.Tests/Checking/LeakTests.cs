@@ -62,6 +62,17 @@ public sealed class LeakTests : LedgerFixture
     }
 
     [Fact]
+    public void RareLeakInAShortRun_HasAStack()
+    {
+        Ledger.BeginTest(new TestScope("Reads"));
+        for (int i = 0; i < 500; i++)
+            Return(Rent());
+        Leak();
+
+        Assert.NotEmpty(Assert.Single(ReportOf(RentSite).Samples).Stack);
+    }
+
+    [Fact]
     public void UnreturnedLibraryRental_IsListedButNeverFails()
     {
         Ledger.BeginTest(new TestScope("Reads"));

@@ -60,7 +60,7 @@ public sealed class RunnerTests(UserSolution solution)
     [Theory]
     [MemberData(nameof(Runners))]
     public async Task FaultAfterTheLastTest_FailsTheRun(string project) =>
-        (await TestAsync(project, ["Cleanup"])).Failed($"Write after the return at {Place("return")}");
+        (await TestAsync(project, ["Cleanup"])).Failed("Write after the return", $"and returned at {Place("return")}");
 
     [Theory]
     [InlineData("Xunit2OnVSTest", "MEMTRACE12")]

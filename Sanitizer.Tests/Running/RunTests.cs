@@ -75,7 +75,7 @@ public sealed class RunTests : LedgerFixture
         }
 
         Assert.Equal(
-            "MemTrace sanitizer: Foreign array returned at A.cs:2. It is not rented from any pool.",
+            "MemTrace sanitizer: Foreign array returned at A.cs:2. It was never rented, or a library has returned it already.",
             _console.ToString().Trim()
         );
     }

@@ -30,8 +30,9 @@ internal static class Summary
             { Kind: FaultKind.SecondReturn } =>
                 $"Second return at {fault.SecondReturn}. The array was rented at {fault.Rent} and first returned at {fault.Return}.",
             { Kind: FaultKind.WriteAfterReturn } =>
-                $"Write after the return at {fault.Return}. The array was rented at {fault.Rent}.",
-            { Rent: null } => $"Foreign array returned at {fault.Return}. It is not rented from any pool.",
+                $"Write after the return. The array was rented at {fault.Rent} and returned at {fault.Return}.",
+            { Rent: null } =>
+                $"Foreign array returned at {fault.Return}. It was never rented, or a library has returned it already.",
             _ => $"Foreign array returned at {fault.Return}. It was rented from another pool at {fault.Rent}.",
         };
 
@@ -58,7 +59,7 @@ internal static class Summary
     private static IEnumerable<string> Notes(Report report)
     {
         if (report.Sites.Count == 0)
-            yield return "  No pool call is intercepted. Add the package MemTrace.Analyzers to each project that rents buffers.";
+            yield return "  No pool call is intercepted. Add the package MemTrace.Analyzers to each project that rents buffers, and check MemTraceSanitizeProject.";
 
         int omitted = report.LeakingSites.Count() - MaxLeaks;
         if (omitted > 0)

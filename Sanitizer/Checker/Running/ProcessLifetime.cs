@@ -26,6 +26,10 @@ internal static class ProcessLifetime
         domain.ProcessExit += Finish;
         domain.DomainUnload += Finish;
         domain.UnhandledException += Finish;
+
+        // A later handler may keep the process alive. Its exit then replaces this report.
+        if (statusFolder is null)
+            StopSignals.OnStop(() => run.Finish());
         return run;
 
         void Finish(object? sender, EventArgs arguments)

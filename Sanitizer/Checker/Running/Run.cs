@@ -52,7 +52,7 @@ internal sealed class Run
         return TryWrite(path, Summary.Write(report, _settings.Project, ReportPath), out _) ? path : null;
     }
 
-    /// <summary>Ends the run, and returns the exit code. Call it once.</summary>
+    /// <summary>Writes the results, and returns the exit code. With a status folder, call it only once.</summary>
     public int Finish()
     {
         Report report = _ledger.CreateReport();
