@@ -50,7 +50,7 @@ public sealed class MemTraceOptions
     /// <summary>The age from which a copy, reservation or buffer is logged as a possible leak. It is also the time between searches.</summary>
     public TimeSpan LeakAge { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long requests may wait, or fail without a success, before the log, the health check and the page call it a stall.</summary>
+    /// <summary>How long requests may wait, or keep failing, before the log, the health check and the page call it a stall.</summary>
     public TimeSpan StallAge { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How many levels below the root get metric series of their own.</summary>

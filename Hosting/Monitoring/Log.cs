@@ -79,7 +79,7 @@ internal static partial class Log
     [LoggerMessage(
         9,
         LogLevel.Warning,
-        "No request has been granted under the limit of '{Node}' for {Age}, and {UsedBytes} of {LimitBytes} bytes are in use. "
+        "Requests have kept failing under the limit of '{Node}' for {Age}, and {UsedBytes} of {LimitBytes} bytes are in use. "
             + "Refused or canceled: {Requests}. One came from {FilePath}:{LineNumber}."
     )]
     public static partial void RequestsFailing(

@@ -19,5 +19,5 @@ internal sealed record Stall(MemoryTrace Node, TimeSpan Age, string FilePath, in
     public string Describe() =>
         WaitingRequests > 0
             ? $"Requests have waited up to {Age.TotalSeconds:F0} s for the limit of '{Node.FullName()}'. Count: {WaitingRequests}."
-            : $"No request has been granted under the limit of '{Node.FullName()}' for {Age.TotalSeconds:F0} s. Refused or canceled: {FailedRequests}.";
+            : $"Requests have kept failing under the limit of '{Node.FullName()}' for {Age.TotalSeconds:F0} s. Refused or canceled: {FailedRequests}.";
 }

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Notices requests that have waited, or failed without a success, for <see cref="MemTraceOptions.StallAge"/>.</summary>
+/// <summary>Notices requests that have waited, or kept failing, for <see cref="MemTraceOptions.StallAge"/>.</summary>
 internal sealed class StallMonitor(MemoryTrace root, IOptions<MemTraceOptions> options, GuardedLogger logger)
 {
     private const int MaxLoggedAtOnce = 10;

@@ -280,7 +280,7 @@ function holderItems({ items, omittedCount, omittedBytes }, noun, nodeLink) {
 function stallItem({ ageSeconds, waitingRequests, failedRequests }, limit) {
     const requests = waitingRequests
         ? `${count(waitingRequests, "request has", "requests have")} waited up to`
-        : `none granted and ${failedRequests.toLocaleString("en")} refused or canceled in`;
+        : `${failedRequests.toLocaleString("en")} refused or canceled in`;
     return element("div", {}, "Requests are stalled at the limit of ", limit, `: ${requests} ${age(ageSeconds)}.`);
 }
 

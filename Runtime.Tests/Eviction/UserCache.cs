@@ -22,6 +22,15 @@ internal sealed class UserCache : IEvictable
         Trace.Add(bytes);
     }
 
+    public bool TryAdd(long bytes)
+    {
+        if (!Trace.TryAdd(bytes))
+            return false;
+
+        EvictableBytes += bytes;
+        return true;
+    }
+
     public long Evict(long bytes)
     {
         long freed = OnEvict(bytes);

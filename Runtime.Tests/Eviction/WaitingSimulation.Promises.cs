@@ -6,7 +6,11 @@ internal sealed partial class WaitingSimulation
     // For each limit: the requests that have failed there since its last grant.
     private readonly Dictionary<MemoryTrace, (long Since, long LastAt, long LargestBytes)> _failures = [];
 
-    // These two are about the present step.
+    // The canceled requests since their limit last granted one as large as all of them.
+    private readonly List<(MemoryTrace Limit, long Bytes)> _canceled = [];
+
+    // These three are about the present step.
+    private HashSet<MemoryTrace> _cachedUnder = [];
     private HashSet<MemoryTrace> _served = [];
     private bool _hasCacheFailed;
 
@@ -28,10 +32,11 @@ internal sealed partial class WaitingSimulation
     // Nobody can know beforehand that a cache will throw.
     private void AssertNothingWasEvictedInVain(List<(MemoryTrace Node, long Size)> before)
     {
+        HashSet<MemoryTrace> helped = [.. _served, .. _cachedUnder];
         foreach (var (was, now) in before.Zip(CacheSizes()))
         {
             if (now.Size < was.Size && !_hasCacheFailed)
-                Assert.True(_served.Overlaps(LimitsOf(now.Node)), $"'{now.Node.Path}' was evicted for nobody.");
+                Assert.True(helped.Overlaps(LimitsOf(now.Node)), $"'{now.Node.Path}' was evicted for nobody.");
         }
     }
 
@@ -43,7 +48,22 @@ internal sealed partial class WaitingSimulation
         foreach (var (limit, failures) in _failures.Where(pair => LacksRoom(pair.Key, pair.Value.LargestBytes)))
             Assert.InRange(ages[limit], failures.LastAt - failures.Since, _now);
         foreach (MemoryTrace limit in _served.Except(_waiters.Select(LimitThatHoldsUp)))
-            Assert.DoesNotContain(limit, ages.Keys);
+        {
+            bool keepsTimingOut = _canceled.Count(request => request.Limit == limit) > 1;
+            if (!keepsTimingOut)
+                Assert.DoesNotContain(limit, ages.Keys);
+        }
+    }
+
+    // A cache write ends a stall only if the failed requests would have fit in its place.
+    private void NoteCacheWrite(MemoryTrace node, long bytes)
+    {
+        _cachedUnder.UnionWith(LimitsOf(node));
+        foreach (MemoryTrace above in _failures.Keys.Where(above => above.Contains(node)).ToList())
+        {
+            if (!LacksRoom(above, _failures[above].LargestBytes - bytes))
+                _failures.Remove(above);
+        }
     }
 
     private void NoteGrant(MemoryTrace node, MemoryReservation reservation)
@@ -52,7 +72,11 @@ internal sealed partial class WaitingSimulation
         _served.UnionWith(LimitsOf(node));
         Assert.DoesNotContain(LimitsOf(node), limit => LacksRoom(limit, 0));
         foreach (MemoryTrace above in _nodes.Where(above => above.Contains(node)))
+        {
             _failures.Remove(above);
+            if (!_canceled.Exists(request => request.Limit == above && request.Bytes > reservation.Bytes))
+                _canceled.RemoveAll(request => request.Limit == above);
+        }
     }
 
     private void NoteFailure(MemoryTrace limit, long startedAt, long bytes)

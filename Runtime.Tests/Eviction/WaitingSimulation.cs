@@ -42,7 +42,7 @@ internal sealed partial class WaitingSimulation
     {
         (_now, _step) = (_now + _random.Next(400), _step + 1);
         List<(MemoryTrace Node, long Size)> before = CacheSizes();
-        (_served, _hasCacheFailed) = ([], false);
+        (_served, _cachedUnder, _hasCacheFailed) = ([], [], false);
 
         ChooseAction(Pick(_nodes), Pick(_logs), _random.Next(1, 6) * Unit)();
         for (int items = 0; _threadPool.TryDequeue(out IThreadPoolWorkItem? work); items++)
@@ -58,7 +58,7 @@ internal sealed partial class WaitingSimulation
     }
 
     private Action ChooseAction(MemoryTrace node, SimulatedLog log, long bytes) =>
-        _random.Next(32) switch
+        _random.Next(34) switch
         {
             < 4 => () => Reserve(node, bytes),
             < 6 => () => TryReserve(node, bytes),
@@ -71,6 +71,7 @@ internal sealed partial class WaitingSimulation
             < 29 => () => Pick(_userCaches).Add(bytes),
             29 => () => SetLimit(node),
             30 => () => ToggleRegistration(log),
+            < 33 => () => TryCache(Pick(_userCaches), bytes),
             _ => Check,
         };
 
@@ -94,6 +95,14 @@ internal sealed partial class WaitingSimulation
             NoteFailure(limit, _now, bytes);
     }
 
+    private void TryCache(UserCache cache, long bytes)
+    {
+        if (cache.TryAdd(bytes))
+            NoteCacheWrite(cache.Trace, bytes);
+        else
+            AssertNoEvictionCouldServe(cache.Trace, bytes);
+    }
+
     private void Release(MemoryReservation reservation)
     {
         _held.Remove(reservation);
@@ -103,6 +112,7 @@ internal sealed partial class WaitingSimulation
     private void Cancel(Waiter waiter)
     {
         NoteFailure(LimitThatHoldsUp(waiter), waiter.StartedAt, waiter.Bytes);
+        _canceled.Add((LimitThatHoldsUp(waiter), waiter.Bytes));
         waiter.Cancellation.Cancel();
         Assert.True(waiter.Task.IsCanceled);
     }

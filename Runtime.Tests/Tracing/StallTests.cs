@@ -51,6 +51,53 @@ public sealed class StallTests
         Assert.Equal((1, 0), (_root.GetStatistics().CanceledRequests, _root.GetStatistics().RefusedRequests));
     }
 
+    [Fact]
+    public void RefusedCacheWrite_IsCounted_ButIsNoStall()
+    {
+        Assert.False(_root.TryAdd(10));
+
+        Assert.Equal((1, 0), (_root.GetStatistics().RefusedRequests, _root.FindStalls().Count));
+    }
+
+    [Theory]
+    [InlineData(9, 1)]
+    [InlineData(10, 0)]
+    public void CacheWrite_EndsAStall_OnlyIfTheFailedRequestHadRoom(int room, int stalls)
+    {
+        RefuseAt(1000, 7000);
+        _root.Subtract(room);
+
+        Assert.True(_root.TryAdd(5));
+
+        Assert.Equal(stalls, _root.FindStalls(TimeSpan.FromSeconds(6)).Count);
+    }
+
+    [Fact]
+    public void RepeatedTimeouts_AreAStallDespiteSmallGrants_UntilTheyHaveRoom()
+    {
+        _root.Subtract(5);
+        TimeOutAndGrantOneByte();
+        Assert.Empty(_root.FindStalls());
+
+        TimeOutAndGrantOneByte();
+        TimeOutAndGrantOneByte();
+        MemoryStall stall = Assert.Single(_root.FindStalls());
+        Assert.Equal((3, 3), (stall.Age.TotalSeconds, stall.FailedRequests));
+
+        _root.Subtract(8);
+        Assert.True(_root.TryReserve(1, out _));
+        Assert.Empty(_root.FindStalls());
+    }
+
+    private void TimeOutAndGrantOneByte()
+    {
+        using var client = new CancellationTokenSource();
+        _ = _root.ReserveAsync(10, client.Token).AsTask();
+        _now += 1000;
+        client.Cancel();
+        Assert.True(_root.TryReserve(1, out _));
+    }
+
     private void RefuseAt(params long[] times)
     {
         foreach (long time in times)

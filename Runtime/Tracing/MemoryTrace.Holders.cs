@@ -58,7 +58,7 @@ public sealed partial class MemoryTrace
     }
 
     /// <summary>
-    /// The limits at this node or below under which requests wait, or are refused or canceled while none is granted. The
+    /// The limits at this node or below under which requests wait, or are refused or canceled without progress. The
     /// longest stall comes first. It takes constant time if no request has waited or failed in the last minute.
     /// </summary>
     /// <param name="minimumAge">How long each must have lasted.</param>

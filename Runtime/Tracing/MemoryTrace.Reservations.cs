@@ -107,16 +107,10 @@ public sealed partial class MemoryTrace
     /// caches on this thread if that makes room. A cache that admits its entries this way never exceeds a limit.
     /// </summary>
     /// <param name="bytes">How many bytes to charge. Release them with <see cref="Subtract"/>.</param>
-    /// <param name="filePath">Where the bytes are added, filled in by the compiler.</param>
-    /// <param name="lineNumber">Where the bytes are added, filled in by the compiler.</param>
-    /// <returns>Whether the bytes were charged. If not, the call counts as a refused request.</returns>
+    /// <returns>Whether the bytes were charged. If not, the call counts as a refused request, but never as a stall.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bytes"/> is negative.</exception>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
-    public bool TryAdd(
-        [ReportsMemory(When = true)] long bytes,
-        [CallerFilePath] string filePath = "",
-        [CallerLineNumber] int lineNumber = 0
-    )
+    public bool TryAdd([ReportsMemory(When = true)] long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
         NodeClaims claims = EnsureClaims();
@@ -126,7 +120,7 @@ public sealed partial class MemoryTrace
         {
             if (evictions == MaxEvictionsToAdd || !Reclaimer.TryMakeRoom(Own.Quotas, bytes))
             {
-                CountRefusal(bytes, new CopyOrigin(filePath ?? "", lineNumber, null));
+                claims.CountRefusal();
                 return false;
             }
         }
@@ -171,11 +165,6 @@ public sealed partial class MemoryTrace
     internal void Refuse(long bytes, in CopyOrigin origin)
     {
         Reclaimer.TryMakeRoom(Own.Quotas, bytes);
-        CountRefusal(bytes, origin);
-    }
-
-    private void CountRefusal(long bytes, in CopyOrigin origin)
-    {
         EnsureClaims().CountRefusal();
         foreach (Quota quota in Own.Quotas)
         {

@@ -37,7 +37,7 @@ internal sealed class NodeClaims(MemoryTrace node)
     public bool TryReserve(Claim claim, long bytes)
     {
         EnterUnlessRemoved();
-        bool fits = TryTakeRoom(bytes, _reservedBytes);
+        bool fits = TryTakeRoom(bytes, _reservedBytes, isReservation: true);
         if (fits)
             Hold(claim, bytes);
         Gate.Exit();
@@ -49,7 +49,7 @@ internal sealed class NodeClaims(MemoryTrace node)
     public bool TryAdd(long bytes)
     {
         EnterUnlessRemoved();
-        bool fits = TryTakeRoom(bytes, node.Own.Added);
+        bool fits = TryTakeRoom(bytes, node.Own.Added, isReservation: false);
         if (fits)
         {
             node.Own.AddGranted(bytes);
@@ -75,7 +75,7 @@ internal sealed class NodeClaims(MemoryTrace node)
 
         if (growth < 0)
             Quota.AddToAll(node.Own.Quotas, growth);
-        bool fits = growth <= 0 || TryTakeRoom(growth, _reservedBytes);
+        bool fits = growth <= 0 || TryTakeRoom(growth, _reservedBytes, isReservation: true);
         if (fits)
             SetBytes(claim, bytes);
         Gate.Exit();
@@ -139,7 +139,7 @@ internal sealed class NodeClaims(MemoryTrace node)
         if (granted is not null)
         {
             Quota.AddToAll(node.Own.Quotas, request.Bytes);
-            Quota.NoteGrant(node.Own.Quotas);
+            Quota.NoteGrant(node.Own.Quotas, request.Bytes, isReservation: true);
             Hold(granted, request.Bytes);
         }
 
@@ -212,14 +212,14 @@ internal sealed class NodeClaims(MemoryTrace node)
     }
 
     // The bytes will be added to the total, which must not overflow.
-    private bool TryTakeRoom(long bytes, long total)
+    private bool TryTakeRoom(long bytes, long total, bool isReservation)
     {
         if (bytes == 0)
             return true;
         if (bytes > long.MaxValue - total || !Quota.TryReserveAll(node.Own.Quotas, bytes))
             return false;
 
-        Quota.NoteGrant(node.Own.Quotas);
+        Quota.NoteGrant(node.Own.Quotas, bytes, isReservation);
         return true;
     }
 

@@ -15,7 +15,7 @@ public readonly struct MemoryStall
     /// <summary>How long requests have waited or failed.</summary>
     public TimeSpan Age { get; }
 
-    /// <summary>How many requests were refused or canceled since the last one was granted.</summary>
+    /// <summary>How many requests were refused or canceled during the stall.</summary>
     public long FailedRequests { get; }
 
     /// <summary>The source file of the first request in line, or else of the last one that failed.</summary>

@@ -59,10 +59,10 @@ internal sealed class Quota
     public long MissingBytes(long bytes) =>
         LimitBytes is { } limit ? Saturating.Add(Counter.ReadUsedBytes() - limit, bytes) : 0;
 
-    public static void NoteGrant(Quota[] quotas)
+    public static void NoteGrant(Quota[] quotas, long bytes, bool isReservation)
     {
         foreach (Quota quota in quotas)
-            quota.Progress.NoteGrant();
+            quota.Progress.NoteGrant(bytes, isReservation);
     }
 
     public static void AddToAll(Quota[] quotas, long bytes)

@@ -277,7 +277,7 @@ internal sealed class ReservationQueue
 
             request.CanceledBy = cancellationToken;
             request.Reservation.Claims.CountCancellation();
-            request.Line!.Quota.Progress.NoteFailure(request.StartedAt, request.Bytes, request.Origin);
+            request.Line!.Quota.Progress.NoteCancellation(request);
             Finish(request, isGranted: false);
             ServeDueLines(ref finished);
             finished.Add(request);
