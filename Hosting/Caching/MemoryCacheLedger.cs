@@ -4,12 +4,10 @@ using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
-/// <summary>The charges of the entries in the memory cache. Thread-safe.</summary>
+/// <summary>The charges of the keys in the memory cache. Thread-safe.</summary>
 internal sealed class MemoryCacheLedger(MemoryTrace root, IOptions<TracedMemoryCacheOptions> options)
 {
-    // Invariant: each of these has entered the real cache, so it is gone if its key is missing or set again. Of two entries
-    // that race for one key, only one is here, and the other is released by its callback.
-    private readonly ConcurrentDictionary<object, EntryCharge> _committed = [];
+    private readonly ConcurrentDictionary<object, KeyCharge> _charges = [];
     private long _evictableBytes;
     private long _entries;
     private long _unsizedEntries;
@@ -22,47 +20,43 @@ internal sealed class MemoryCacheLedger(MemoryTrace root, IOptions<TracedMemoryC
 
     public long UnsizedEntries => Volatile.Read(ref _unsizedEntries);
 
-    public List<EntryCharge> Committed() => [.. _committed.Select(pair => pair.Value)];
+    /// <summary>Whether the services have created the traced cache.</summary>
+    public bool HasCache { get; set; }
 
-    public EntryCharge? Find(object key) => _committed.GetValueOrDefault(key);
+    public PinnedExpiries PinnedExpiries { get; } = new();
 
-    /// <summary>Charges an entry, or returns null if there is no room. One that may never be removed is never refused.</summary>
-    public EntryCharge? TryCharge(object key, object? value, CacheItemPriority priority)
+    public IEnumerable<KeyCharge> Charges => _charges.Select(pair => pair.Value);
+
+    public List<TracedEntry> Committed() => [.. Charges.SelectMany(charge => charge.Committed())];
+
+    public KeyCharge? Find(object key) => _charges.TryGetValue(key, out KeyCharge? charge) ? charge : null;
+
+    /// <summary>Measures an entry and adds it to its key. The caller must commit or release it.</summary>
+    public TracedEntry BeginWrite(ICacheEntry entry, object? value)
     {
-        long? bytes = EntrySize.Of(key, value, options.Value.SizeOf);
-        bool isEvictable = priority != CacheItemPriority.NeverRemove;
-        var charge = new EntryCharge(this, key, bytes, isEvictable);
-        if (!isEvictable)
-            Trace.Add(bytes ?? 0);
-        else if (!Trace.TryAdd(bytes ?? 0))
-            return null;
-
-        Count(charge, 1);
-        return charge;
+        long? size = EntrySize.Of(entry.Key, value, options.Value.SizeOf);
+        while (true)
+        {
+            KeyCharge charge = _charges.GetOrAdd(entry.Key, static (key, ledger) => new KeyCharge(ledger, key), this);
+            if (charge.TryBeginWrite(entry, size) is { } traced)
+                return traced;
+            Forget(charge);
+        }
     }
 
-    public void NoteCommitted(EntryCharge charge)
-    {
-        _committed[charge.Key] = charge;
+    public void Forget(KeyCharge closed) => _charges.TryRemove(KeyValuePair.Create(closed.Key, closed));
 
-        // The entry may have expired at once.
-        if (charge.IsReleased)
-            _committed.TryRemove(KeyValuePair.Create(charge.Key, charge));
+    public void Recount(KeyCounts before, KeyCounts after)
+    {
+        Add(ref _evictableBytes, after.EvictableBytes - before.EvictableBytes);
+        Add(ref _entries, after.Entries - before.Entries);
+        Add(ref _unsizedEntries, after.UnsizedEntries - before.UnsizedEntries);
     }
 
-    /// <summary>Called once for each charge, by <see cref="EntryCharge.Release"/>.</summary>
-    public void Remove(EntryCharge charge)
+    // All writers share the totals, so a needless write would make them contend.
+    private static void Add(ref long total, long change)
     {
-        Trace.Subtract(charge.Bytes ?? 0);
-        Count(charge, -1);
-        _committed.TryRemove(KeyValuePair.Create(charge.Key, charge));
-    }
-
-    private void Count(EntryCharge charge, int sign)
-    {
-        Interlocked.Add(ref _evictableBytes, sign * charge.EvictableBytes);
-        Interlocked.Add(ref _entries, sign);
-        if (charge.Bytes is null)
-            Interlocked.Add(ref _unsizedEntries, sign);
+        if (change != 0)
+            Interlocked.Add(ref total, change);
     }
 }

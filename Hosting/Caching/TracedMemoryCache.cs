@@ -8,9 +8,7 @@ namespace MemTrace.Hosting;
 /// <remarks>It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>.</remarks>
 internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 {
-    // A compaction sorts all entries, so each one must make room for many requests.
-    private const double SmallestCompaction = 0.1;
-
+    private readonly MemoryCacheOptions _options;
     private readonly MemoryCacheLedger _ledger;
     private readonly MemoryPressure _pressure;
 
@@ -22,63 +20,82 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
     )
         : base(options, loggers)
     {
-        (_ledger, _pressure) = (ledger, pressure);
+        (_options, _ledger, _pressure) = (options.Value, ledger, pressure);
+        ledger.HasCache = true;
         pressure.Register(this);
     }
 
     public MemoryTrace Trace => _ledger.Trace;
 
-    public long EvictableBytes => _ledger.EvictableBytes;
+    public long EvictableBytes => _ledger.EvictableBytes + _ledger.PinnedExpiries.MeasureExpired(Now);
+
+    private long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
 
     ICacheEntry IMemoryCache.CreateEntry(object key) => new PendingEntry(CreateEntry(key), this);
 
-    void IMemoryCache.Remove(object key)
+    // The real cache does not tell when an entry was last used.
+    bool IMemoryCache.TryGetValue(object key, out object? value)
     {
-        EntryCharge? charge = _ledger.Find(key);
-        Remove(key);
-        charge?.Release();
+        if (!TryGetValue(key, out value))
+            return false;
+
+        _ledger.Find(key)?.LastUsedAt = Now;
+        return true;
     }
 
-    // Compact takes a share of the entries, not of the bytes. So the least share doubles until enough bytes are gone.
+    void IMemoryCache.Remove(object key)
+    {
+        List<TracedEntry>? removed = _ledger.Find(key)?.Committed();
+        Remove(key);
+        removed?.ForEach(entry => entry.Release());
+    }
+
     public long Evict(long bytes)
     {
-        long freed = 0;
-        double leastShare = SmallestCompaction;
-        while (true)
-        {
-            double share = Math.Max(leastShare, (double)bytes / Math.Max(1, EvictableBytes));
-            (long gone, long released) = CompactAndRelease(Math.Min(1, share));
-            (bytes, freed) = (bytes - gone, freed + released);
-            if (bytes <= 0 || share >= 1)
-                return freed;
-            leastShare *= 2;
-        }
+        (long before, long sweptAt) = (Trace.TotalBytes, Now);
+        RemoveExpired();
+        ReleaseMissing();
+        _ledger.PinnedExpiries.RenewSurvivors(sweptAt);
+
+        // The difference includes what other threads have evicted and report themselves, so no more is claimed than needed.
+        long swept = Math.Clamp(before - Trace.TotalBytes, 0, bytes);
+        if (swept == bytes)
+            return swept;
+
+        long evicted = KeyEviction.Evict(_ledger, bytes - swept);
+        RemoveExpired();
+        return swept + evicted;
     }
 
     /// <summary>Sets an entry. One without room is removed at once, so the old value is gone and its callbacks run.</summary>
     public void Commit(ICacheEntry entry, object? value)
     {
-        EntryCharge? replaced = _ledger.Find(entry.Key);
-        EntryCharge? charge = _ledger.TryCharge(entry.Key, value, entry.Priority);
+        TracedEntry traced = _ledger.BeginWrite(entry, value);
+        KeyCharge charge = traced.Charge;
         try
         {
-            // It comes first, so that a slow callback of the user's does not delay it.
-            if (charge is not null)
-                entry.PostEvictionCallbacks.Insert(0, new() { EvictionCallback = (_, _, _, _) => charge.NoteGone() });
+            List<TracedEntry> replaced = charge.Committed();
+            bool hasRoom = charge.TryGrowFor(traced);
+            traced.AttachCallbacks();
+
+            // A linked entry inherits the tokens of all entries that it reads, and would keep their values alive.
+            if (!_options.TrackLinkedCacheEntries)
+                entry.ExpirationTokens.Add(new RemovalToken(traced));
             entry.Value = value;
             entry.Dispose();
+
+            charge.LastUsedAt = Now;
+            replaced.ForEach(old => old.Release());
+            if (hasRoom)
+                charge.NoteCommitted(traced);
+            else
+                Refuse(traced);
         }
         catch
         {
-            charge?.Release();
+            traced.Release();
             throw;
         }
-
-        if (charge is null)
-            Remove(entry.Key);
-        else
-            _ledger.NoteCommitted(charge);
-        replaced?.Release();
     }
 
     protected override void Dispose(bool disposing)
@@ -86,34 +103,30 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         if (disposing)
         {
             _pressure.Unregister(this);
-            _ledger.Committed().ForEach(charge => charge.Release());
+            _ledger.Committed().ForEach(entry => entry.Release());
         }
 
         base.Dispose(disposing);
     }
 
-    // The cache tells only later which entries it has removed, so the keys are compared. Gone includes what other threads
-    // have released meanwhile.
-    private (long Gone, long Released) CompactAndRelease(double share)
+    private void Refuse(TracedEntry entry)
     {
-        List<EntryCharge> charges = _ledger.Committed();
-        charges.ForEach(charge => charge.BeginWatch());
-        HashSet<object>? kept = null;
-        (long gone, long released) = (0, 0);
-        try
-        {
-            Compact(share);
-            kept = [.. Keys];
-        }
-        finally
-        {
-            foreach (EntryCharge charge in charges)
-            {
-                released += charge.EndWatch(isMissing: kept is not null && !kept.Contains(charge.Key));
-                gone += charge.IsReleased ? charge.Bytes ?? 0 : 0;
-            }
-        }
+        entry.NoteRefused();
+        Remove(entry.Charge.Key);
+        entry.Release();
+    }
 
-        return (gone, released);
+    private void RemoveExpired() => Compact(0);
+
+    // An entry without a RemovalToken reports its removal late. One that is set during Clear may never report it.
+    private void ReleaseMissing()
+    {
+        if (Count >= _ledger.Entries)
+            return;
+
+        List<TracedEntry> committed = _ledger.Committed();
+        HashSet<object> kept = [.. Keys];
+        foreach (TracedEntry entry in committed.Where(entry => !kept.Contains(entry.Charge.Key)))
+            entry.Release();
     }
 }
