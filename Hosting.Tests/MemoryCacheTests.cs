@@ -173,6 +173,16 @@ public sealed class MemoryCacheTests : HostTest
         );
     }
 
+    [Fact]
+    public async Task LaterRegistration_StopsTheStart()
+    {
+        Builder.Services.AddSingleton<IMemoryCache, MemoryCache>();
+
+        Exception error = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync());
+
+        Assert.Contains($"replaced with '{typeof(MemoryCache)}'", error.Message);
+    }
+
     private static MemoryCacheEntryOptions With(CacheItemPriority priority) => new() { Priority = priority };
 
     private int CachedArrayBytes() => ((MemoryCache)Cache).Keys.Sum(key => Cache.Get<byte[]>(key)?.Length ?? 0);
