@@ -10,8 +10,9 @@ namespace MemTrace.Analyzers.Counters;
 /// the <see cref="Tally"/> of the path.
 /// </summary>
 /// <param name="measures">The ways to measure the collections. The path must be right by one of them.</param>
+/// <param name="samples">The updates from which these were found.</param>
 /// <param name="role">What the analyzed member is to its object.</param>
-internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : CounterWatch
+internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samples, MemberRole role) : CounterWatch
 {
     /// <summary>How many iterations may leave the counter behind. The path may add up their sizes, and apply them later.</summary>
     private const int MaxOpenSteps = 2;
@@ -24,11 +25,10 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
     /// <summary>The changes that some path has made up for, or may have.</summary>
     private readonly HashSet<(Site Site, ChangeKind Kind)> _counted = [];
 
-    /// <summary>Some path removes elements, calls code that may, or computes a new value for the counter.</summary>
+    /// <summary>Some path calls code that may remove elements, or computes a new value for the counter.</summary>
     private bool _mayExplainZero;
 
-    /// <summary>A member that sets the counter to zero after it has removed elements is presumed to have removed them all.</summary>
-    public List<Mismatch> Mismatches => _mismatches.FindAll(mismatch => !(mismatch.IsReset && _mayExplainZero));
+    public List<Mismatch> Mismatches => [.. _mismatches.Select(ConfirmReset).OfType<Mismatch>()];
 
     /// <summary>The nodes at which each site has changed a collection or the counter.</summary>
     public List<(Site Site, PathNode Node)> Events { get; } = [];
@@ -41,33 +41,25 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
     public override void OnElement(PathRun path, ElementChange change)
     {
         var state = path.State;
-        _mayExplainZero |= change.Kind is ChangeKind.Cleared or ChangeKind.Removed;
+        base.OnElement(path, change);
 
         // A constructor that assigns a collection replaces none.
         if (change.Kind == ChangeKind.Cleared && role == MemberRole.Constructor)
             return;
         if (change.Kind == ChangeKind.Cleared)
         {
-            // The total of the elements is not known, so any amount beside the clearing is presumed to be that total.
+            // The total of the elements is not known, so any subtraction beside the clearing is presumed to be that total.
             Events.Add((change.Site, path.Node));
-            state.Tally = state.Tally.Update is null ? state.Tally with { Clearing = change } : Balance(state.Tally);
+            var isSubtracted = state.Tally.Update is not null && MayBeTotal(path, state.Tally.Counted);
+            state.Tally = isSubtracted ? Balance(state.Tally) : state.Tally with { Clearing = change };
             return;
         }
 
         // The sizes are read even for a lookup, so that a later store into the element has an old value.
         var sizes = SizesOf(path, change.Collection, change.Entry!);
+        var sign = change.Kind == ChangeKind.Inserted ? -1 : 1;
         if (change.Kind != ChangeKind.Found)
-            Apply(
-                path,
-                change,
-                sizes.ConvertAll(size =>
-                    size.Times(
-                        change.Kind == ChangeKind.Inserted ? -1
-                        : change.Kind == ChangeKind.Removed ? 1
-                        : 0
-                    )
-                )
-            );
+            Apply(path, change, sizes.ConvertAll(size => size.Times(sign)));
     }
 
     public override void OnCall(PathRun path, UnknownCall call)
@@ -102,16 +94,17 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
     {
         Simplify(path);
         EndStep(path);
-        _mayExplainZero |= path.State.Tally is { Reset: null } tally && tally.Has(TallyFlags.Recounted);
+        var getsNewValue = path.State.Tally is { Reset: null } or { Update: not null, Changes: [] };
+        _mayExplainZero |= getsNewValue && path.State.Tally.Has(TallyFlags.Recounted);
         var isUnexpected = exception is { IsExplicit: false };
         var isJudged = !path.IsOver && !isUnexpected && !path.State.Totals.HasFlag(TotalFlags.SwitchedOff);
         if (isJudged && new Reckoning(path, measures, role).Mismatch() is { } mismatch)
-            _mismatches.Add(mismatch);
+            AddUnlessSwitchedOff(mismatch, new(path));
     }
 
     protected override void Count(PathRun path, Value amount)
     {
-        if (path.State.Tally.Clearing is not null)
+        if (path.State.Tally.Clearing is not null && MayBeTotal(path, amount))
         {
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
             return;
@@ -139,6 +132,33 @@ internal sealed class CounterCheck(List<Measure> measures, MemberRole role) : Co
             if (!shrinkage.TrueForAll(Value.Zero.Equals))
                 Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), shrinkage);
         }
+    }
+
+    /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
+    private bool MayBeTotal(PathRun path, Value amount) =>
+        path.Facts.RangeOf(amount) is not { Min: >= 0, Max: > 0 } || (measures.Count > 1 && Shrunk.Count > 1);
+
+    /// <summary>Under settings for which no member counts an element, the counter is not kept.</summary>
+    private void AddUnlessSwitchedOff(Mismatch mismatch, Settings settings)
+    {
+        var possible = samples.FindAll(sample => !sample.Settings.Excludes(settings));
+        var isKept = possible.Exists(sample => !sample.MayBeGuarded || sample.Changes.Exists(one => one.IsInsertion));
+        if (mismatch.HasUpdate || possible.Count == samples.Count || isKept)
+            _mismatches.Add(mismatch);
+        else if (possible.Count > 0)
+            _mismatches.Add(mismatch.Undecided("a setting turns its additions off, but perhaps not its subtractions"));
+    }
+
+    /// <summary>A member that sets the counter to zero is presumed to empty each collection from which it removes elements.</summary>
+    private Mismatch? ConfirmReset(Mismatch mismatch)
+    {
+        if (mismatch.EmptyAtReset is not { } empty)
+            return mismatch;
+        var kept = measures.ConvertAll<Field?>(measure =>
+            measure.Collections.Except(empty).Except(Shrunk).FirstOrDefault()
+        );
+        var reason = $"{mismatch.Reason}, and {kept[0]?.Words} keeps its elements";
+        return _mayExplainZero || kept.Contains(null) ? null : mismatch with { Reason = reason };
     }
 
     /// <summary>Uses the facts that show a drift to be zero, while the path still has them.</summary>

@@ -7,6 +7,15 @@ namespace MemTrace.Analyzers.Counters;
 /// <summary>Turns the events of a path into changes of a counter and of its collections.</summary>
 internal abstract class CounterWatch : Check
 {
+    /// <summary>The collections from which some path removes elements.</summary>
+    public HashSet<Field> Shrunk { get; } = [];
+
+    public override void OnElement(PathRun path, ElementChange change)
+    {
+        if (change.Kind is ChangeKind.Cleared or ChangeKind.Removed)
+            Shrunk.Add(change.Collection);
+    }
+
     public sealed override void OnStore(PathRun path, Store store)
     {
         var scope = path.Explorer.Options.Counter!;

@@ -28,10 +28,7 @@ internal static class Measures
 
         // An amount that includes the constant of another collection is not the size of one element.
         samples = samples.FindAll(sample => !sample.Changes.Exists(change => constants.ContainsKey(change.Collection)));
-        var sized = samples
-            .SelectMany(sample => sample.Changes)
-            .Where(HasOwnSize)
-            .ToLookup(change => change.Collection);
+        var sized = SizedChanges(samples).ToLookup(change => change.Collection);
         var collections = sized
             .Select(changes => changes.Key)
             .OrderBy(field => field.Name, StringComparer.Ordinal)
@@ -52,6 +49,22 @@ internal static class Measures
         }
 
         return collections.Count == 0 ? [] : measures;
+    }
+
+    public static List<SampledChange> SizedChanges(List<SizeSample> samples) =>
+        [.. samples.SelectMany(sample => sample.Changes).Where(HasOwnSize)];
+
+    /// <summary>Whether an update goes to the wrong counter: this one has another collection, and the right one lacks the update.</summary>
+    public static bool IsStray(SampledChange change, List<SampledChange> own, IEnumerable<List<SampledChange>> others)
+    {
+        return !GoesBothWays(own.Where(IsSameCollection))
+            && own.Exists(other => other.IsInsertion && !IsSameCollection(other))
+            && others.Any(counted => HasBetterClaim(counted) && !counted.Exists(other => other.Site == change.Site));
+
+        bool IsSameCollection(SampledChange other) => other.Collection == change.Collection;
+
+        bool HasBetterClaim(List<SampledChange> counted) =>
+            counted.Where(IsSameCollection).Any(other => other.IsInsertion || counted.TrueForAll(IsSameCollection));
     }
 
     private static bool HasOwnSize(SampledChange change) => change.Sizes.Exists(size => size.DependsOnEntry);

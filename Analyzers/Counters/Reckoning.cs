@@ -17,15 +17,13 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
     {
         if (role == MemberRole.Disposal)
             return null;
-        if (_tally.Clearing is { } clearing)
-            return _tally.Has(TallyFlags.Recounted)
-                ? null
-                : Fault(clearing.Site, $"{clearing.Collection.Words} is emptied, and nothing is subtracted") with
-                {
-                    Change = ChangeKind.Cleared,
-                };
         if (_tally.Has(TallyFlags.Recounted))
-            return OfReset();
+            return _tally.Reset is { } reset && role == MemberRole.Ordinary ? OfReset(reset) : null;
+        if (_tally.Clearing is { } clearing)
+            return Fault(clearing.Site, $"{clearing.Collection.Words} is emptied, and nothing is subtracted") with
+            {
+                Change = ChangeKind.Cleared,
+            };
 
         var drifts = _tally.Drifts.ToList();
         if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
@@ -36,22 +34,14 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         return OfDrift(drifts[best], measures[best]);
     }
 
-    private Mismatch? OfReset()
+    private Mismatch OfReset(Site reset)
     {
-        var collections = measures.SelectMany(measure => measure.Collections).Distinct().ToList();
-        var lengths = path
-            .State.Heap.Where(pair => collections.Contains(pair.Key.Field!))
-            .Select(pair => pair.Value[Field.Count])
-            .OfType<Value>();
-        var mayBeEmpty = lengths.Any(length =>
-            length is not Symbol { Doubt: null } || path.Facts.RangeOf(length).Max < 1
-        );
-        return _tally.Reset is { } reset && role == MemberRole.Ordinary && !mayBeEmpty
-            ? Fault(reset, $"it is set to zero, and {collections[0].Words} keeps its elements") with
-            {
-                IsReset = true,
-            }
-            : null;
+        var mayBeEmpty =
+            from pair in path.State.Heap
+            let length = pair.Value[Field.Count]
+            where length is not null && (length is not Symbol { Doubt: null } || path.Facts.RangeOf(length).Max < 1)
+            select pair.Key.Field;
+        return Fault(reset, "it is set to zero") with { EmptyAtReset = [.. mayBeEmpty.OfType<Field>()] };
     }
 
     private Mismatch OfDrift(Value drift, Measure measure)
@@ -104,7 +94,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
                 MismatchKind.OtherAmount,
                 update,
                 path.Node,
-                "it also counts something other than the elements of a collection"
+                "this amount matches no element that enters or leaves the collections which it measures"
             );
 
     private bool IsSizeOf(ElementChange change, Measure measure, Value drift) =>
@@ -185,11 +175,13 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     /// <summary>The change, if one more update of the counter would settle it.</summary>
     public ChangeKind? Uncounted => HasUpdate || IsReplacement ? null : Change;
 
-    /// <summary>The counter is set to zero.</summary>
-    public bool IsReset { get; init; }
+    /// <summary>The counter is set to zero, and these collections may be empty. Null for any other mismatch.</summary>
+    public List<Field>? EmptyAtReset { get; init; }
 
     /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
     public object? Member { get; init; }
+
+    public Mismatch Undecided(string reason) => this with { Kind = MismatchKind.Unclear, Reason = reason };
 }
 
 internal enum MismatchKind

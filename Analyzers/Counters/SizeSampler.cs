@@ -13,14 +13,25 @@ internal sealed class SizeSampler : CounterWatch
     /// <summary>Code with more changes than this mixes several elements, and shows the size of none.</summary>
     private const int MaxChanges = 4;
 
+    private readonly HashSet<(Symbol Symbol, double Factor)> _amounts = [];
+
     public List<SizeSample> Samples { get; } = [];
+
+    /// <summary>The removals whose element goes into another collection.</summary>
+    public HashSet<(Site Site, Field From, Field To)> Moves { get; } = [];
+
+    /// <summary>Whether a plain amount is added and not subtracted again. A <c>[MemoryBytes]</c> size is checked with its copy.</summary>
+    public bool LeavesCounted =>
+        _amounts.Any(term =>
+            term is { Factor: > 0, Symbol.Source: not SymbolSource.Size }
+            && !_amounts.Contains((term.Symbol, -term.Factor))
+        );
 
     public override void OnElement(PathRun path, ElementChange change)
     {
+        base.OnElement(path, change);
         var tally = path.State.Tally;
-        if (change.Kind == ChangeKind.Cleared)
-            path.State.Tally = tally.With(TallyFlags.Recounted);
-        else if (change.Kind is ChangeKind.Inserted or ChangeKind.Removed && tally.Changes.Length <= MaxChanges)
+        if (change.Kind is ChangeKind.Inserted or ChangeKind.Removed && tally.Changes.Length <= MaxChanges)
             path.State.Tally = tally with { Changes = tally.Changes.Add(change) };
     }
 
@@ -33,17 +44,26 @@ internal sealed class SizeSampler : CounterWatch
     public override void OnFinish(PathRun path, Thrown? exception)
     {
         var tally = path.State.Tally;
+        _amounts.UnionWith(tally.Counted.Terms);
+        Moves.UnionWith(
+            from left in tally.Changes.Where(change => change.Kind == ChangeKind.Removed)
+            from entered in tally.Changes.Where(change => change.Kind == ChangeKind.Inserted)
+            where path.State[left.Entry!][Field.Value] == path.State[entered.Entry!][Field.Value]
+            select (left.Site, left.Collection, entered.Collection)
+        );
         var isOneStep =
             tally.Changes.Length is > 0 and <= MaxChanges
             && tally.Changes.GroupBy(change => change.Collection).All(same => same.Count() == 1);
         var hasAmount = !tally.Counted.Equals(Value.Zero) && !tally.Has(TallyFlags.Recounted);
         if (isOneStep && hasAmount && !path.IsOver)
-            Samples.Add(
-                new(
-                    [.. tally.Changes.Select(change => Explain(path, change, tally.Counted))],
-                    tally.Has(TallyFlags.HasOverhead)
-                )
+        {
+            var changes = tally.Changes.Select(change => Explain(path, change, tally.Counted));
+            var testsCounter = path.Facts.All.Keys.Any(test =>
+                test.Terms.Any(term => term.Symbol.Field?.IsCounter == true)
             );
+            Samples.Add(new([.. changes], tally.Has(TallyFlags.HasOverhead), new(path), MayBeGuarded: testsCounter));
+        }
+
         path.State.Tally = tally.Balanced() with { Flags = TallyFlags.None, Reset = null };
     }
 
@@ -54,6 +74,7 @@ internal sealed class SizeSampler : CounterWatch
         var isPositive = size.IsConstant ? size.Offset > 0 : size.Terms.All(term => term.Factor > 0);
         return new(
             change.Collection,
+            change.Site,
             isInsertion,
             isPositive ? new EntryReader(path, change.Collection, change.Entry!).FormulasFor(size) : []
         );
@@ -63,9 +84,12 @@ internal sealed class SizeSampler : CounterWatch
 /// <summary>Changes to collections, at most one to each, that went with a change to the counter.</summary>
 /// <param name="Changes">The changes.</param>
 /// <param name="HasOverhead">The constant in the amount may be for a collection itself.</param>
-internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead);
+/// <param name="Settings">The settings under which it happens.</param>
+/// <param name="MayBeGuarded">A caller, or a test of the counter, may rule it out under some of these.</param>
+internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead, Settings Settings, bool MayBeGuarded);
 
 /// <param name="Collection">The collection.</param>
+/// <param name="Site">Where it changes.</param>
 /// <param name="IsInsertion">Otherwise it is a removal.</param>
 /// <param name="Sizes">The ways in which the whole amount can be computed from this element. There may be none.</param>
-internal sealed record SampledChange(Field Collection, bool IsInsertion, List<SizeFormula> Sizes);
+internal sealed record SampledChange(Field Collection, Site Site, bool IsInsertion, List<SizeFormula> Sizes);

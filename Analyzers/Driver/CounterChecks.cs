@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Counters;
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Inference;
 using MemTrace.Analyzers.Ir;
@@ -15,14 +16,15 @@ internal sealed class CounterChecks
     private const int SampleSteps = 5_000;
 
     /// <summary>Enough to keep the elements of a loop apart, whose keys and values a merge would forget.</summary>
-    private const int ExactStatesPerJoin = 8;
+    private const int ExactStatesPerJoin = 16;
 
     private readonly INamedTypeSymbol _type;
     private readonly LoweringContext _context;
     private readonly Field _counter;
     private readonly Dictionary<ISymbol, Result> _results = new(SymbolEqualityComparer.Default);
-    private readonly List<Measure> _measures;
-    private readonly CounterUsers _users;
+    private readonly List<SizeSample> _samples;
+    private List<Measure> _measures = [];
+    private CounterUsers _users;
 
     /// <summary>Some member subtracts the size of an element that it removes.</summary>
     private readonly bool _subtractsRemovals;
@@ -34,24 +36,22 @@ internal sealed class CounterChecks
     {
         (_type, _context, _counter) = (type, context, context.Fields.Of(counter));
         var collections = CountingTypes.CollectionsOf(type, context);
-        var all = new CounterUsers(type, _counter, collections, context);
-        List<SizeSample> samples =
-            collections.Count == 0 ? [] : [.. all.Updaters().SelectMany(member => Sample(member, all))];
-        _measures = Measures.From(samples);
-        _subtractsRemovals = samples
-            .SelectMany(sample => sample.Changes)
-            .Any(change => change is { IsInsertion: false, Sizes: [{ DependsOnEntry: true }, ..] });
-        Measured = [.. _measures.SelectMany(measure => measure.Collections)];
-        _users = new(
-            type,
-            _counter,
-            collections.Where(pair => Measured.Contains(pair.Value)).ToDictionary(pair => pair.Key, pair => pair.Value),
-            context
-        );
+        var all = _users = new(type, _counter, collections, context);
+        _samples = collections.Count == 0 ? [] : SamplesOf(all);
+        var sized = Measures.SizedChanges(_samples);
+        var others =
+            from other in CountingTypes.CountersOf(type, context).Select(member => context.Fields.Of(member))
+            where other != _counter && other.IsCounter && _counter.IsCounter
+            select Measures.SizedChanges(SamplesOf(new(type, other, collections, context)));
+        _samples.RemoveAll(sample => sample.Changes is [var only] && Measures.IsStray(only, sized, others));
+        _subtractsRemovals = sized.Exists(change => !change.IsInsertion);
+        Use(Measures.From(_samples), all);
+        if (Measured.Count > 0 && Measured.Count < collections.Count)
+            FollowMoves(all);
     }
 
     /// <summary>The collections that the counter measures.</summary>
-    public HashSet<Field> Measured { get; }
+    public HashSet<Field> Measured { get; } = [];
 
     /// <summary>The places at which the counter changes, if it measures anything.</summary>
     public IEnumerable<Site> Updates => Measured.Count > 0 && _counter.IsCounter ? _users.UpdateSites() : [];
@@ -59,7 +59,9 @@ internal sealed class CounterChecks
     /// <summary>The faults, and at most one doubt. A trace counts much else by its nature, so it gets no doubt.</summary>
     public List<Verdict> Verdicts()
     {
-        var found = Measured.Count == 0 ? [] : ShownMismatches().OrderBy(mismatch => mismatch.Site.Position).ToList();
+        var found = (Measured.Count == 0 ? ArrayDoubts() : ShownMismatches())
+            .OrderBy(mismatch => mismatch.Site.Position)
+            .ToList();
         var whole = found.Find(SpoilsCounter);
         var faults = whole is null ? found.FindAll(IsShownFault) : [];
         var doubt = whole
@@ -82,6 +84,42 @@ internal sealed class CounterChecks
             );
         return verdicts;
     }
+
+    private void Use(List<Measure> measures, CounterUsers all)
+    {
+        _measures = measures;
+        _results.Clear();
+        Measured.UnionWith(measures.SelectMany(measure => measure.Collections));
+        var collections = all.Collections.Where(pair => Measured.Contains(pair.Value));
+        _users = new(_type, _counter, collections.ToDictionary(pair => pair.Key, pair => pair.Value), _context);
+    }
+
+    /// <summary>An element that stays counted when it moves to another collection must be subtracted when it leaves that one.</summary>
+    private void FollowMoves(CounterUsers all)
+    {
+        var uncounted = ShownMismatches().Where(fault => fault.Uncounted == ChangeKind.Removed).ToList();
+        var samplers = uncounted.Count == 0 ? [] : all.DirectUsers().Select(member => Sample(member, all)).ToList();
+        foreach (var (site, from, to) in samplers.SelectMany(sampler => sampler.Moves))
+        {
+            // A log never loses elements, and the counter changes when a free list does. The move to either is the fault.
+            var isLog = !samplers.Exists(sampler => sampler.Shrunk.Contains(to));
+            var beside = _samples.FindAll(sample => sample.Changes.Exists(change => change.Collection == to));
+            var isStage = !isLog && Measures.SizedChanges(beside) is [] && from.Type?.Element == to.Type?.Element;
+            var leavesMeasured = Measured.Contains(from) && !Measured.Contains(to);
+            if (isStage && leavesMeasured && uncounted.Exists(fault => fault.Site == site))
+            {
+                Use(_measures.ConvertAll(old => old.SizeIn(from) is { } size ? old.With(to, size) : old), all);
+                FollowMoves(all);
+            }
+        }
+    }
+
+    /// <summary>It is not known which slots of an array are in use, so a store may or may not replace a counted element.</summary>
+    private IEnumerable<Mismatch> ArrayDoubts() =>
+        from member in _counter.IsCounter ? _users.Updaters() : []
+        from store in _users.ArrayStores(member).Take(1)
+        where Sample(member, _users).LeavesCounted
+        select new Mismatch(MismatchKind.Unclear, store, new(), "it is not compared with the elements of an array");
 
     /// <summary>A counter that changes for other reasons, and never for a removal, may only seem to measure the collection.</summary>
     private bool SpoilsCounter(Mismatch mismatch) =>
@@ -147,18 +185,15 @@ internal sealed class CounterChecks
             return _results[method] = new(found, IsLeftToCallers: false);
 
         // What goes wrong for any key, and what no caller can make up for, is this helper's own. That spares the check of long callers.
-        var own = MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
+        var resets = found.Exists(mismatch => mismatch.EmptyAtReset is not null);
+        var own = resets || MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
         var shown = own.Count == 0 && outsideCallers.Count > 0 ? found.ConvertAll(LeftToOtherType) : own;
         return _results[method] = new(shown, IsLeftToCallers: own.Count == 0);
     }
 
     /// <summary>Callers in other types are not explored for this counter.</summary>
     private static Mismatch LeftToOtherType(Mismatch mismatch) =>
-        mismatch with
-        {
-            Kind = MismatchKind.Unclear,
-            Reason = "it depends on a caller in another type",
-        };
+        mismatch.Undecided("it depends on a caller in another type");
 
     /// <summary>A caller that uses no other member of the type can neither know its keys nor make up for a fault.</summary>
     private bool UsesNoOtherMember(IMethodSymbol method, IMethodSymbol caller)
@@ -212,7 +247,7 @@ internal sealed class CounterChecks
         var options = OptionsFor(_users, IsPartial, hasFreeKeys) with { IsSliced = true };
         var (found, effort) = Run(options);
         if (effort.RanOutOfBudget)
-            return Run(options with { Reach = Reach.Near }).Found;
+            found = Run(options with { Reach = Reach.Near }).Found;
         return
             found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault)
             && Run(options with { IsSliced = false, StatesPerJoin = ExactStatesPerJoin })
@@ -222,37 +257,38 @@ internal sealed class CounterChecks
 
         (List<Mismatch> Found, Effort Effort) Run(ExecutionOptions bounds)
         {
-            var check = new CounterCheck(_measures, RoleOf(method));
+            var check = new CounterCheck(_measures, _samples, RoleOf(method));
             var exploration = Explorer.Explore(EntryBuilder.For(_context, method), bounds, [check]);
             return (CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method)), exploration.Effort);
         }
     }
 
+    private List<SizeSample> SamplesOf(CounterUsers users) =>
+        [
+            .. from member in users.Updaters()
+            from sample in Sample(member, users).Samples
+            select member.IsPrivateCode() ? sample with { MayBeGuarded = true } : sample,
+        ];
+
     /// <summary>A sample is right even if the exploration does not finish.</summary>
-    private List<SizeSample> Sample(IMethodSymbol method, CounterUsers users)
+    private SizeSampler Sample(IMethodSymbol method, CounterUsers users)
     {
         var sampler = new SizeSampler();
         var options = OptionsFor(users, users.OnlyUpdates, hasFreeKeys: false) with { Steps = SampleSteps };
-        if (Explorer.Explore(EntryBuilder.For(_context, method), options, [sampler]).Effort.RanOutOfBudget)
-            Explorer.Explore(
-                EntryBuilder.For(_context, method),
-                options with
-                {
-                    IsSliced = true,
-                    Reach = Reach.Near,
-                },
-                [sampler]
-            );
-        return sampler.Samples;
+        var entry = EntryBuilder.For(_context, method);
+        if (Explorer.Explore(entry, options, [sampler]).Effort.RanOutOfBudget)
+            Explorer.Explore(entry, options with { IsSliced = true, Reach = Reach.Near }, [sampler]);
+        return sampler;
     }
 
     private ExecutionOptions OptionsFor(CounterUsers users, Func<Callee, bool> isPartial, bool hasFreeKeys) =>
         new()
         {
-            Counter = new(_counter, users.Collections)
+            Counter = new(users.Counter, users.Collections)
             {
                 IsInvolved = users.IsInvolved,
                 IsPartial = isPartial,
+                IsSetting = users.IsSetting,
                 HasFreeKeys = hasFreeKeys,
             },
             Flows = users.Flows,

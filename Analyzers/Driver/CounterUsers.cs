@@ -16,6 +16,8 @@ internal sealed class CounterUsers(
 {
     private readonly Dictionary<Callee, bool> _involved = [];
 
+    public Field Counter => counter;
+
     public Dictionary<Field, Field> Collections => collections;
 
     public FlowTable Flows => field ??= new(this);
@@ -60,6 +62,25 @@ internal sealed class CounterUsers(
         Contains(member, instruction =>
             IsUpdate(instruction) || (instruction.Data is Callee callee && OnlyUpdates(callee))
         );
+
+    /// <summary>Where a member, or a helper of it, fills a slot of an array in a field. Owned fields have their own check.</summary>
+    public IEnumerable<Site> ArrayStores(IMethodSymbol member) =>
+        from body in BodiesOf(context.Callees.Lower(member)!.Body)
+        where !Contains(member, use => use.Data is Field { Owned: not null })
+        from store in body.Code.Where(instruction => instruction.Op is OpCode.SetItem or OpCode.Store)
+        from target in body.Registers.Sources(store.Args[0])
+        from array in target.Op == OpCode.Item ? body.Registers.Sources(target.Args[0]) : [target]
+        where
+            array.Data is Field { Owned: null, Member: ISymbol field }
+            && field.HeldType() is IArrayTypeSymbol slots
+            && !PlainTypes.IsScalar(slots.ElementType)
+        select store.Site!;
+
+    /// <summary>Whether a field keeps its value after construction, as far as this type shows. A getter may read such fields.</summary>
+    public bool IsSetting(Field field) =>
+        field is { Kind: FieldKind.Computed, Member: IPropertySymbol { GetMethod: { } getter } }
+            ? !Contains(getter, read => read.Data is MethodCallee || (read.Data is Field part && !IsFixed(part)))
+            : IsFixed(field);
 
     public bool SubtractsFromTrace() =>
         Mentioning([counter])
@@ -107,6 +128,18 @@ internal sealed class CounterUsers(
     bool IFlowFacts.MayGive(Callee callee, FlowStart start) => false;
 
     bool IFlowFacts.MayUse(Callee callee, int argument) => callee.Kind == CalleeKind.Inline;
+
+    private bool IsFixed(Field field) =>
+        field is { Member: not null, Kind: not FieldKind.Computed }
+        && !Mentioning([field])
+            .Where(member => member.MethodKind != MethodKind.Constructor)
+            .Any(member => Contains(member, write => write.Op == OpCode.Store && write.Data == field));
+
+    private static IEnumerable<Function> BodiesOf(Function body) =>
+        body
+            .Code.Select(call => call.Data is Callee { Kind: CalleeKind.Helper } helper ? helper.Body : null)
+            .OfType<Function>()
+            .Prepend(body);
 
     /// <summary>Names are enough to rule out most callees, and then they are not bound.</summary>
     private bool MayBeInvolved(Callee callee) =>

@@ -16,6 +16,8 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
     /// <summary>Whether such a callee leaves a part of the work to its callers.</summary>
     public Func<Callee, bool> IsPartial { get; init; } = _ => false;
 
+    public Func<Field, bool> IsSetting { get; init; } = _ => false;
+
     /// <summary>The arguments of the analyzed member may be any keys. Otherwise its callers may know which keys are there.</summary>
     public bool HasFreeKeys { get; init; } = true;
 

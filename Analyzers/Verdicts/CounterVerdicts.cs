@@ -37,11 +37,7 @@ internal static class CounterVerdicts
             );
             return obstacle is null || same[0].Kind != MismatchKind.Fault
                 ? same[0]
-                : same[0] with
-                {
-                    Kind = MismatchKind.Unclear,
-                    Reason = obstacle.Doubt!.Reason,
-                };
+                : same[0].Undecided(obstacle.Doubt!.Reason);
         }
     }
 }
