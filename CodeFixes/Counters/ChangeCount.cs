@@ -11,7 +11,7 @@ internal static class ChangeCount
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault, Func<Account, bool> isMeant) =>
         from change in new[] { CollectionChanges.At(fault) }.OfType<CollectionChange>()
-        from account in fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account)
+        from account in AccountsOf(fault)
         where isMeant(account)
         select new FixProposal(
             $"Update '{account.Name.Text}'",
@@ -19,14 +19,22 @@ internal static class ChangeCount
             Edits(fault, change, new(fault, account))
         );
 
+    private static IEnumerable<Account> AccountsOf(Fault fault) =>
+        fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account);
+
     private static IEnumerable<SourceEdit> Edits(Fault fault, CollectionChange change, Pairing pairing)
     {
+        var hasNoUpdate = fault.Property(FindingProperties.Uncounted) is not null;
+
+        // A second update beside one of the wrong account would hide the finding, and leave that account wrong.
+        if (hasNoUpdate && StrayUpdates(fault, change, pairing.Account).ToList() is [_, ..] strays)
+            return strays.Select(stray => Redirect(fault, stray, pairing.Account)).OfType<SourceEdit>();
+
         // A wrong guess makes a counter undecided, so the check refuses it. A trace would be silent.
         var mayGuess = pairing.Account is CounterAccount;
         var sizes = pairing.SizesIn(change.Store);
         if (mayGuess)
             sizes = sizes.Union(GuessedSizes(fault, change, pairing.Account));
-        var hasNoUpdate = fault.Property(FindingProperties.Uncounted) is not null;
         Func<ChangeWriter, bool>[] ways =
         [
             writer => writer.TryComplete(change),
@@ -40,6 +48,21 @@ internal static class ChangeCount
             let writer = new ChangeWriter(fault, pairing, size, new(fault.Source)) { IsCountedAlready = true }
             where way(writer)
             select writer.Edit;
+    }
+
+    private static IEnumerable<AccountUpdate> StrayUpdates(Fault fault, CollectionChange change, Account right) =>
+        AccountsOf(fault)
+            .Where(other => other.Name != right.Name)
+            .Select(other => new Pairing(fault, other).StrayUpdateOf(change))
+            .OfType<AccountUpdate>();
+
+    /// <summary>Null for a trace, because the check of the fix would not notice if that trace needed the update.</summary>
+    private static SourceEdit? Redirect(Fault fault, AccountUpdate stray, Account right)
+    {
+        if (stray is not { Account: CounterAccount, Statement: { } old })
+            return null;
+        var update = stray.Adds ? right.Add($"{stray.Amount}") : right.Subtract($"{stray.Amount}");
+        return new SourceEdit(fault.Source) { FollowsCollection = true }.ReplaceStatement(old, update);
     }
 
     /// <summary>The amounts of other updates that read a variable of the element's type, and then the element's length.</summary>

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Lowering;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
@@ -17,9 +18,7 @@ internal sealed class Pairing(Fault fault, Account account)
         from change in fault.Changes
         where
             (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
-        orderby change.Node.AncestorsAndSelf().First(outer => outer.Contains(update.Node)).Span.Length, Math.Abs(
-            change.Node.SpanStart - update.Node.SpanStart
-        )
+        orderby Distance(update, change), Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
         group change by (Update: update, change.Store.Name) into near
         select (near.Key.Update, near.First()),
     ];
@@ -69,6 +68,32 @@ internal sealed class Pairing(Fault fault, Account account)
         && !(
             fault.UpdatesOf(account).Where(other => other.Adds != update.Adds).ToList() is [_, ..] opposite
             && opposite.TrueForAll(IsSize)
+        );
+
+    /// <summary>The update for a change, if the account is one for other fields: all its opposite updates belong to those.</summary>
+    public AccountUpdate? StrayUpdateOf(CollectionChange change)
+    {
+        var nearest = _pairs.FindAll(IsNearest);
+        var opposite = nearest.FindAll(pair => pair.Update.Adds != change.Inserts);
+        var isForOtherFields =
+            opposite.Count > 0 && !opposite.Exists(pair => SymbolFacts.Same(pair.Change.Store, change.Store));
+        return isForOtherFields ? nearest.Find(pair => pair.Change == change && SizeOf(pair) is not null).Update : null;
+    }
+
+    /// <summary>The length of the smallest piece of code that has both. A change on the other side of an <c>else</c> is farthest.</summary>
+    private static int Distance(AccountUpdate update, CollectionChange change)
+    {
+        var both = change.Node.AncestorsAndSelf().First(outer => outer.Contains(update.Node));
+        var isOtherBranch =
+            both is IfStatementSyntax { Else: { } other } test
+            && test.Statement.Contains(update.Node)
+            && other.Contains(change.Node);
+        return isOtherBranch ? int.MaxValue : both.Span.Length;
+    }
+
+    private bool IsNearest((AccountUpdate Update, CollectionChange Change) pair) =>
+        !_pairs.Exists(other =>
+            other.Update == pair.Update && Distance(other.Update, other.Change) < Distance(pair.Update, pair.Change)
         );
 
     private bool IsSize(AccountUpdate update) =>
