@@ -32,7 +32,7 @@ internal static class FinallyRelease
                 if (
                     early is [var last]
                     && last == releases[^1]
-                    && EarlyRelease.InFinally(WithoutReleases(), rest, last) is { } edit
+                    && EarlyRelease.InFinally(Without(fault, releases), rest, last) is { } edit
                 )
                     yield return edit;
                 continue;
@@ -47,18 +47,41 @@ internal static class FinallyRelease
 
                 // The last release moves with its comments.
                 SourceEdit InFinally() =>
-                    WithoutReleases()
-                        .WrapInTry(
-                            rest,
-                            releases is [.., var moved] && way is [{ Body.IsDefault: true } line]
-                                ? [NewStatement.Moved(moved) with { Head = line.Head }]
-                                : way
-                        );
+                    Guard(
+                        fault,
+                        rest,
+                        releases,
+                        releases is [.., var moved] && way is [{ Body.IsDefault: true } line]
+                            ? [NewStatement.Moved(moved) with { Head = line.Head }]
+                            : way
+                    );
             }
         }
+    }
 
-        SourceEdit WithoutReleases() =>
-            releases.Aggregate(new SourceEdit(fault.Source), (edit, release) => edit.Remove(release));
+    private static SourceEdit Without(Fault fault, IEnumerable<StatementSyntax> releases) =>
+        releases.Aggregate(new SourceEdit(fault.Source), (edit, release) => edit.Remove(release));
+
+    /// <summary>A <c>finally</c> block that has only the old release is used again or removed, so that it is not left empty.</summary>
+    private static SourceEdit Guard(
+        Fault fault,
+        StatementSyntax[] rest,
+        StatementSyntax[] releases,
+        NewStatement[] release
+    )
+    {
+        if (
+            rest[0] is TryStatementSyntax { Finally.Block: { Statements: [var old] } handler }
+            && releases.Contains(old)
+        )
+            return Without(fault, releases).InsertAtStart(handler, release);
+        var alone = releases
+            .Where(one => one.Parent is BlockSyntax { Statements.Count: 1, Parent: FinallyClauseSyntax })
+            .ToList();
+        var edit = Without(fault, releases.Except(alone));
+        var member = Bodies.Member(fault.Acquisition);
+        DeadCode.Remove(edit, fault.Source, member, alone, [], fault.CancellationToken, removesEmptyFinally: true);
+        return edit.WrapInTry(rest, release);
     }
 
     /// <summary>Releases what a local collection holds when its block ends.</summary>
