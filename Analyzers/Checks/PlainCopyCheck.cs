@@ -111,7 +111,10 @@ internal sealed class PlainCopyCheck : Check
     {
         var isDroppedUncounted = path.State[copy].Progress == Progress.None && !plain.IsPayload && !IsStored(plain);
         return isDroppedUncounted
-            && path.Facts.All.Any(fact => fact.Key.Terms.Length > 1 && IsTooLarge(fact.Key, fact.Value.Range));
+            && path.Facts.All.Any(fact =>
+                fact.Key.Terms.Any(term => PlainCopies.MeasuredBy(path.State, term.Symbol).Count == 0)
+                && IsTooLarge(fact.Key, fact.Value.Range)
+            );
 
         bool IsTooLarge(Value sum, Interval range) =>
             sum.Terms.Any(term =>
