@@ -9,12 +9,14 @@ using NUnit.Framework;
 
 [assembly: Parallelizable(ParallelScope.All)]
 
+
 #else
 using Microsoft.VisualStudio.TestTools.UnitTesting;
 using Category = Microsoft.VisualStudio.TestTools.UnitTesting.TestCategoryAttribute;
 using Test = Microsoft.VisualStudio.TestTools.UnitTesting.TestMethodAttribute;
 
 [assembly: Parallelize(Scope = ExecutionScope.MethodLevel)]
+
 
 #endif
 
