@@ -15,6 +15,8 @@ internal sealed class CheckSet
 
     public OwnerCheck Owners { get; } = new();
 
+    public SummaryCheck Summary { get; } = new();
+
     public ContractCheck Contracts { get; } = new();
 
     /// <summary>The checks that only observe come first, because the others may exempt a copy.</summary>
@@ -33,6 +35,7 @@ internal sealed class CheckSet
             PlainCopies,
             Amounts,
             Owners,
+            Summary,
             Contracts,
         ];
 }

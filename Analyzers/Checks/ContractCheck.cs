@@ -10,9 +10,6 @@ internal sealed class ContractCheck : Check
     /// <summary>The parameters without an attribute that are reported, and where.</summary>
     public Dictionary<Site, Site> ReportedParameters { get; } = [];
 
-    /// <summary>What the paths leave to the callers. One that returns null adds nothing.</summary>
-    public HashSet<Yield> Yields { get; } = [];
-
     public override void OnReportParameter(PathRun path, Site parameter, IrType? type)
     {
         // In a member that has copies of its own, a plain number or library object more likely belongs to one of these.
@@ -24,7 +21,6 @@ internal sealed class ContractCheck : Check
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
-        NoteYield(path, boundary, values);
         switch (boundary)
         {
             case Boundary.Exposed or Boundary.Lent:
@@ -68,13 +64,6 @@ internal sealed class ContractCheck : Check
             state.Flag(copy, CopyFlags.Exempt);
     }
 
-    /// <summary>A copy that goes to a delegate may be dealt with by the caller's code.</summary>
-    public override void OnCall(PathRun path, UnknownCall call)
-    {
-        if (path.Instruction.Op == OpCode.Invoke && call.Copies.Count > 0)
-            Yields.Add(Yield.Mixed);
-    }
-
     /// <summary>Records a violation that ends the checks of a copy.</summary>
     public static void Fail(PathRun path, Symbol copy, ViolationKind kind)
     {
@@ -86,50 +75,6 @@ internal sealed class ContractCheck : Check
         );
         path.State.Flag(copy, CopyFlags.Exempt);
     }
-
-    private void NoteYield(PathRun path, Boundary boundary, Value[] values)
-    {
-        var state = path.State;
-        if (boundary is not (Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible) || path.IsOver)
-            return;
-
-        var outer = boundary == Boundary.Visible ? [.. values, state.Statics] : values;
-        var left = state
-            .CopiesBehind(outer, entersOwner: boundary == Boundary.Visible)
-            .FindAll(copy => IsOfInterestToCaller(state, copy, boundary));
-        var mayRunLater =
-            boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].IsRunnable);
-        if (left.Count == 0 && !mayRunLater)
-        {
-            if (
-                boundary != Boundary.Visible
-                && values[0] is Symbol result
-                && !state.IsNull(result)
-                && !result.Has(TypeTraits.Scalar)
-            )
-                Yields.Add(Yield.Nothing);
-            return;
-        }
-
-        var isOwner =
-            values is [var owner]
-            && owner.Has(TypeTraits.Disposable)
-            && left.TrueForAll(state.CarriedBy(owner).Contains);
-        var isOneCopy = boundary != Boundary.Visible && (isOwner || (left is [var only] && only == values[0]));
-        Yields.Add(
-            isOneCopy && left.Exists(state.IsOpen)
-                ? new Yield.Copy(left.Aggregate(Portion.None, (all, copy) => all | state.Unreported(copy)), isOwner)
-                : Yield.Mixed
-        );
-    }
-
-    /// <summary>A caller in sight may also use a borrow or a size of a copy that is done with.</summary>
-    private static bool IsOfInterestToCaller(State state, Symbol copy, Boundary boundary) =>
-        state.IsOpen(copy)
-        || (
-            boundary is Boundary.Returned or Boundary.Visible
-            && state[copy].Obligation is { KeptPortion: null, IsContent: false }
-        );
 
     private static void Expose(PathRun path, Value result)
     {

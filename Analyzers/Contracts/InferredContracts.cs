@@ -35,12 +35,6 @@ internal sealed record InferredContracts
     /// <summary>The members that a copy may reach other than as a borrowed argument. Only these need a check.</summary>
     public HashSet<IMethodSymbol> Members { get; } = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The calls among those members.</summary>
-    public ILookup<IMethodSymbol, IMethodSymbol> Callees { get; set; } =
-        Array
-            .Empty<IMethodSymbol>()
-            .ToLookup(method => method, (IEqualityComparer<IMethodSymbol>)SymbolEqualityComparer.Default);
-
     /// <summary>The members that may leave a new copy to their callers.</summary>
     public HashSet<IMethodSymbol> Producers { get; } = new(SymbolEqualityComparer.Default);
 

@@ -8,7 +8,7 @@ internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKi
     private const string ValueNotKept = "the member has too many paths to keep this value";
 
     /// <summary>The analysis could know the value, and has dropped it to save work.</summary>
-    public bool IsShortcut => Kind is DoubtKind.Sliced or DoubtKind.Merged;
+    public bool IsShortcut => Kind is DoubtKind.Sliced or DoubtKind.Merged or DoubtKind.Summarized;
 
     public bool IsConstant => Kind == DoubtKind.Constant;
 
@@ -35,6 +35,9 @@ internal enum DoubtKind
 
     /// <summary>Paths with different values were merged. A retry with more states may cure that.</summary>
     Merged,
+
+    /// <summary>The cases of a summary differ. A retry that runs the callee may cure that.</summary>
+    Summarized,
 
     /// <summary>A disposal was presumed to release the copy. A retry that runs it may cure that.</summary>
     PresumedRelease,

@@ -88,6 +88,9 @@ internal sealed class State(Frame frame)
     public Value Unwrap(Value value) =>
         this[value] is { Behavior: null } view && view[HeapObject.Target] is { } target ? target : value;
 
+    /// <summary>What the variable behind a <c>ref</c> or <c>out</c> argument holds. Any other argument stands for itself.</summary>
+    public Value Referent(Value argument) => this[argument].IsReferenceCell ? this[argument].Fields[0].Value : argument;
+
     public State Clone()
     {
         var clone = (State)MemberwiseClone();

@@ -13,9 +13,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 {
     private const int MaxHelperWeight = 500;
 
-    private readonly Dictionary<ISymbol, List<MemberCheck>> _checks = new(SymbolEqualityComparer.Default);
-
-    private readonly Yields _yields = new();
+    private readonly CallCache<Question, List<MemberCheck>> _checks = new();
 
     public LoweringContext Context => context;
 
@@ -23,9 +21,11 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         new()
         {
             AllExceptions = allExceptions,
+            ChecksPools = context.Contracts.ChecksPools,
             Flows = context.Flows,
             MayChangeOwner = MayChangeOwner,
-            YieldOf = YieldOf,
+            LeavesCopies = LeavesCopies,
+            SummaryOf = SummaryOf,
             SizeUses = context.SizeFlowsOf(type).Of,
             UsesPool = context.SizeFlowsOf(type).UsesPool,
             Statistics = context.Project.Statistics,
@@ -33,16 +33,15 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         };
 
     /// <summary>The checks of a member and of the functions in it that it does not run itself. None if it has no copies.</summary>
-    public List<MemberCheck> Of(IMethodSymbol method) =>
-        _checks.TryGetValue(method = method.Definition(), out var known) ? known : _checks[method] = Check(method, []);
+    public List<MemberCheck> Of(IMethodSymbol method) => OwnChecks(method).Result!;
 
     /// <summary>The same, but the bodies of the suspects run even where they leave nothing to this member.</summary>
-    public List<MemberCheck> Check(IMethodSymbol method, IReadOnlyCollection<Function> suspects)
+    public List<MemberCheck> Check(IMethodSymbol method, IReadOnlyCollection<Function> suspects, Acquisition? focus)
     {
         var checks = new List<MemberCheck>();
         MemberLowering? member = null;
         Run(null, () =>
-            (member = context.Callees.Lower(method)) is null ? null : Explore(member, null, suspects, null)
+            (member = context.Callees.Lower(method)) is null ? null : Explore(member, null, suspects, focus, null)
         );
 
         // Lowering a function adds the method groups in it to the list.
@@ -50,7 +49,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         {
             var nested = member.Nested[i];
             Run(nested, () =>
-                IsCovered(nested, checks) ? null : Explore(member, nested, suspects, DoubtAbout(nested, checks))
+                IsCovered(nested, checks) ? null : Explore(member, nested, suspects, focus, DoubtAbout(nested, checks))
             );
         }
 
@@ -89,11 +88,17 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         MemberLowering member,
         NestedFunction? nested,
         IReadOnlyCollection<Function> suspects,
+        Acquisition? focus,
         string? doubt
     )
     {
         var (method, body) = (member.Method, nested?.Callee.Body ?? member.Body);
-        var entry = EntryBuilder.For(context, method, nested);
+        var entry = EntryBuilder.For(
+            context,
+            method,
+            nested,
+            nested is null && context.Contracts.For(method) == MemberContract.None ? [] : null
+        );
         var mayReportParameter =
             entry.Code.Any(instruction => instruction.Data is InputRole.Borrowed)
             && CallTree.Contains(entry, instruction => instruction.Data is Accounting, _ => false);
@@ -109,6 +114,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         var options = OptionsFor(method.ContainingType) with
         {
             Suspects = suspects,
+            Focus = focus,
             Doubt = doubt,
             ChecksNumbers = mayReleaseNumberTwice,
             IsDisposal = nested is null && method.IsDisposal(),
@@ -128,7 +134,52 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         );
     }
 
-    private Yield YieldOf(Callee callee) => _yields.Of(((MethodCallee)callee).Method, this);
+    private (List<MemberCheck>? Result, bool IsOnCycle) OwnChecks(IMethodSymbol method) =>
+        _checks.Get(new(method.Definition(), null), () => Check(method.Definition(), [], null));
+
+    /// <summary>An iterator runs only as far as its caller asks, so its check says nothing about a call.</summary>
+    private bool LeavesCopies(Callee callee) =>
+        callee is not MethodCallee { Body.IsIterator: false, Method: var method }
+        || OwnChecks(method) is not ({ } checks, IsOnCycle: false)
+        || checks is [{ Nested: null, Outcome.Summary.LeavesCopies: true }, ..];
+
+    /// <summary>The member's own check gives it, unless an argument is a copy. That takes one more exploration, which all such calls share.</summary>
+    private Summary SummaryOf(Callee callee, List<CopyArgument> copies)
+    {
+        if (
+            callee is not MethodCallee { Body: { IsIterator: false } body, Method: var called }
+            || called.IsDisposal()
+            || context.Contracts.For(called) != MemberContract.None
+        )
+            return Summary.Unknown;
+
+        var method = called.Definition();
+        var (checks, isOnCycle) = copies.Count == 0 ? OwnChecks(method) : default;
+        if (!isOnCycle && checks is not [{ Nested: null }, ..])
+            (checks, isOnCycle) = _checks.Get(new(method, copies), Explore);
+        return !isOnCycle && checks is [var check, ..] ? check.Outcome.Summary : Summary.Unknown;
+
+        List<MemberCheck> Explore()
+        {
+            List<MemberCheck> explored = [];
+            Failures.Catch(() =>
+                explored.Add(
+                    new(
+                        method,
+                        null,
+                        body,
+                        Refinement.Explore(
+                            EntryBuilder.For(context, method, null, copies),
+                            EntryBuilder.SiteOf(method),
+                            OptionsFor(method.ContainingType),
+                            verdict => verdict.Origin?.Source.IsOfCaller == true
+                        )
+                    )
+                )
+            );
+            return explored;
+        }
+    }
 
     private bool HasToDoWithCopies(Instruction instruction) =>
         instruction switch
@@ -139,7 +190,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             { Op: OpCode.New, Type: { } type } => type.Has(TypeTraits.Owner),
             { Data: Callee callee } when !callee.Has(CalleeTraits.Annotated) => callee.Has(
                 CalleeTraits.SettlesArguments
-            ) || (callee.Has(CalleeTraits.MakesCopies) && YieldOf(callee) != Yield.Nothing),
+            ) || (callee.Has(CalleeTraits.MakesCopies) && LeavesCopies(callee)),
             _ => false,
         };
 
@@ -192,6 +243,17 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         );
 
     private static bool IsDisposableOwner(IrType type) => type.Has(TypeTraits.Disposable) && type.Has(TypeTraits.Owner);
+
+    /// <summary>A member, and the copies that it gets for a summary. These are null for its own check.</summary>
+    private sealed record Question(IMethodSymbol Method, List<CopyArgument>? Copies)
+    {
+        public bool Equals(Question? other) =>
+            other is not null
+            && SymbolFacts.Same(Method, other.Method)
+            && (Copies is null ? other.Copies is null : other.Copies?.SequenceEqual(Copies) == true);
+
+        public override int GetHashCode() => SymbolEqualityComparer.Default.GetHashCode(Method);
+    }
 }
 
 /// <summary>The result for one member, or for a function inside it.</summary>

@@ -14,8 +14,16 @@ namespace MemTrace.Analyzers.Driver;
 internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
 {
     private const int MaxCalls = 3;
+    private const int RentedSteps = 4_000;
 
-    private readonly ExecutionOptions _options = checks.OptionsFor(type);
+    private readonly ExecutionOptions _options =
+        checks.Context.Fields.OwnedBy(type) is [_, ..] owned
+        && owned.TrueForAll(field => checks.Context.Fields.Of(field).Owned is { IsRented: true })
+            ? checks.OptionsFor(type) with
+            {
+                Steps = RentedSteps,
+            }
+            : checks.OptionsFor(type);
 
     private readonly Dictionary<int, Outcome?> _lives = [];
 
@@ -26,7 +34,9 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
         {
             if (LivesOf(calls) is not { } life)
                 return suspect;
-            var related = life.Verdicts.FindAll(verdict => verdict.Origin?.Source.Kind == AcquisitionKind.Field);
+            var related = life.Verdicts.FindAll(verdict =>
+                verdict.Origin?.Source.Kind == AcquisitionKind.Field && !verdict.IsDoubtedSuggestion
+            );
             if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
                 return suspect with { Doubt = null };
             if (life.RanOutOfBudget || (calls == MaxCalls && (related.Count > 0 || !IsConclusive(life, suspect))))

@@ -106,7 +106,14 @@ internal sealed class Responsibility(MemberChecks members)
             && check.Outcome.Runs[0].Effort.Steps < 2 * Refinement.CheapSteps;
         var witnesses = callers
             .Where(caller => !IsStartOfWorker(check.Method, verdict, caller))
-            .SelectMany(caller => ChecksThatRun(caller, suspects, mayRunAgain))
+            .SelectMany(caller =>
+                ChecksThatRun(
+                    caller,
+                    suspects,
+                    mayRunAgain,
+                    verdict.Origin?.Source is { IsRented: true, Kind: AcquisitionKind.Call } one ? one : null
+                )
+            )
             .Where(witness => !suspects.Contains(witness.Body!))
             .ToList();
         var isContent = verdict.Origin?.Source.Kind == AcquisitionKind.Field;
@@ -202,10 +209,15 @@ internal sealed class Responsibility(MemberChecks members)
     private List<MemberCheck> OwnChecksOf(IMethodSymbol method) =>
         members.Context.Inferred.Members.Contains(method) ? members.Of(method) : [];
 
-    private IEnumerable<MemberCheck> ChecksThatRun(IMethodSymbol caller, List<Function> suspects, bool mayRunAgain)
+    private IEnumerable<MemberCheck> ChecksThatRun(
+        IMethodSymbol caller,
+        List<Function> suspects,
+        bool mayRunAgain,
+        Acquisition? focus
+    )
     {
         var checks = members.Of(caller).FindAll(RunsSuspects);
-        return checks.Count == 0 && mayRunAgain ? members.Check(caller, suspects).FindAll(RunsSuspects) : checks;
+        return checks.Count == 0 && mayRunAgain ? members.Check(caller, suspects, focus).FindAll(RunsSuspects) : checks;
 
         bool RunsSuspects(MemberCheck check) => suspects.TrueForAll(check.Outcome.HasEntered);
     }

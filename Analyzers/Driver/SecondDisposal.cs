@@ -40,11 +40,8 @@ internal sealed class SecondDisposal(INamedTypeSymbol type, MemberChecks members
             code.Try(() => code.Call(disposal, self), _ => code.Do(OpCode.Stop, []));
         var options = members.OptionsFor(type) with { AllExceptions = false, Reach = Reach.Unlimited };
         return Refinement
-            .Seek(
-                FindingKind.ReleasedTwice,
-                code.Build($"a second disposal of {type.Name}"),
-                EntryBuilder.SiteOf(disposal),
-                options
+            .Explore(code.Build($"a second disposal of {type.Name}"), EntryBuilder.SiteOf(disposal), options, verdict =>
+                verdict.Kind == FindingKind.ReleasedTwice
             )
             .Verdicts.FindAll(verdict =>
                 verdict

@@ -12,6 +12,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 {
     private const int MaxOptionalDepth = 2;
 
+    /// <summary>Up to this many instructions, with its own callees, a callee is cheaper and more exact than its summary.</summary>
+    private const int InPlaceWeight = 150;
+
     /// <summary>How many instructions a callee may have, with its own callees, to be run at a call.</summary>
     private const int NearWeight = 400;
 
@@ -21,6 +24,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     private readonly State _state = path.State;
     private readonly ExecutionOptions _options = path.Explorer.Options;
     private readonly Symbol? _receiver = callee.Has(CalleeTraits.Instance) ? arguments[0] as Symbol : null;
+
+    /// <summary>Set by <see cref="Decide"/> for <see cref="Treatment.Summarize"/>.</summary>
+    public SummarizedCall? Summarized { get; private set; }
 
     public bool HasKnownTarget => !callee.Has(CalleeTraits.Virtual) || HasKnownType(_receiver);
 
@@ -57,7 +63,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     public Value[] ArgumentsAtRisk() =>
         [
             .. arguments.Where(
-                (argument, index) => _state.ObligationOf(argument as Symbol) is null || !ContractOf(index).OnlyBorrows
+                (argument, index) =>
+                    !Views.IsOnlySpan(_state, argument, callee.TypeOfArgument(index))
+                    && (_state.ObligationOf(argument as Symbol) is null || !ContractOf(index).OnlyBorrows)
             ),
         ];
 
@@ -87,16 +95,98 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             return Treatment.Run;
 
         // The strongest need decides.
-        var treatment = Enumerable.Range(0, arguments.Length).Select(ForArgument).Append(ForNewCopies()).Min();
-        return treatment == Treatment.Borrow && IsWorthItsResult() ? Treatment.RunForResult : treatment;
+        var needs = Enumerable.Range(0, arguments.Length).Select(ForArgument).ToList();
+        var treatment = needs.Append(ForNewCopies()).Min();
+        if (treatment == Treatment.Borrow)
+            return IsWorthItsResult() ? Treatment.RunForResult : treatment;
+
+        var affected = Enumerable.Range(0, arguments.Length).Where(index => needs[index] != Treatment.Borrow).ToList();
+        var isLarge = affected.Select(ContractOf).Append(NewCopies()).Any(flow => flow.Weight > InPlaceWeight);
+        if (treatment == Treatment.Run && !(isLarge && _options.PrefersSummaries))
+            return treatment;
+
+        return BySummary(affected, treatment);
     }
+
+    /// <summary>Chooses the summary, if one fits the arguments that the callee does more than borrow.</summary>
+    private Treatment BySummary(List<int> affected, Treatment otherwise)
+    {
+        if (!affected.TrueForAll(FitsSlot) || arguments.Any(argument => _state[argument].Behavior is Closure))
+            return otherwise;
+
+        List<CopyArgument> copies =
+        [
+            .. from index in affected
+            let copy = _state.Referent(arguments[index]) as Symbol
+            where _state.ObligationOf(copy) is not null && !IsOwnerParameter(index)
+            select new CopyArgument(
+                index,
+                _state.Unreported(copy),
+                _state[copy].Obligation!.Layout with
+                {
+                    MayBeNull = false,
+                }
+            ),
+        ];
+        var summary = _options.SummaryOf(callee, copies);
+        if (summary.IsUnfinished)
+            return copies.Count > 0 ? Treatment.TooLarge : Treatment.Unknown;
+        if (summary.Cases.All(one => one.Ending == Ending.Throws))
+            return otherwise;
+
+        Summarized = new(callee, arguments, summary);
+        if (otherwise == Treatment.Run && Summarized.ChangedCopies(_state).Any(HasOtherName))
+            return otherwise;
+        path.Effort.Take(otherwise == Treatment.Run ? Shortcuts.Summarized : Shortcuts.None);
+        return Treatment.Summarize;
+    }
+
+    private bool IsOwnerParameter(int index) =>
+        _state.Referent(arguments[index]).Has(TypeTraits.Owner)
+        && callee.TypeOfArgument(index)?.Has(TypeTraits.Owner) != false;
+
+    /// <summary>Whether an argument is as the exploration for a summary expects it: one copy, an owner that is in order, or nothing of ours.</summary>
+    private bool FitsSlot(int index)
+    {
+        var value = _state.Referent(arguments[index]);
+        if (_state.IsReleased(value))
+            return false;
+        if (!IsOwnerParameter(index))
+        {
+            var isWholeCopy =
+                _state.ObligationOf(value as Symbol) is { Origin.Source.Loan: Loan.None } copy
+                && !copy.Has(CopyFlags.AsNumber | CopyFlags.Transferred | CopyFlags.Refused);
+            var mayBeParameterOrReceiver =
+                value is Symbol { Role: InputRole.Borrowed or InputRole.This } || callee.TypeOfArgument(index) is null;
+            return !mayBeParameterOrReceiver && (isWholeCopy || !LeadsToCopies(value));
+        }
+
+        var owner = (Symbol)value;
+        var mayMove =
+            (ContractOf(index).Whole & (Effect.Keeps | Effect.Returns | Effect.Escapes | Effect.Settles)) != 0;
+        return (owner.Role == InputRole.This || !mayMove) && (owner.Copy is not null || !HasOpenWorkIn(owner));
+    }
+
+    /// <summary>A summary does not show when a variable of the caller goes stale, because a refilled slot counts as unchanged.</summary>
+    private bool HasOtherName(Symbol copy) =>
+        !arguments.Contains(copy)
+        && _state
+            .Frame.Function.Liveness.At(_state.Frame.Position + 1)
+            .Any(register =>
+                _state.Frame.Registers.TryGetValue(register, out var value)
+                && !arguments.Contains(value)
+                && (value == copy || Views.ShownBy(_state, value).Contains(copy))
+            );
 
     /// <summary>What the callee does with an argument. Without inferred contracts, that is anything.</summary>
     private Flow ContractOf(int argument) =>
         _options.Flows?.OfArgument(callee, argument) ?? new() { Whole = Effect.Escapes };
 
     private bool Fits(Flow flow) =>
-        _options.Reach == Reach.Unlimited || flow.Weight <= (_options.Reach == Reach.Far ? FarWeight : NearWeight);
+        _options.Reach == Reach.Unlimited
+        || flow.Weight <= (_options.Reach == Reach.Far && !IsAboutRented(flow) ? FarWeight : NearWeight);
+
+    private bool IsAboutRented(Flow flow) => path.Copies.AreAllRented && flow.HasOnlyRented;
 
     /// <summary>Whether to run a callee for the content of an owner that existed before. Its own check has that content too.</summary>
     private bool FitsForContent(Flow flow) => _options.Reach != Reach.Near && Fits(flow);
@@ -110,17 +200,18 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         return isSuspect || isChained || (callee.Kind == CalleeKind.Helper && UsesCopiesIn(_state.Statics));
     }
 
-    private Treatment ForNewCopies()
-    {
-        if (!callee.Has(CalleeTraits.MakesCopies) || _options.Flows is not { } flows || callee.Body is not { } body)
-            return Treatment.Borrow;
+    private Flow NewCopies() =>
+        callee.Has(CalleeTraits.MakesCopies)
+        && _options.Flows is { } flows
+        && callee.Body is { } body
+        && _options.LeavesCopies(callee)
+            ? flows.Of(body, FlowStart.NewCopies)
+            : Flow.None;
 
-        var yield = _options.YieldOf(callee);
-        return yield == Yield.Nothing || IsOutOfFocus(flows.Of(body, FlowStart.NewCopies)) ? Treatment.Borrow
-            : Fits(flows.Of(body, FlowStart.NewCopies)) ? Treatment.Run
-            : yield is Yield.Copy ? Treatment.Acquire
-            : Treatment.LoseResult;
-    }
+    private Treatment ForNewCopies() =>
+        NewCopies() is var made && (made == Flow.None || IsOutOfFocus(made)) ? Treatment.Borrow
+        : Fits(made) ? Treatment.Run
+        : Treatment.TooLarge;
 
     /// <summary>The exploration follows one source, and that is the result of a call which is not among these functions.</summary>
     private bool IsOutOfFocus(Flow made) =>
@@ -133,9 +224,20 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         var argument = arguments[index];
         if (argument is Symbol { Role: InputRole.This } self)
             return ForAnalyzedObject(self, index);
-        if (argument is Symbol owner && owner.Has(TypeTraits.Owner))
+        if (
+            _state.Referent(argument) is Symbol owner
+            && owner.Has(TypeTraits.Owner)
+            && (
+                owner == argument
+                || ContractOf(index).Holders.ContainsKey(index) == false
+                    && IsFull(owner)
+                    && !ContractOf(index).ChangesFullOwner
+            )
+        )
             return ForOwner(owner, index);
 
+        if (Views.IsOnlySpan(_state, argument, callee.TypeOfArgument(index)))
+            return IsViewThatIsPassedOn(index) ? Treatment.Run : Treatment.Borrow;
         if (!LeadsToCopies(argument) && !_state.IsReleased(argument))
             return ForOtherValue(index);
         var contract = ContractOf(index);
@@ -165,7 +267,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         Views.ShownIn(_state, arguments[index]) is [_, ..] buffers
         && ContractOf(index) is var contract
         && (contract.Has(Effect.Keeps | Effect.Returns) || buffers.Exists(buffer => _state.IsReleased(buffer)))
-        && contract.Weight <= NearWeight;
+        && contract.Weight <= (buffers.Exists(buffer => _state.IsReleased(buffer)) ? FarWeight : InPlaceWeight);
 
     /// <summary>The checks of an owner's members make sure that each leaves the owner in order. So a large one need not run.</summary>
     private Treatment ForOwner(Symbol owner, int index)
@@ -198,19 +300,20 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
     private Treatment ForAnalyzedObject(Symbol self, int index)
     {
-        if (
-            _state[self]
-                .Fields.Any(entry =>
-                    LeadsToCopies(entry.Value)
-                    && callee.MayAccess(entry.Field)
-                    && HasOpenWork(self, entry.Field, entry.Value)
-                )
-        )
+        if (HasOpenWorkIn(self))
             return Treatment.Run;
         return !self.Has(TypeTraits.Owner) || !ContractOf(index).AffectsContent ? Treatment.Borrow
             : FitsForContent(ContractOf(index)) ? Treatment.Run
             : Treatment.Unknown;
     }
+
+    private bool HasOpenWorkIn(Symbol owner) =>
+        _state[owner]
+            .Fields.Any(entry =>
+                LeadsToCopies(entry.Value)
+                && callee.MayAccess(entry.Field)
+                && HasOpenWork(owner, entry.Field, entry.Value)
+            );
 
     /// <summary>Whether a field holds something that the callee's own check does not expect there.</summary>
     private bool HasOpenWork(Symbol self, Field field, Value content)
@@ -221,7 +324,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         return _state[content].IsRunnable
             || _state.CopiesBehind([content]).Exists(copy => _state.IsReleased(copy) || !IsOwned(copy));
 
-        bool IsOwned(Symbol copy) => _state.OwnedCopies(self).Exists(held => held.Copy == copy);
+        bool IsOwned(Symbol copy) =>
+            _state[copy].Obligation!.IsContent && _state[copy].Obligation!.RemovedAt is null
+            || _state.OwnedCopies(self).Exists(held => held.Copy == copy);
     }
 
     private bool UsesCopiesIn(Symbol holder) =>
@@ -297,11 +402,8 @@ internal enum Treatment
     /// <summary>It may do more than borrow a copy, and is too large to run. The copy is undecided.</summary>
     TooLarge,
 
-    /// <summary>It is too large to run, and what it returns depends on its path. The result is undecided.</summary>
-    LoseResult,
-
-    /// <summary>It is too large to run, and every path of it returns a new copy.</summary>
-    Acquire,
+    /// <summary>Its summary stands for it.</summary>
+    Summarize,
 
     /// <summary>The body is not known, or leaves owners in order. It is presumed to borrow.</summary>
     Unknown,

@@ -41,7 +41,11 @@ internal static class Calls
                 )
             )
         )
-            Escapes.Escape(path, arguments, path.DoubtHere("it is passed to a delegate whose target is not known"));
+            Escapes.Escape(
+                path,
+                arguments.Where(argument => !Views.IsOnlySpan(path.State, argument, null)),
+                path.DoubtHere("it is passed to a delegate whose target is not known")
+            );
 
         SideEffects.Interleave(path);
         UnknownCall.Run(path, s_unknownDelegate, [target, .. arguments], onlyBorrows: false);
@@ -82,7 +86,7 @@ internal static class Calls
     /// <summary>Makes a call without its body.</summary>
     private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment, CallPolicy policy)
     {
-        if (treatment is Treatment.TooLarge or Treatment.LoseResult)
+        if (treatment == Treatment.TooLarge)
             GiveUp(path, callee, policy.ArgumentsAtRisk(), $"{callee.Words} is too large to follow");
         else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
             GiveUp(
@@ -95,24 +99,15 @@ internal static class Calls
             path.Effort.Take(Shortcuts.Sliced);
         path.Coverage.Skipped.Add(callee);
 
-        var call = path.Instruction;
-        UnknownCall.Run(path, callee, arguments, onlyBorrows: treatment is Treatment.Borrow or Treatment.RunForResult);
-        if (treatment == Treatment.Acquire)
-            AcquireResult(path, callee, call);
-    }
-
-    /// <summary>Replaces the result of a call that is finished with the copy that its inferred contract promises.</summary>
-    private static void AcquireResult(PathRun path, Callee callee, Instruction call)
-    {
-        var promise = (Yield.Copy)path.Explorer.Options.YieldOf(callee);
-        if (callee.ResultLayout(call.Type!, promise.Portion) is { } layout)
-        {
-            var source = new Acquisition(AcquisitionKind.Call, call.Site!, callee.Name, promise.Portion, layout)
-            {
-                IsNewOwner = promise.IsOwner,
-            };
-            path.State.Frame.Registers[call.Result] = Acquiring.Acquire(path, source);
-        }
+        if (treatment == Treatment.Summarize)
+            policy.Summarized!.Run(path);
+        else
+            UnknownCall.Run(
+                path,
+                callee,
+                arguments,
+                onlyBorrows: treatment is Treatment.Borrow or Treatment.RunForResult
+            );
     }
 
     /// <summary>Returns false if the callee has no body, or the stack is too deep for it.</summary>
@@ -158,7 +153,7 @@ internal static class Calls
     {
         var doubt = path.DoubtHere(reason);
         Escapes.Escape(path, arguments, doubt);
-        if (callee.Has(CalleeTraits.MakesCopies) && path.Explorer.Options.YieldOf(callee) != Yield.Nothing)
+        if (callee.Has(CalleeTraits.MakesCopies) && path.Explorer.Options.LeavesCopies(callee))
             path.Copies.Abandoned.Add((null, doubt));
     }
 

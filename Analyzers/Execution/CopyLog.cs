@@ -11,6 +11,8 @@ internal sealed class CopyLog
     /// <summary>The sources that were reached, also those outside the focus.</summary>
     public List<Acquisition> Sources { get; } = [];
 
+    public bool AreAllRented => Sources.TrueForAll(source => source.IsRented);
+
     /// <summary>The nodes at which each source made a copy.</summary>
     public List<(Acquisition Source, PathNode Node)> Acquisitions { get; } = [];
 

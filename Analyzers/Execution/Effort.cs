@@ -46,4 +46,10 @@ internal enum Shortcuts
     /// <summary>A path was cut off at a constant index above the elements that are tracked.</summary>
     CutAtIndex = 32,
     OutOfBudget = 64,
+
+    /// <summary>A summary has stood for a callee that could have run.</summary>
+    Summarized = 128,
+
+    /// <summary>What a path had seen of the content of a field was forgotten.</summary>
+    ForgotContent = 256,
 }

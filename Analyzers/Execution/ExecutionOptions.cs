@@ -9,6 +9,8 @@ internal sealed record ExecutionOptions
     /// <summary>Every call may throw.</summary>
     public bool AllExceptions { get; init; }
 
+    public bool ChecksPools { get; init; }
+
     /// <summary>The analyzed object starts at its constructor, so nothing about its state is assumed.</summary>
     public bool IsHistory { get; init; }
 
@@ -20,6 +22,9 @@ internal sealed record ExecutionOptions
 
     /// <summary>How many states with equal obligations stay apart where paths meet.</summary>
     public int StatesPerJoin { get; init; } = 2;
+
+    /// <summary>Paths merge whatever they have seen of the buffers in owned fields. That can prove such content clean, but not faulty.</summary>
+    public bool IsRough { get; init; }
 
     /// <summary>The member may release a plain number twice, so a path matters even without a copy.</summary>
     public bool ChecksNumbers { get; init; }
@@ -36,8 +41,12 @@ internal sealed record ExecutionOptions
     /// <summary>The disposal of a new owner runs. Otherwise it is presumed to meet all obligations of the content.</summary>
     public bool RunsDisposals { get; init; }
 
-    /// <summary>What the check of a callee has shown about its result.</summary>
-    public Func<Callee, Yield> YieldOf { get; init; } = _ => Yield.Mixed;
+    /// <summary>A large callee runs only if it has no summary that fits the call.</summary>
+    public bool PrefersSummaries { get; init; }
+
+    public Func<Callee, bool> LeavesCopies { get; init; } = _ => true;
+
+    public Func<Callee, List<CopyArgument>, Summary> SummaryOf { get; init; } = (_, _) => Summary.Unknown;
 
     /// <summary>Set if the exploration follows a counter.</summary>
     public CounterScope? Counter { get; init; }

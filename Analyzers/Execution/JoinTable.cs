@@ -18,7 +18,7 @@ internal sealed class JoinTable(Explorer explorer)
         if (path.IsOver)
             return;
 
-        var print = Lifetimes.Collect(path);
+        var print = explorer.Options.IsRough ? Lifetimes.CollectRoughly(path) : Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
         if (_nodes.TryGetValue(print.Whole, out var known))

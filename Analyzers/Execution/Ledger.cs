@@ -166,7 +166,7 @@ internal static class Ledger
         Note(path, part, Progress.Released);
     }
 
-    private static void Transfer(PathRun path, Symbol part, Accounting how)
+    public static void Transfer(PathRun path, Symbol part, Accounting how)
     {
         foreach (var check in path.Checks)
             check.OnTransfer(path, part, how);
@@ -178,7 +178,7 @@ internal static class Ledger
         );
     }
 
-    private static void Note(PathRun path, Symbol part, Progress progress)
+    public static void Note(PathRun path, Symbol part, Progress progress)
     {
         var state = path.State;
         var source = state.ObligationAround(part).Origin.Source;

@@ -45,6 +45,39 @@ internal static class Lifetimes
         return print;
     }
 
+    /// <summary>
+    /// The same, but an owned buffer that was only looked at counts as unread again, and a lost one is judged at once. Otherwise the
+    /// states would multiply with each field.
+    /// </summary>
+    public static Fingerprint CollectRoughly(PathRun path)
+    {
+        var state = path.State;
+        var untouched = state.Copies.Where(copy => IsUntouchedContent(state, copy)).ToList();
+        if (untouched.Count > 0)
+        {
+            var print = path.Explorer.Fingerprint;
+            untouched.ForEach(copy => state.Set(copy.Parent!, copy.Field!, null));
+            print.Read(state);
+            foreach (var copy in untouched)
+            {
+                if (print.IsLive(copy))
+                    state.Set(copy.Parent!, copy.Field!, copy);
+                else
+                    Owners.Keep(state, copy.Field!, copy);
+            }
+        }
+
+        var collected = Collect(path);
+        var lost = collected.Unreachable.FindAll(copy =>
+            state.Copies.Contains(copy) && state[copy].Obligation is { IsContent: true, Origin.Source.IsRented: true }
+        );
+        lost.ForEach(copy => Judge(path, copy, null));
+        path.Effort.Take(
+            untouched.Count + lost.Count > 0 ? Shortcuts.ForgotContent | Shortcuts.Widened : Shortcuts.None
+        );
+        return collected;
+    }
+
     /// <summary>Lets values leave the analyzed member.</summary>
     public static void Exit(PathRun path, Boundary boundary, Value[] values)
     {
@@ -113,6 +146,13 @@ internal static class Lifetimes
         )
             Judge(path, copy, null);
     }
+
+    private static bool IsUntouchedContent(State state, Symbol copy) =>
+        copy is { Parent: { } owner, Field: { Owned.IsRented: true } field }
+        && state[owner] is { Unread: Unread.Full, Doubt: null }
+        && state[owner][field] == copy
+        && state[copy] is { OwnerDoubt: null, Obligation: { LastEvent: null, LaterUse: null, Kept: null } content }
+        && !content.Has(CopyFlags.Abandoned);
 
     private static bool IsAbsent(State state, Symbol copy) => copy.Holders.Any(state.IsNull);
 }

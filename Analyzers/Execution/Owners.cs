@@ -170,7 +170,8 @@ internal static class Owners
             Doubt(state, owner, doubt);
     }
 
-    private static void Doubt(State state, Symbol owner, Doubt doubt) =>
+    /// <summary>Makes a copy, or the content of a new owner, undecided if this member leaves it open.</summary>
+    public static void Doubt(State state, Symbol owner, Doubt doubt) =>
         state.Heap[owner] = state[owner] with { OwnerDoubt = state[owner].OwnerDoubt ?? doubt };
 
     private static bool IsNewOwner(Symbol symbol) => IsNew(symbol) && symbol.Has(TypeTraits.Owner);

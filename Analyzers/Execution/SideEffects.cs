@@ -138,6 +138,20 @@ internal static class SideEffects
         var (state, callee) = (path.State, call.Callee);
         var (cell, held) = state[variable].Fields[0];
 
+        var isKnownToStay = call.IsSummarized || Views.IsOnlySpan(state, variable, cell.Type);
+        if (isKnownToStay && state.CopiesIn(held).Count > 0)
+            return;
+        if (
+            call.OnlyBorrows
+            && held is Symbol owner
+            && owner.Has(TypeTraits.Owner)
+            && (call.IsSummarized || !MayAssign(call, variable))
+        )
+        {
+            ChangeObject(path, call, owner, doubt);
+            return;
+        }
+
         // A struct is usually passed by reference only to avoid copying it.
         var isOnlyRead =
             callee.Has(CalleeTraits.Annotated)

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
@@ -34,6 +35,9 @@ internal sealed class UnknownCall
     /// <summary>Its inferred contract says that it leaves all copies where they are, also those in owned fields.</summary>
     public bool OnlyBorrows { get; private init; }
 
+    /// <summary>A summary says what it does to the copies in <c>ref</c> arguments.</summary>
+    public bool IsSummarized { get; private init; }
+
     public static void Run(PathRun path, Callee callee, Value[] arguments, bool onlyBorrows)
     {
         var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
@@ -44,6 +48,16 @@ internal sealed class UnknownCall
             call.Write(path, property);
         else
             path.Advance(call.Read(path, property));
+    }
+
+    /// <summary>Makes the part of a call that its summary leaves out, and returns a result that is no copy.</summary>
+    public static Value Summarized(PathRun path, Callee callee, Value[] arguments, Action<State>? beforeThrow)
+    {
+        var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
+        return new UnknownCall(path, callee, arguments, receiver) { OnlyBorrows = true, IsSummarized = true }.Invoke(
+            path,
+            beforeThrow
+        );
     }
 
     private void Write(PathRun path, Field property)
@@ -66,7 +80,7 @@ internal sealed class UnknownCall
         return Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
     }
 
-    private Value Invoke(PathRun path)
+    private Value Invoke(PathRun path, Action<State>? beforeThrow = null)
     {
         var doubt = Lend(path);
         foreach (var check in path.Checks)
@@ -76,7 +90,7 @@ internal sealed class UnknownCall
 
         // The call that has released its receiver is a release, and those never throw.
         if (Receiver is null || !path.State.IsReleased(Receiver))
-            Exceptions.MayThrow(path, Callee);
+            Exceptions.MayThrow(path, Callee, beforeThrow);
         foreach (var check in path.Checks)
             check.OnCallReturn(path, this);
 
@@ -111,7 +125,7 @@ internal sealed class UnknownCall
             .FirstOrDefault(content => content is { Obligation.Layout.IsWrapper: true, Doubt: not null });
         if (hasEscaped)
             Escapes.Escape(path, Arguments.Where(argument => argument is not Symbol { Role: InputRole.This }), Doubt);
-        foreach (var copy in Copies.Count > 0 && CanKeepReference(state) ? Copies : [])
+        foreach (var copy in Copies.Count > 0 && CanKeepReference(path) ? Copies : [])
             path.Copies.Lend(state[copy].Obligation!.Origin.Source, Doubt);
         if (Copies.Count > 0)
             Sizes = state.Reach(Arguments, entersOwner: false).FindAll(symbol => symbol.IsSizeOfCopy);
@@ -121,8 +135,19 @@ internal sealed class UnknownCall
     }
 
     /// <summary>The simple helpers of the .NET libraries have no state. They can pass a reference on only through their results.</summary>
-    private bool CanKeepReference(State state)
+    private bool CanKeepReference(PathRun path)
     {
+        var state = path.State;
+        if (
+            Arguments
+                .Where(
+                    (argument, index) =>
+                        !Views.IsOnlySpan(state, argument, Callee.TypeOfArgument(index)) && MayPassOn(path, index)
+                )
+                .All(argument => state.CopiesBehind([argument], entersOwner: false).Count == 0)
+        )
+            return false;
+
         // Borrowed bytes do not lead back to their lender.
         var getsOnlyBytes = Arguments.All(argument =>
             state.CopiesBehind([argument]).Count == 0
@@ -134,6 +159,9 @@ internal sealed class UnknownCall
         var returnsObject = ResultType?.Has(TypeTraits.Scalar) == false || Callee.Has(CalleeTraits.Constructor);
         return !isSimpleHelper || returnsObject || Arguments.Any(argument => state[argument].IsReferenceCell);
     }
+
+    private bool MayPassOn(PathRun path, int argument) =>
+        !IsSummarized || path.Explorer.Options.Flows!.OfArgument(Callee, argument).Has(Effect.Borrows | Effect.Invokes);
 
     private void Wait(PathRun path)
     {

@@ -44,6 +44,18 @@ internal static class Views
         return [.. inner.Prepend(value).SelectMany(part => ShownBy(state, part)).Distinct()];
     }
 
+    /// <summary>Whether code gets a buffer only as a span or pointer, and so can neither keep it nor release it.</summary>
+    public static bool IsOnlySpan(State state, Value argument, IrType? parameter)
+    {
+        var value = state.Referent(argument);
+        if (!value.Has(TypeTraits.Span) && parameter?.Has(TypeTraits.Span) != true)
+            return false;
+
+        // The elements of a span may be copies, and the length of a plain copy is its size.
+        var shown = ShownBy(state, value).FindAll(buffer => state[buffer].Obligation is { Layout.IsPlain: false });
+        return Borrows.LendersIn(state, value).Count == 0 && state.CopiesBehind([value]).TrueForAll(shown.Contains);
+    }
+
     /// <summary>Whether the bytes of a copy are gone, through its own release or that of the buffer in it.</summary>
     public static bool IsGone(State state, Symbol buffer) =>
         state.IsReleased(buffer) || (state[buffer].Items is null && (state.Partly(buffer) & Progress.Released) != 0);

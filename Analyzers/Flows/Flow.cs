@@ -7,6 +7,8 @@ internal sealed class Flow
 {
     public static readonly Flow None = new();
 
+    private bool? _hasOnlyRented;
+
     /// <summary>What happens to the value, or to a collection, task or view that stands for it.</summary>
     public Effect Whole { get; set; }
 
@@ -40,6 +42,15 @@ internal sealed class Flow
     /// <summary>How many instructions there are to run to see these effects.</summary>
     public int Weight =>
         Functions.Where(function => function.Kind != FunctionKind.Synthetic).Sum(function => function.Code.Length);
+
+    /// <summary>Whether all copies in these functions are rented buffers. Ask only once the flow is solved.</summary>
+    public bool HasOnlyRented =>
+        _hasOnlyRented ??= Functions
+            .SelectMany(function => function.Code)
+            .All(instruction =>
+                (instruction.Data as Acquisition ?? (instruction.Data as Field)?.Owned) is null or { IsRented: true }
+                && instruction.Op != OpCode.Report
+            );
 
     /// <summary>Nothing happens to it that the caller would have to know.</summary>
     public bool OnlyBorrows => !Has(~Effect.Borrows);

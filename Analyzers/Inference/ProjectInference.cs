@@ -51,16 +51,6 @@ internal sealed class ProjectInference
         }
 
         Fields.Finish();
-        _found.Callees = _members
-            .SelectMany(
-                member => member.Callees.Where(_found.Members.Contains),
-                (member, callee) => (member.Method, Callee: callee)
-            )
-            .ToLookup(
-                call => call.Method,
-                call => call.Callee,
-                (IEqualityComparer<IMethodSymbol>)SymbolEqualityComparer.Default
-            );
         return _found;
     }
 

@@ -21,8 +21,22 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
     /// <summary>The field holds an owner, and no copy of its own. Such an object may be disposed twice, and used afterwards.</summary>
     public bool HoldsOwner { get; init; }
 
+    /// <summary>The copy stands for an argument, in the exploration for a summary. The caller stays responsible.</summary>
+    public bool IsOfCaller { get; init; }
+
     /// <summary>The value comes from other code. Only its release shows that it is a copy.</summary>
     public bool IsForeign { get; init; }
+
+    /// <summary>It is a pooled buffer, or an object that holds one. The sanitizer checks these too, so they get smaller budgets.</summary>
+    public bool IsRented => this is { Portion: Portion.None, Loan: Loan.None } && IsBuffer(Layout);
+
+    private static bool IsBuffer(Layout layout) =>
+        layout switch
+        {
+            ListLayout list => IsBuffer(list.Element),
+            ObjectLayout holder => holder.Parts.All(part => IsBuffer(part.Layout)),
+            _ => layout is CopyLayout { IsPooled: true },
+        };
 
     public bool Equals(Acquisition? other) => other is not null && Site == other.Site && Name == other.Name;
 

@@ -56,7 +56,10 @@ internal abstract class Callee(string name, CalleeKind kind)
 
     public bool Has(CalleeTraits traits) => (Traits & traits) != 0;
 
-    /// <summary>Where the copies would be in a result of this type if the callee had <c>[TracksMemory]</c>.</summary>
+    /// <summary>The declared type of an argument, if it is known.</summary>
+    public virtual IrType? TypeOfArgument(int argument) => null;
+
+    /// <summary>Where the copies would be in an awaited result of this type if the callee had <c>[TracksMemory]</c>.</summary>
     public virtual Layout? ResultLayout(IrType result, Portion portion) => null;
 
     /// <summary>The override or implementation that runs for an object of this type.</summary>

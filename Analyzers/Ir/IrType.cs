@@ -99,4 +99,7 @@ internal enum TypeTraits
 
     /// <summary>A .NET type whose length is its size, such as a byte array, a string or a <c>MemoryStream</c>.</summary>
     ByteHolder = 536870912,
+
+    /// <summary>A span or pointer. Nothing leads from it back to its buffer, so it cannot release that.</summary>
+    Span = 1073741824,
 }

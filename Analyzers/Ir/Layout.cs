@@ -27,6 +27,9 @@ internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Dispo
     /// </summary>
     public bool MayBePlain { get; init; }
 
+    /// <summary>Pools are checked, and no annotated member of the program reports or releases this type.</summary>
+    public bool IsPooled { get; init; }
+
     public static CopyLayout Plain(IrType type) =>
         new(type, NeedsRelease: false, Disposal.None, IsWrapper: false) { IsPlain = true, IsOnlyCounted = true };
 }

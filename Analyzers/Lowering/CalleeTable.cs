@@ -138,12 +138,13 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             : context.Callees.Of(target, target, mayBeOverridden ? CalleeTraits.Virtual : CalleeTraits.None);
     }
 
-    public override Layout? ResultLayout(IrType result, Portion portion) =>
-        context.Layouts.OfValue(
-            ((SourceType)result).Symbol.WithNullableAnnotation(method.ReturnNullableAnnotation),
-            portion,
-            isLazy: false
+    public override IrType? TypeOfArgument(int argument) =>
+        context.TypeOf(
+            method.OriginalDefinition.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1)?.Type
         );
+
+    public override Layout? ResultLayout(IrType result, Portion portion) =>
+        context.Layouts.OfValue(ResultTypes.Awaited(((SourceType)result).Symbol)!, portion, isLazy: false);
 
     public override bool MayAccess(Field field) => Reaches(MemberNames.LastPart(field.Name)) || MayUseUnnamed(field);
 

@@ -331,6 +331,9 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             && code.Context.Contracts.HasReleaseHalf(type)
             && _method.IsLibrary()
                 ? new CopyLayout(code.TypeOf(type)!, NeedsRelease: true, Disposal.None, IsWrapper: false)
+                {
+                    IsPooled = code.Context.Contracts.ChecksPools,
+                }
                 : code.Context.Layouts.OfValue(type, (Portion)tracks.Portion, isLazy: true, copyType);
         return layout is null
             ? null

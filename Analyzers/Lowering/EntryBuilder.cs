@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -10,9 +11,14 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 {
     /// <summary>The entry function for a member, or for a function inside one.</summary>
-    public static Function For(LoweringContext context, IMethodSymbol member, NestedFunction? nested = null)
+    public static Function For(
+        LoweringContext context,
+        IMethodSymbol member,
+        NestedFunction? nested = null,
+        IReadOnlyList<CopyArgument>? copies = null
+    )
     {
-        var code = new EntryBuilder(context) { Site = nested?.Site ?? SiteOf(member) };
+        var code = new EntryBuilder(context) { Site = nested?.Site ?? SiteOf(member), CopyArguments = copies };
         var self = code.Owner(member.ContainingType, RoleOfReceiver(member, nested));
         if (member.MethodKind == MethodKind.StaticConstructor && nested is null)
             code.Emit(OpCode.Statics, [], true);
@@ -64,6 +70,9 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
     /// <summary>Picks the parameters that are presumed not to be null.</summary>
     public Func<IParameterSymbol, bool> IsRequired { get; init; } = _ => false;
+
+    /// <summary>Set if the paths are to end in a summary.</summary>
+    private IReadOnlyList<CopyArgument>? CopyArguments { get; init; }
 
     public static SourceSite SiteOf(IMethodSymbol method) =>
         SourceSite.Of(method.AssociatedSymbol ?? method) ?? SourceSite.Of(method.ContainingType)!;
@@ -131,11 +140,13 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 Move(result, Emit(OpCode.Call, [.. environment, .. inputs.Select(input => input.Argument)], callee));
                 if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
                     Move(result, Emit(OpCode.Await, [result], true));
+                Summarize(method, environment, inputs, result, hasThrown: false);
                 if (!isResultLast)
                     DeliverResult();
             },
             exception =>
             {
+                Summarize(method, environment, inputs, exception, hasThrown: true);
                 if (isInSight)
                     Do(OpCode.Check, visible, Boundary.Visible);
                 if (method.MethodKind == MethodKind.Constructor)
@@ -160,6 +171,50 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 IsAllocator(method) ? Boundary.Returned : BoundaryOf(exit, contract.Lends)
             );
     }
+
+    /// <summary>Values that have nothing to do with copies are left out, because what is known about a live value keeps paths apart.</summary>
+    private void Summarize(IMethodSymbol method, int[] receiver, List<Input> inputs, int outcome, bool hasThrown)
+    {
+        if (CopyArguments is null)
+            return;
+
+        var slots = inputs.ConvertAll(input =>
+            context.TypeOf(input.Parameter.Type).Has(TypeTraits.PlainData) && CopyFor(input.Parameter) is null
+                ? null
+                : input
+        );
+        var mayTellFate =
+            ResultTypes.IsBoolean(method)
+            && (CopyArguments.Count > 0 || slots.Exists(slot => slot?.Argument != slot?.Value));
+        var nothing = Null();
+        Do(
+            OpCode.Check,
+            [
+                hasThrown || mayTellFate ? outcome : nothing,
+                hasThrown ? nothing : outcome,
+                .. receiver,
+                .. slots.Select(slot => slot?.Argument ?? nothing),
+                .. receiver,
+                .. slots.Select(slot => slot is { Parameter.RefKind: not RefKind.Out } ? slot.Value : nothing),
+            ],
+            Boundary.Summarized
+        );
+    }
+
+    private Acquisition? CopyFor(IParameterSymbol parameter) =>
+        CopyArguments
+            ?.Where(copy => copy.Argument == parameter.Ordinal + (parameter.ContainingSymbol.IsStatic ? 0 : 1))
+            .Select(copy => new Acquisition(
+                AcquisitionKind.Parameter,
+                Site!,
+                parameter.Name,
+                copy.Unreported,
+                copy.Layout
+            )
+            {
+                IsOfCaller = true,
+            })
+            .FirstOrDefault();
 
     private static Boundary BoundaryOf(Boundary exit, bool lends) =>
         lends && exit == Boundary.Exposed ? Boundary.Lent : exit;
@@ -234,6 +289,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 [],
                 new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, (Portion)owns.Portion, layout)
             );
+        if (CopyFor(parameter) is { } given)
+            return Emit(OpCode.Acquire, [], given);
         if (IsSetting(parameter))
             return Emit(
                 OpCode.Unknown,

@@ -180,6 +180,7 @@ internal sealed class Layouts(LoweringContext context)
             IsWrapper: !SymbolFacts.Same(copy, declared.Symbol) || (!isKnown && disposal == Disposal.None)
         )
         {
+            IsPooled = contracts.ChecksPools && !contracts.IsReportable(copy) && !contracts.HasOwnRelease(copy),
             IsOnlyCounted = isKnown && !hasRelease && disposal != Disposal.Completes,
         };
     }

@@ -97,6 +97,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.PlainData => Has(TypeTraits.Scalar)
                 || (Symbol.IsUnmanagedType && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
             TypeTraits.ByteHolder => ByteHolders.IsOne(Symbol),
+            TypeTraits.Span => Has(TypeTraits.Pointer) || (Symbol.IsRefLikeType && Has(TypeTraits.View)),
             TypeTraits.Array => Symbol is IArrayTypeSymbol,
             TypeTraits.Pointer => Symbol is IPointerTypeSymbol,
             TypeTraits.MemoryOwner => context.Contracts.ChecksPools && MemoryOwners.IsOne(Symbol),

@@ -88,7 +88,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDeclined]),
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDisposed]),
         ];
-        return verdicts.OfType<Verdict>().Where(verdict => verdict.Doubt is null || !verdict.IsSuggestion);
+        return verdicts.OfType<Verdict>();
     }
 
     private static IEnumerable<Violation> KeptPayload(IEnumerable<Violation> losses) =>

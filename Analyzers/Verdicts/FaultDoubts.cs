@@ -27,6 +27,8 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
                     DoubtKind.PresumedRelease
                 ),
             };
+        if (example.Copy.IsContent && run.Effort.Took(Shortcuts.ForgotContent))
+            return verdict with { Doubt = Doubt.Merged(example.Site), NeedsHistory = true };
         if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
             return verdict;
 

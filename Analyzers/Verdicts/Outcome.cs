@@ -22,6 +22,8 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 
     public IEnumerable<KeptPath> KeptPaths => Runs.SelectMany(run => run.Checks.KeptCopies.Paths);
 
+    public Summary Summary => field ??= Summarize();
+
     /// <summary>Explores once.</summary>
     public static Outcome Of(Function entry, Site member, ExecutionOptions options)
     {
@@ -42,7 +44,10 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
             .. Gaps.AbandonedCopies(run, member),
         ];
         if (
-            (Gaps.UnexploredCode(run, member) ?? (verdicts.Count == 0 ? Gaps.EndlessLife(run, member) : null)) is
+            (
+                Gaps.UnexploredCode(run, member)
+                ?? (verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion) ? Gaps.EndlessLife(run, member) : null)
+            ) is
             { } gap
         )
             verdicts.Add(gap);
@@ -55,11 +60,22 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 
     public bool HasSkipped(Callee callee) => Runs.Any(run => run.Coverage.Skipped.Contains(callee));
 
-    /// <summary>What some path has done to a copy from a source. Null if none has done anything.</summary>
-    public Progress? WorkOn(Acquisition source) =>
-        Runs.Select(run => run.Copies.Settled)
-            .Where(settled => settled.ContainsKey(source))
-            .Aggregate((Progress?)null, (all, settled) => (all ?? Progress.None) | settled[source]);
+    private Summary Summarize()
+    {
+        var leavesCopies = Runs.Any(run => run.Checks.Summary.LeavesCopies || run.Copies.FillsArgument);
+
+        // Whether such a fault happens depends on the caller, so the body runs there.
+        var hasLatentFault = Verdicts.Exists(verdict =>
+            verdict.Example
+                is {
+                    Kind: not ViolationKind.Exposed,
+                    Copy: { IsPayload: true } or { Origin.Source.Kind: not AcquisitionKind.Call }
+                }
+        );
+        return RanOutOfBudget ? Summary.Unfinished
+            : Runs is [{ Copies.FillsArgument: false } only] && !hasLatentFault ? only.Checks.Summary.ToSummary()
+            : new(leavesCopies, []);
+    }
 
     public string? NameOf(Origin origin) =>
         Runs.Select(run => run.Copies.NameOf(origin)).FirstOrDefault(name => name is not null);

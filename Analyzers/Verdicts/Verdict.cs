@@ -51,6 +51,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
                 or FindingKind.PayloadCopied
                 or FindingKind.ReportedAsNumber;
 
+    /// <summary>It is worth a retry, and is not shown.</summary>
+    public bool IsDoubtedSuggestion => IsSuggestion && Doubt is not null;
+
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
         new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
 }

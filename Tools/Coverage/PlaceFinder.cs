@@ -75,7 +75,7 @@ internal sealed class PlaceFinder(MemberChecks members)
     private bool LeavesCopy(MethodCallee callee) =>
         callee.IsFollowable
         && callee.Has(CalleeTraits.MakesCopies)
-        && members.OptionsFor(callee.Method.ContainingType).YieldOf(callee) != Yield.Nothing;
+        && members.OptionsFor(callee.Method.ContainingType).LeavesCopies(callee);
 
     /// <summary>For a member that cannot be lowered, such as one with compiler errors.</summary>
     private IEnumerable<FoundPlace> InSyntax(IMethodSymbol method)

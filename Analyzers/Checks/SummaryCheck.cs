@@ -1,0 +1,185 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>Reads a case of the member's <see cref="Summary"/> from each path that leaves it. It finds no faults.</summary>
+internal sealed class SummaryCheck : Check
+{
+    private readonly List<SummaryCase> _cases = [];
+    private readonly Dictionary<Slot, Acquisition> _newCopies = [];
+    private bool _isDescribed = true;
+
+    /// <inheritdoc cref="Summary.LeavesCopies"/>
+    public bool LeavesCopies { get; private set; }
+
+    public Summary ToSummary() => new(LeavesCopies, _isDescribed ? _cases : []) { NewCopies = _newCopies };
+
+    /// <summary>A case has no numbers and no traces.</summary>
+    public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber) =>
+        NeedsBodyFor(path, part);
+
+    public override void OnSubtract(PathRun path, Symbol part, Portion portion) => NeedsBodyFor(path, part);
+
+    public override void OnResize(PathRun path, Symbol copy) => NeedsBodyFor(path, copy);
+
+    public override void OnRelease(PathRun path, Symbol part, Accounting how)
+    {
+        if (TraceCheck.Current(path)?.Holder.Has(TypeTraits.Trace) == true)
+            NeedsBodyFor(path, part);
+    }
+
+    /// <summary>A copy that goes to a delegate may be dealt with by the caller's code.</summary>
+    public override void OnCall(PathRun path, UnknownCall call) =>
+        LeavesCopies |= path.Instruction.Op == OpCode.Invoke && call.Copies.Count > 0;
+
+    public override void OnExit(PathRun path, Boundary boundary, Value[] values)
+    {
+        if (path.IsOver)
+            return;
+        if (boundary == Boundary.Summarized)
+            ReadCase(path.State, values);
+        else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible)
+            LeavesCopies |= IsOfInterestToCaller(path.State, boundary, values);
+    }
+
+    private static bool IsOfInterestToCaller(State state, Boundary boundary, Value[] values)
+    {
+        var isInSight = boundary is Boundary.Returned or Boundary.Visible;
+        var left =
+            boundary == Boundary.Visible
+                ? state.CopiesBehind([.. values, state.Statics])
+                : state.CopiesBehind(values, entersOwner: false);
+        var mayRunLater =
+            boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].IsRunnable);
+
+        // A caller in sight may also use a borrow or a size of a copy that is done with.
+        return mayRunLater
+            || left.Exists(copy =>
+                state.IsOpen(copy) || (isInSight && state[copy].Obligation is { KeptPortion: null, IsContent: false })
+            );
+    }
+
+    private static bool IsNew(State state, Symbol part) =>
+        state.ObligationAround(part).Origin.Source.Kind == AcquisitionKind.Call;
+
+    private void NeedsBodyFor(PathRun path, Symbol part) => _isDescribed &= IsNew(path.State, part);
+
+    private void ReadCase(State state, Value[] values)
+    {
+        var (answer, result, count) = (values[0], values[1], values.Length / 2 - 1);
+        var fates = new Dictionary<Slot, Fate>();
+        var described = new List<Symbol>();
+        Read(Slot.Result, Value.Null, result);
+        for (var i = 0; i < count; i++)
+        {
+            var (given, now) = (values[2 + count + i], state.Referent(values[2 + i]));
+            Read(new(i), given, now);
+            foreach (var (field, content) in state[given].Obligation is null ? state[given].Fields : [])
+            {
+                var isOriginal = content is Symbol read && read.Parent == given && read.Field == field;
+                if (field.Owned is not null)
+                    Read(new(i, field), isOriginal ? content : null, content);
+            }
+        }
+
+        var leavesOtherCopy = state
+            .CopiesBehind([.. values, state.Statics])
+            .Except(described)
+            .Any(copy => IsNew(state, copy));
+        _isDescribed &=
+            !leavesOtherCopy && state.Totals == TotalFlags.None && !state.IsDisposed && !state[result].IsRunnable;
+        var found = new SummaryCase(EndingOf(state, answer), fates);
+        if (!_cases.Exists(known => known.Ending == found.Ending && known.HasSameFates(found)))
+            _cases.Add(found);
+
+        // The caller goes on with the copies that it has passed.
+        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Origin.Source.IsOfCaller))
+            state.Flag(copy, CopyFlags.Exempt);
+
+        void Read(Slot slot, Value? given, Value now)
+        {
+            // A span shows a buffer, and some other slot answers for that.
+            if (now.Has(TypeTraits.Span) || given?.Has(TypeTraits.Span) == true)
+                return;
+
+            var held = state.CopiesIn(now).Union(state.CarriedBy(now)).ToList();
+            var fate = now.Equals(given)
+                ? FateInPlace(state, now, slot)
+                : FateOfReplaced(state, slot, given, now, held);
+            var isInTwoSlots = fate == Fate.Filled && held.Exists(described.Contains);
+            described.AddRange(fate == Fate.Filled ? held : []);
+            _isDescribed &= fate is not null && !isInTwoSlots;
+            if (fate is not (null or Fate.Unchanged))
+                fates[slot] = fate.Value;
+        }
+    }
+
+    private static Ending EndingOf(State state, Value answer) =>
+        state[answer].Behavior is Thrown ? Ending.Throws
+        : state.Facts.Is(answer, 1) ? Ending.ReturnsTrue
+        : state.Facts.Is(answer, 0) ? Ending.ReturnsFalse
+        : Ending.Returns;
+
+    /// <summary>Null if no fate describes what has happened.</summary>
+    private static Fate? FateInPlace(State state, Value value, Slot slot)
+    {
+        // The content of a field is no copy once a call that was not followed has had its owner.
+        if (state[value].Obligation is not { } copy)
+            return slot.Field is null ? Fate.Unchanged
+                : slot.Field.Owned!.Layout is CopyLayout ? Fate.Undecided
+                : null;
+        if (copy.Has(CopyFlags.Abandoned) || state[value].OwnerDoubt is not null)
+            return Fate.Undecided;
+        if (copy.Has(CopyFlags.Exempt))
+            return Fate.WasEmpty;
+        if (copy.Has(CopyFlags.Transferred))
+            return state.IsOpen((Symbol)value) ? null : Fate.Transferred;
+        if (copy is not { Kept: null, LaterUse: null, KeptPortion: null, StoredIn: null } || copy.Has(CopyFlags.Stored))
+            return null;
+        return state.IsReleased(value) ? Fate.Released
+            : state.Achieved((Symbol)value) == Progress.None ? Fate.Unchanged
+            : null;
+    }
+
+    private Fate? FateOfReplaced(State state, Slot slot, Value? given, Value now, List<Symbol> held)
+    {
+        var dropsOld = given is Symbol old && (state.IsOpen(old) || old.Has(TypeTraits.Owner));
+        if (dropsOld || slot.Field?.Owned!.Layout is ListLayout or ObjectLayout)
+            return null;
+        if (held.Count == 0)
+            return state.CopiesBehind([now], entersOwner: false).Count > 0 ? null
+                : slot == Slot.Result ? Fate.Unchanged
+                : Fate.Emptied;
+
+        var isOwner =
+            now is Symbol { Copy: null }
+            && now.Has(TypeTraits.Disposable)
+            && held.TrueForAll(state.CarriedBy(now).Contains);
+        var isOneValue =
+            (isOwner && (slot == Slot.Result || slot.Field is not null)) || (held is [var only] && only == now);
+        if (!isOneValue || !held.TrueForAll(copy => IsNew(state, copy) && IsUntied(state, copy)))
+            return null;
+
+        var first = state[held[0]].Obligation!;
+        var unreported = held.Aggregate(Portion.None, (all, copy) => all | state.Unreported(copy));
+        var source = first.Origin.Source with
+        {
+            Portion = unreported,
+            Layout = slot.Field?.Owned!.Layout ?? first.Layout,
+            IsNewOwner = isOwner || first.Origin.Source.IsNewOwner,
+        };
+        if (!_newCopies.ContainsKey(slot))
+            _newCopies[slot] = source;
+        return (_newCopies[slot].Portion, _newCopies[slot].IsNewOwner) == (unreported, source.IsNewOwner)
+            ? Fate.Filled
+            : null;
+    }
+
+    /// <summary>Whether an attribute could say all that the copy still needs.</summary>
+    private static bool IsUntied(State state, Symbol copy) =>
+        state.IsOpen(copy)
+        && state[copy].Obligation is { Origin.Source.Loan: Loan.None, KeptPortion: null } obligation
+        && !obligation.Has(CopyFlags.AsNumber);
+}
