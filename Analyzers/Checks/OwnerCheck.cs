@@ -82,6 +82,8 @@ internal sealed class OwnerCheck : Check
                 Discard(path.State, (Symbol)values[0]);
                 break;
             case Boundary.Constructed or Boundary.Idle:
+                if (MayDetach(path.State, values[0], values[1]))
+                    path.Doubt("the member may give the buffer to its caller");
                 Rest(path, values[0], isAfterCall: boundary == Boundary.Idle);
                 break;
             case Boundary.Disposed:
@@ -181,6 +183,12 @@ internal sealed class OwnerCheck : Check
                 state.Set(owner, field, Value.Null);
         }
     }
+
+    /// <summary>A call that returns the content of a field, and sets a flag, may have made its caller responsible for it.</summary>
+    private static bool MayDetach(State state, Value owner, Value result) =>
+        state.HasChangedOwner
+        && !result.Has(TypeTraits.View)
+        && state.CopiesBehind([result], entersOwner: false).Intersect(state.CopiesBehind([owner])).Any();
 
     /// <summary>Between two calls of a history, the copies in the owner become the content of their fields.</summary>
     private void Rest(PathRun path, Value owner, bool isAfterCall)

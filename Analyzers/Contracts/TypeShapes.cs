@@ -119,6 +119,15 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
         : !Of(type).HasCopies && IsSystem(type) && SequenceElement(type) is { Name: nameof(IDisposable) or "IAsyncDisposable" } disposed ? new Shape(ShapeKind.Collection, type, OfMarked(disposed), [])
         : OfMarked(type);
 
+    /// <summary>Adds the parts of tuples and records that cannot be reported and have a release, such as a reservation beside a copy.</summary>
+    public Shape WithReleasedParts(Shape shape) =>
+        shape.Inner is { } inner ? shape with { Inner = WithReleasedParts(inner) }
+        : shape.Kind == ShapeKind.Tuple && _released?.Of(shape.Type) is { Kind: ShapeKind.Tuple } all && all.Parts.Length == shape.Parts.Length
+            ? shape with { Parts = [.. shape.Parts.Zip(all.Parts, (known, other) => !known.Shape.HasCopies && IsOnlyReleased(other.Shape) ? other : known)] }
+            : shape;
+
+    private bool IsOnlyReleased(Shape part) => part.Kind == ShapeKind.Copy && !IsSystem(part.Type) && contracts.HasReleaseHalf(part.Type);
+
     /// <summary>Whether a value of the type is a copy, or has one in its elements or members.</summary>
     public bool MayHold(ITypeSymbol type) => Of(type).HasCopies || Holders.Of(type).HasCopies;
 

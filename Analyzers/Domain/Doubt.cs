@@ -43,4 +43,7 @@ internal enum DoubtKind
     PresumedRelease,
 
     OutOfBudget,
+
+    /// <summary>A rented buffer goes to callers that no attribute tells of it.</summary>
+    Exposed,
 }

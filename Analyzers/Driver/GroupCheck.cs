@@ -14,7 +14,7 @@ namespace MemTrace.Analyzers.Driver;
 internal sealed class GroupCheck
 {
     private readonly MemberChecks _members;
-    private readonly Dictionary<ISymbol, OwnerHistory> _histories = new(SymbolEqualityComparer.Default);
+    
 
     /// <summary>The owned collections that a counter measures.</summary>
     private readonly HashSet<Acquisition> _measured = [];
@@ -25,7 +25,7 @@ internal sealed class GroupCheck
 
     public GroupCheck(FileGroup group, MemberChecks members)
     {
-        (_members, _counters) = (members, new(members.Context));
+        (_members, _counters, Rules) = (members, new(members.Context), new(members, Checks));
         if ((Context.Inferred.Failure ?? Failures.Catch(() => CheckAll(group))) is { } reason)
             GiveUp(group, reason);
     }
@@ -33,6 +33,8 @@ internal sealed class GroupCheck
     public LoweringContext Context => _members.Context;
 
     public MemberChecks Members => _members;
+
+    public VerdictRules Rules { get; }
 
     public List<MemberCheck> Checks { get; } = [];
 
@@ -56,24 +58,24 @@ internal sealed class GroupCheck
     private void CheckAll(FileGroup group)
     {
         Checks.AddRange(Candidates.Members(group, Context).SelectMany(_members.Of));
-        var responsibility = new Responsibility(_members);
+        
         foreach (var check in Checks)
             Collect(check.Method.ContainingType, check, EntryBuilder.SiteOf(check.Method), () =>
-                responsibility.Of(check)
+                check.VerdictsInOwnCode
             );
         foreach (var type in Candidates.Owners(group, Context))
             Collect(type, null, SourceSite.Of(type)!, () =>
                 new OwnerDisposal(type, _members, Checks)
                     .Check()
                     .Select(verdict =>
-                        Responsibility.InOwnCode(verdict, type) ?? verdict with { Site = SourceSite.Of(type)! }
+                        verdict.InOwnCode(type) ?? verdict with { Site = SourceSite.Of(type)! }
                     )
             );
         foreach (var type in Candidates.Owners(group, Context))
             Collect(type, null, SourceSite.Of(type)!, () =>
                 new SecondDisposal(type, _members)
                     .Check()
-                    .Where(verdict => Responsibility.InOwnCode(verdict, type)?.Site == verdict.Site)
+                    .Where(verdict => verdict.InOwnCode(type)?.Site == verdict.Site)
             );
         foreach (var type in Candidates.Types(group, Context))
             CheckCounters(type);
@@ -82,10 +84,10 @@ internal sealed class GroupCheck
             var verdicts = WrongTraces(check.Outcome)
                 .Concat(NumberReports(check.Outcome))
                 .Concat(UncheckedSubtractions(check.Outcome))
-                .Concat(StaleFields.Check(check, Context, HistoryOf(check.Method.ContainingType)));
+                .Concat(StaleFields.Check(check, Context, Rules.HistoryOf(check.Method.ContainingType)));
             Verdicts.AddRange(
                 verdicts
-                    .Select(verdict => Responsibility.InOwnCode(verdict, check.Method))
+                    .Select(verdict => verdict.InOwnCode(check.Method))
                     .OfType<Verdict>()
                     .Select(verdict => new FoundVerdict(verdict, check))
             );
@@ -119,81 +121,16 @@ internal sealed class GroupCheck
                         .OfType<Acquisition>()
                 );
                 _sizeUpdates.UnionWith(checks.Updates);
-                return checks.Verdicts().Select(verdict => Responsibility.InOwnCode(verdict, type)).OfType<Verdict>();
+                return checks.Verdicts().Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
             });
         }
     }
 
     private void Collect(INamedTypeSymbol type, MemberCheck? check, Site site, Func<IEnumerable<Verdict>> decide)
     {
-        var verdicts = new List<Verdict>();
-        if (Failures.Catch(site, () => verdicts.AddRange(decide())) is { } failure)
-            verdicts.Add(failure);
-
-        foreach (var verdict in verdicts.Select(DoubtContentOfScratchField))
-        {
-            // A history calls members, so it cannot clear a function that runs by itself.
-            var settled = verdict;
-            if (verdict.NeedsHistory && Context.Fields.OwnedBy(type).Count > 0)
-                Failures.Catch(verdict.Site, () =>
-                    settled = HistoryOf(type).Settle(verdict) ?? (check?.Nested is null ? null : verdict)
-                );
-            if (settled is not null)
-                Verdicts.Add(new(ConfirmMissingSubtraction(settled), check));
-        }
-    }
-
-    private OwnerHistory HistoryOf(INamedTypeSymbol type) =>
-        _histories.TryGetValue(type, out var known) ? known : _histories[type] = new(type, _members);
-
-    /// <summary>The copies that the members leave in an owned field.</summary>
-    private IEnumerable<Obligation> CopiesKeptBy(Acquisition field) =>
-        Checks.SelectMany(check => check.Outcome.Ends).Select(end => end.Copy).Where(copy => copy.KeptBy == field);
-
-    /// <summary>A field without an attribute may be empty between calls. If no member leaves a copy there, only a history can lose one.</summary>
-    private Verdict DoubtContentOfScratchField(Verdict verdict) =>
-        verdict
-            is {
-                Doubt: null,
-                Example: { Kind: ViolationKind.Unreleased, Copy.IsSingleContent: true },
-                Origin.Source: { IsInferred: true } field
-            }
-        && CopiesKeptBy(field).All(copy => copy.IsContent || copy.Has(CopyFlags.Transferred))
-            ? verdict with
-            {
-                Doubt = new(verdict.Site, "it depends on the state of its owner"),
-                NeedsHistory = true,
-            }
-            : verdict;
-
-    /// <summary>
-    /// Disposing a field's copy is enough, unless its size was reported as a number. A missing subtraction is therefore
-    /// undecided if no member reports that size and stores the copy in the field.
-    /// </summary>
-    private Verdict ConfirmMissingSubtraction(Verdict verdict)
-    {
-        if (
-            verdict
-                is not {
-                    Doubt: null,
-                    Example:
-                    {
-                        Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed,
-                        Copy:
-                        { IsContent: true, Origin.Source.Portion: Portion.None, Layout.NeedsRelease: true } content
-                    }
-                }
-            || !content.Has(CopyFlags.NeedsNumber)
-        )
-            return verdict;
-        var isCounted = CopiesKeptBy(content.Origin.Source)
-            .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber));
-        return isCounted
-            ? verdict
-            : verdict with
-            {
-                Doubt = new(verdict.Site, "it is not known whether it was reported as a number"),
-            };
+        var decided = new List<Verdict>();
+        var failure = Failures.Catch(site, () => decided.AddRange(decide().Select(verdict => Rules.Apply(verdict, type, check)).OfType<Verdict>()));
+        Verdicts.AddRange(decided.Append(failure).OfType<Verdict>().Select(verdict => new FoundVerdict(verdict, check)));
     }
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
@@ -206,7 +143,7 @@ internal sealed class GroupCheck
                 .Select(same => same.First())
         )
         {
-            var reports = CopiesKeptBy(release.Copy.Origin.Source)
+            var reports = Rules.CopiesKeptBy(release.Copy.Origin.Source)
                 .Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
                 .Select(copy => copy.Trace)
                 .ToList();

@@ -15,6 +15,8 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 
     private readonly CallCache<Question, List<MemberCheck>> _checks = new();
 
+    private readonly List<Rerun> _reruns = [];
+
     public LoweringContext Context => context;
 
     public ExecutionOptions OptionsFor(INamedTypeSymbol type) =>
@@ -35,8 +37,19 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
     /// <summary>The checks of a member and of the functions in it that it does not run itself. None if it has no copies.</summary>
     public List<MemberCheck> Of(IMethodSymbol method) => OwnChecks(method).Result!;
 
-    /// <summary>The same, but the bodies of the suspects run even where they leave nothing to this member.</summary>
-    public List<MemberCheck> Check(IMethodSymbol method, IReadOnlyCollection<Function> suspects, Acquisition? focus)
+    /// <summary>The checks whose verdicts are shown. A member has none unless inference has found it.</summary>
+    public List<MemberCheck> ShownFor(IMethodSymbol method) => context.Inferred.Members.Contains(method) ? Of(method) : [];
+
+    /// <summary>Checks a caller again, and runs the bodies of the suspects even where they leave nothing to it.</summary>
+    public List<MemberCheck> Running(List<Function> suspects, IMethodSymbol caller, Acquisition? focus)
+    {
+        var known = _reruns.Find(rerun => SymbolFacts.Same(rerun.Caller, caller) && rerun.Focus == focus && rerun.Suspects.SequenceEqual(suspects));
+        if (known is null)
+            _reruns.Add(known = new(caller, suspects, focus, Check(caller, suspects, focus)));
+        return known.Checks;
+    }
+
+    private List<MemberCheck> Check(IMethodSymbol method, IReadOnlyCollection<Function> suspects, Acquisition? focus)
     {
         var checks = new List<MemberCheck>();
         MemberLowering? member = null;
@@ -244,6 +257,8 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 
     private static bool IsDisposableOwner(IrType type) => type.Has(TypeTraits.Disposable) && type.Has(TypeTraits.Owner);
 
+    private sealed record Rerun(IMethodSymbol Caller, List<Function> Suspects, Acquisition? Focus, List<MemberCheck> Checks);
+
     /// <summary>A member, and the copies that it gets for a summary. These are null for its own check.</summary>
     private sealed record Question(IMethodSymbol Method, List<CopyArgument>? Copies)
     {
@@ -261,4 +276,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 /// <param name="Nested">The function inside it, if that was checked.</param>
 /// <param name="Body">Null if the analysis failed.</param>
 /// <param name="Outcome">What the check by itself has found.</param>
-internal sealed record MemberCheck(IMethodSymbol Method, NestedFunction? Nested, Function? Body, Outcome Outcome);
+internal sealed record MemberCheck(IMethodSymbol Method, NestedFunction? Nested, Function? Body, Outcome Outcome)
+{
+    public IEnumerable<Verdict> VerdictsInOwnCode => Outcome.Verdicts.Select(verdict => verdict.InOwnCode(Method)).OfType<Verdict>();
+}

@@ -27,6 +27,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 .Select(kind => kind.First()),
         ];
 
+    private IEnumerable<IMethodSymbol> OverridesOfOtherAssemblies => Methods.Where(method => _context.Project.HasSource(method) && OverridesOtherAssembly(method));
+
     public IEnumerable<Verdict> Check()
     {
         foreach (var symbol in _context.Fields.OwnedBy(type))
@@ -161,6 +163,27 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             ?? (lender is null ? fault : Verdict.Undecided(origin, lender.Copies.Loans[source], source.Site));
     }
 
+    private bool OverridesOtherAssembly(IMethodSymbol method) =>
+        method.OverriddenMethod is { } overridden && (!_context.Project.HasSource(overridden) || OverridesOtherAssembly(overridden));
+
+    /// <summary>
+    /// Whether an override may empty a field as its object ends. A worker that only waits for the elements of a channel does not: it is
+    /// canceled. But a disposal that uses the channel may tell it to finish.
+    /// </summary>
+    private bool MayEmpty(IMethodSymbol method, Field field, List<IMethodSymbol> disposals)
+    {
+        var callee = _context.Callees.Of(method, method);
+        if (!field.Owned!.IsChannel || !callee.MayAccess(field))
+            return !field.Owned.IsChannel;
+        return disposals.Contains(method, SymbolEqualityComparer.Default)
+            || callee.Body is not { } body
+            || CallTree.Contains(body, TakesWithoutWaiting, inner => inner.Kind == CalleeKind.Helper);
+
+        static bool TakesWithoutWaiting(Instruction call) =>
+            call.Data is Callee { Kind: CalleeKind.Inline, Body: { IsAsync: false, IsIterator: false } model }
+            && model.Code.Any(instruction => instruction.Op == OpCode.RemoveAt);
+    }
+
     private bool IsOwnAbstractMethod(Callee callee) =>
         callee is MethodCallee { Method: { IsAbstract: true } method }
         && Methods.Exists(own => SymbolFacts.Same(own, method));
@@ -186,6 +209,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 AllExceptions = false,
                 Reach = Reach.Unlimited,
                 Focus = field.Owned,
+ BaseMayCallBack = OverridesOfOtherAssemblies.Any(method => MayEmpty(method, field, methods)),
             }
         );
 

@@ -79,7 +79,7 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             && !NeverRan(lives, suspect.Site);
         return (run.Checks.Owners.HasFilledOwner || isLeftToCallers)
             && isComplete
-            && !type.GetMembers().Any(IsSetFromOutside);
+            && !type.GetMembers().Any(member => IsSetFromOutside(member) && IsRead(member, run));
     }
 
     /// <summary>The outcome of all lives with up to that many calls. Null if there are too many to run.</summary>
@@ -99,6 +99,9 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             .ToList();
         return ran.Count > 0 && !ran.Contains(true);
     }
+
+    private static bool IsRead(ISymbol member, Run lives) =>
+        lives.Coverage.Entered.Keys.SelectMany(function => function.Code).Any(load => load is { Op: OpCode.Load, Data: Field field } && member.Equals(field.Member));
 
     private static bool IsSetFromOutside(ISymbol member) =>
         member is IFieldSymbol { IsReadOnly: false, IsConst: false, DeclaredAccessibility: >= Accessibility.Internal }

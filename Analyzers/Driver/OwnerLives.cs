@@ -95,8 +95,8 @@ internal sealed class OwnerLives
             {
                 if (isOptional)
                     DoubtUseOf(method);
-                _code.Call(method, self);
-                _code.Do(OpCode.Check, [self], isOptional ? Boundary.Idle : Boundary.Constructed);
+                var result = _code.Call(method, self);
+                _code.Do(OpCode.Check, [self, result], isOptional ? Boundary.Idle : Boundary.Constructed);
                 _code.Jump(done);
             });
         }
@@ -112,8 +112,7 @@ internal sealed class OwnerLives
         var skipsOwnedFields = _fields.Count > 0 && !_fields.Exists(_context.Callees.Of(method, method).MayAccess);
         if (skipsOwnedFields && Counts(method))
             _code.Do(OpCode.Doubt, [], "the member may need a matching call");
-        if (_fields.Exists(field => MayDetach(method, field)))
-            _code.Do(OpCode.Doubt, [], "the member may give the buffer to its caller");
+        
     }
 
     /// <summary>A member that counts, such as <c>AddReference</c>, may need a matching call that a short history lacks.</summary>
@@ -121,15 +120,7 @@ internal sealed class OwnerLives
         _context.Callees.Lower(method) is { } member
         && CallTree.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
 
-    /// <summary>A member that returns the content of a field, and sets a flag, may have made its caller responsible for it.</summary>
-    private bool MayDetach(IMethodSymbol method, Field field) =>
-        _context.Callees.Lower(method)!.Body is var body
-        && body.Code.Any(store =>
-            store is { Op: OpCode.Store, Data: Field { Member: not null, Type: { } flag } }
-            && flag.Has(TypeTraits.Boolean)
-        )
-        && !_context.TypeOf(method.ReturnType).Has(TypeTraits.View)
-        && _context.Flows.Of(body, new FlowStart.Content(field.Member!)).Has(Effect.Returns);
+    
 
     /// <summary>Whether a member names a field that can change. Any other member cannot matter to a history.</summary>
     private bool MayChangeState(IMethodSymbol method)

@@ -44,10 +44,10 @@ internal static class ReportedFields
     /// <summary>The portions that some path leaves unreported in the field, as far as the project reports them later.</summary>
     private static Portion LeftUnreported(ISymbol field, FieldFacts facts, MemberChecks members)
     {
-        var (responsibility, source) = (new Responsibility(members), members.Context.Fields.Of(field).Owned);
+        var (rules, source) = (new CallerRules(members), members.Context.Fields.Of(field).Owned);
         var losses =
             from check in facts.Fillers.SelectMany(members.Of)
-            from verdict in responsibility.Of(check)
+            from verdict in rules.Of(check)
             where verdict is { Example.Kind: ViolationKind.Unreported, Doubt: null }
             from loss in check.Outcome.Violations
             where loss.Kind == ViolationKind.Unreported && loss.Copy.Origin.Site == verdict.Origin!.Site

@@ -15,6 +15,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>Up to this many instructions, with its own callees, a callee is cheaper and more exact than its summary.</summary>
     private const int InPlaceWeight = 150;
 
+    /// <summary>The same for rented buffers. Each call of a helper that swaps one would otherwise add a state.</summary>
+    private const int InPlaceWeightForRented = 40;
+
     /// <summary>How many instructions a callee may have, with its own callees, to be run at a call.</summary>
     private const int NearWeight = 400;
 
@@ -29,6 +32,12 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     public SummarizedCall? Summarized { get; private set; }
 
     public bool HasKnownTarget => !callee.Has(CalleeTraits.Virtual) || HasKnownType(_receiver);
+
+    /// <summary>An annotated member does not run, so the path does not see it take a copy out of its owner.</summary>
+    public bool MayTakeContent =>
+        callee.Has(CalleeTraits.Annotated)
+        && _receiver is { Role: not InputRole.This } && _receiver.Has(TypeTraits.Owner)
+        && ContractOf(0) is { ChangesFullOwner: true } contract && contract.Parts.HasFlag(Effect.Returns);
 
     /// <summary>The type of an object that the path has created, and of the analyzed object, decides a virtual call.</summary>
     public static bool HasKnownType(Symbol? receiver) =>
@@ -101,7 +110,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             return IsWorthItsResult() ? Treatment.RunForResult : treatment;
 
         var affected = Enumerable.Range(0, arguments.Length).Where(index => needs[index] != Treatment.Borrow).ToList();
-        var isLarge = affected.Select(ContractOf).Append(NewCopies()).Any(flow => flow.Weight > InPlaceWeight);
+        var isLarge = affected.Select(ContractOf).Append(NewCopies()).Any(flow => flow.Weight > (IsAboutRented(flow) ? InPlaceWeightForRented : InPlaceWeight));
         if (treatment == Treatment.Run && !(isLarge && _options.PrefersSummaries))
             return treatment;
 
@@ -363,12 +372,16 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
                 && callee.IsSmall
                 && (MayEndPath(callee.Body!) || MayUseArgumentLater(callee.Body!));
 
-        return (callee.Kind == CalleeKind.Helper || ReadsNewObject() || IsPartOfKnownObject()) && callee.IsSmall;
+        return (callee.Kind == CalleeKind.Helper || AsksAnalyzedObject() || ReadsNewObject() || IsPartOfKnownObject()) && callee.IsSmall;
     }
 
     private static bool IsResultOutsideSlice(PathRun path) =>
         path.State.Frame.Slice is { } slice
         && !(slice.Reads(path.Instruction.Result) && path.Instruction.Type?.Has(TypeTraits.Scalar) == true);
+
+    /// <summary>Whatever its accessibility, such a method reads the state of the object, and a free result could contradict that.</summary>
+    private bool AsksAnalyzedObject() =>
+        _receiver?.Role == InputRole.This && path.Instruction.Type?.Has(TypeTraits.Boolean) == true && !callee.Has(CalleeTraits.Virtual);
 
     /// <summary>The path knows the fields of an object that it has created, and a free result could contradict them.</summary>
     private bool ReadsNewObject() =>

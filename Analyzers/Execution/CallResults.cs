@@ -111,7 +111,20 @@ internal static class CallResults
             && !type.Has(TypeTraits.Scalar | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
             ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
+            : WasAskedBefore(path, call) ? path.DoubtHere($"{call.Callee.Words} may give the same answer as before")
             : null;
+    }
+
+    /// <summary>Whether the path has tested the same call at another place. The two answers may have to agree.</summary>
+    private static bool WasAskedBefore(PathRun path, UnknownCall call)
+    {
+        if (call.ResultType?.Has(TypeTraits.Boolean) != true || call.Callee.Has(CalleeTraits.Stable))
+            return false;
+
+        var question = new Formula(call.Callee, call.Arguments);
+        var places = path.Explorer.PlacesOf(question);
+        places.Add(path.Site);
+        return places.Count > 1 && Trail.Between(null, path.Trail).Exists(test => places.Any(place => place != path.Site && test.Site.Contains(place)));
     }
 
     /// <summary>Whether the path knows something about an argument that decides a result of this type.</summary>
@@ -120,7 +133,10 @@ internal static class CallResults
         {
             { IsList: true } or { Behavior: Iterator } => true,
             { Behavior: Closure } => result?.Has(TypeTraits.Scalar) == true,
-            _ => argument.IsReferenceCell && result?.Has(TypeTraits.Boolean) != true,
+            // A number may come back changed, as from Interlocked. An object that goes by reference only gets replaced.
+            { IsReferenceCell: true, Fields: [var (variable, _)] } => result?.Has(TypeTraits.Boolean) != true
+                && (variable.Type?.Has(TypeTraits.Scalar) != false || result?.Has(TypeTraits.Scalar) != true),
+            _ => false,
         };
 
     private static bool MayHoldCopies(IrType? type) =>

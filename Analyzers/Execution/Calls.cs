@@ -67,12 +67,18 @@ internal static class Calls
         var policy = new CallPolicy(path, callee, arguments);
         foreach (var (owner, contract) in policy.OwnersByContract())
             Owners.ApplyContract(path, owner, contract, policy.HasCopiesBesides(owner));
+        foreach (var copy in policy.MayTakeContent ? path.State.CopiesIn(receiver!) : [])
+            Owners.Doubt(path.State, copy, path.DoubtHere($"{callee.Words} may take it out of its owner"));
+
         var treatment = policy.Decide();
-        if (!policy.HasKnownTarget)
-            ForkIntoImplementations(path, callee, arguments);
-        else if (treatment is Treatment.Run or Treatment.RunForResult && TryEnter(path, callee, arguments, treatment))
-            return;
-        Skip(path, callee, arguments, treatment, policy);
+        if (callee.Kind is CalleeKind.Helper or CalleeKind.Source)
+ path.Coverage.Treatments.Add((path.Site, callee, treatment));
+
+ var isEntered = policy.HasKnownTarget
+            ? treatment is Treatment.Run or Treatment.RunForResult && TryEnter(path, callee, arguments, treatment)
+            : new VirtualCall(path, callee, arguments).TryEnterTargets();
+        if (!isEntered)
+            Skip(path, callee, arguments, treatment, policy);
     }
 
     /// <summary>The declared type of the receiver is the best guess for a virtual call, unless it is abstract.</summary>
@@ -111,7 +117,7 @@ internal static class Calls
     }
 
     /// <summary>Returns false if the callee has no body, or the stack is too deep for it.</summary>
-    private static bool TryEnter(PathRun path, Callee callee, Value[] arguments, Treatment treatment)
+    public static bool TryEnter(PathRun path, Callee callee, Value[] arguments, Treatment treatment)
     {
         if (callee.Body is not { } body)
             return false;
@@ -155,35 +161,6 @@ internal static class Calls
         Escapes.Escape(path, arguments, doubt);
         if (callee.Has(CalleeTraits.MakesCopies) && path.Explorer.Options.LeavesCopies(callee))
             path.Copies.Abandoned.Add((null, doubt));
-    }
-
-    /// <summary>A virtual call may only borrow. Each implementation in the project that keeps or copies a borrow gets a path.</summary>
-    private static void ForkIntoImplementations(PathRun path, Callee callee, Value[] arguments)
-    {
-        var borrows = Enumerable
-            .Range(0, arguments.Length)
-            .Where(index => Borrows.HasBorrow(path.State, arguments[index]))
-            .ToList();
-        if (
-            borrows.Count == 0
-            || callee.IsLibrary
-            || callee.Has(CalleeTraits.Annotated)
-            || path.Explorer.Options.Flows is not { } flows
-        )
-            return;
-
-        foreach (
-            var target in callee.Implementations.Where(target =>
-                borrows.Exists(index => flows.OfArgument(target, index).Has(Effect.Keeps | Effect.TakesBytes))
-            )
-        )
-        {
-            path.Fork(other =>
-            {
-                if (!TryEnter(other, target, arguments, Treatment.Run))
-                    other.Drop();
-            });
-        }
     }
 
     public static void Return(PathRun path, Value result)

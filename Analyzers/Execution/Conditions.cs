@@ -166,8 +166,8 @@ internal static class Conditions
         var question = path.Explorer.Intern(formula, () =>
             new(SymbolSource.Computed) { Formula = formula, Range = new(0, 1) }
         );
-        if (!path.Facts.RangeOf(question).IsPoint)
-        {
+        if (!path.Facts.RangeOf(question).IsPoint) {
+ path.Node.DependsOnCaller = IsFromCaller(value);
             path.Fork(
                 other => other.Facts.Assume(question, Interval.Point(0)),
                 doubt,
@@ -217,7 +217,8 @@ internal static class Conditions
             return path.Test(value, yes, no);
         }
 
-        path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
+        path.Node.DependsOnCaller = IsFromCaller(value);
+ path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
         facts.Assume(value, yes);
         return true;
     }
@@ -274,6 +275,10 @@ internal static class Conditions
                 return path.DoubtHere("the possible results of a computation are not known");
             }
 
+            // That length follows from the size which was asked for, so no caller can choose it freely.
+            if (value.Terms.Length == 1 && bound > 1 && symbol.Field == Field.Count && path.State[symbol.Parent!].Obligation is { Origin.Source.IsRented: true })
+                return path.DoubtHere("the pool decides the length of the buffer");
+
             if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
                 return path.DoubtHere("this test may depend on an earlier one");
             if (symbol.Inputs.Append(symbol).Any(input => path.Facts.About(input).IsPartial))
@@ -282,6 +287,9 @@ internal static class Conditions
 
         return path.Facts.IsEntangled(value) ? path.DoubtHere("this test may depend on an earlier one") : null;
     }
+
+    private static bool IsFromCaller(Value value) =>
+        value.Terms.SelectMany(term => term.Symbol.Inputs).Any(input => input.Root is { Source: SymbolSource.Input, Role: not InputRole.Result } or { Source: SymbolSource.Computed });
 
     private static Field? AssumptionOf(Value value) =>
         value

@@ -11,6 +11,12 @@ internal sealed class Coverage
     /// <summary>Code that went to unknown callers, or that was called and not followed.</summary>
     public HashSet<Callee> Skipped { get; } = [];
 
+    /// <summary>The bodies for which a summary has stood.</summary>
+    public HashSet<Function> Summarized { get; } = [];
+
+    /// <summary>How each call of the project's own code was treated. Only people read this.</summary>
+    public HashSet<(Site Call, Callee Callee, Treatment Treatment)> Treatments { get; } = [];
+
     /// <summary>The code of the delegates that were created.</summary>
     public HashSet<Callee> Closures { get; } = [];
 }

@@ -23,12 +23,12 @@ internal static class Escapes
                 path.Coverage.Skipped.Add(closure.Callee);
             if (CodeOf(content) is { } code && content.Behavior is Iterator && Does(code, OpCode.Acquire))
                 path.Copies.Abandoned.Add((null, doubt));
-            if (
-                content.Behavior is null
-                && symbol.Copy is null
-                && (symbol.Source == SymbolSource.Created || content.Items is not null)
-            )
-                state.Heap[symbol] = content.WithoutItems(doubt) with { Escape = doubt };
+            var isContainer = content.Behavior is null && symbol.Copy is null && (symbol.Source == SymbolSource.Created || content.Items is not null);
+
+            // What other code puts into an owned collection is in order there, so this path need not see it.
+            var staysEmpty = content.Items is [] && symbol is { Source: SymbolSource.Input, Field.Owned: not null };
+            if (isContainer)
+                state.Heap[symbol] = (staysEmpty ? content : content.WithoutItems(doubt)) with { Escape = doubt };
         }
     }
 

@@ -17,6 +17,9 @@ internal sealed record ExecutionOptions
     /// <summary>The analyzed member is a disposal, so nothing later can meet the obligations of owned fields.</summary>
     public bool IsDisposal { get; init; }
 
+    /// <summary>The disposal of a base class in another assembly may lead to an override that deals with the copies.</summary>
+    public bool BaseMayCallBack { get; init; } = true;
+
     /// <summary>Only the <see cref="Slice"/> of each function runs.</summary>
     public bool IsSliced { get; init; }
 

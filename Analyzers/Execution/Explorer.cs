@@ -9,6 +9,7 @@ internal sealed class Explorer
     private const int StepsPerInstruction = 4;
 
     private readonly Dictionary<Formula, Symbol> _formulas = [];
+    private readonly Dictionary<Formula, HashSet<Site>> _calls = [];
     private readonly RemainingWork _work;
 
     /// <summary>The instructions of all functions that were entered.</summary>
@@ -46,6 +47,9 @@ internal sealed class Explorer
 
     public Symbol Intern(Formula formula, Func<Symbol> create) =>
         _formulas.TryGetValue(formula, out var known) ? known : _formulas[formula] = create();
+
+    /// <summary>Where some path has made a call with these arguments. The caller adds to the set.</summary>
+    public HashSet<Site> PlacesOf(Formula call) => _calls.TryGetValue(call, out var known) ? known : _calls[call] = [];
 
     /// <summary>Runs a path to its end or to the next join.</summary>
     private void Run(PathRun path, JoinTable joins)

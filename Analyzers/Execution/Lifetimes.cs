@@ -36,8 +36,8 @@ internal static class Lifetimes
             print.Read(path.State);
         foreach (var copy in print.Unreachable)
         {
-            if (path.State.IsOpen(copy))
-                path.State.Flag(copy, CopyFlags.Unreachable);
+            if (path.State.IsOpen(copy) && !IsLostByEarlierIteration(path.State, copy))
+ path.State.Flag(copy, CopyFlags.Unreachable);
             else
                 Judge(path, copy, null);
         }
@@ -146,6 +146,13 @@ internal static class Lifetimes
         )
             Judge(path, copy, null);
     }
+
+    /// <summary>Each element that a loop takes out and drops would add states. No later number can make up for its release.</summary>
+    private static bool IsLostByEarlierIteration(State state, Symbol copy) =>
+        state[copy].Obligation is { IsContent: true, RemovedAt: not null, Layout.NeedsRelease: true } element
+        && element.Has(CopyFlags.Unreachable)
+        && !element.Has(CopyFlags.NeedsNumber)
+        && state.Frame.Function.Liveness.IsLoopHead(state.Frame.Position);
 
     private static bool IsUntouchedContent(State state, Symbol copy) =>
         copy is { Parent: { } owner, Field: { Owned.IsRented: true } field }

@@ -184,7 +184,8 @@ internal static class Lists
         if (content.Items is { } items)
             return !(position.IsConstant && position.Offset < items.Length)
                 && !HoldsCopies()
-                && path.State.CopiesBehind(items).Count == 0;
+                && path.State.CopiesBehind(items).Count == 0
+ && !path.State.Reach(items, entersOwner: false).Exists(item => path.State[item].Behavior is Closure);
         return !HoldsCopies()
             && !(
                 content.Unread == Unread.Default

@@ -16,6 +16,9 @@ internal sealed class PathNode
     /// <summary>The field of the analyzed object that the fork assumes something about.</summary>
     public Field? Assumption { get; set; }
 
+    /// <summary>The fork tests an argument, or something that was there before the call. A caller may know its outcome.</summary>
+    public bool DependsOnCaller { get; set; }
+
     /// <summary>The fork decides whether a loop continues.</summary>
     public bool IsLoopTest { get; set; }
 

@@ -31,6 +31,9 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     /// <summary>The handler that an earlier call has thrown to. Null once anything changes that the handler could see.</summary>
     public Label? VisitedHandler { get; set; }
 
+    /// <summary>It exists to see what one implementation of a virtual call does with a borrow. Other paths look at the other calls.</summary>
+    public bool IsForImplementation { get; set; }
+
     /// <summary>It has forked since the last join.</summary>
     public bool HasForked { get; private set; }
 
@@ -124,6 +127,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         var other = new PathRun(Explorer, State.Clone(), Node.LinkTo(new()))
         {
             VisitedHandler = VisitedHandler,
+ IsForImplementation = IsForImplementation,
             Trail = Trail,
             HasForked = true,
             IsExact = IsExact &= doubt is null,

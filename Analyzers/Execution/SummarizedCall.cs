@@ -9,7 +9,8 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
     public void Run(PathRun path)
     {
         var doubt = new Doubt(path.Site, $"it depends on the path that {callee.Words} takes", DoubtKind.Summarized);
-        var variants = VariantsFor(path.State);
+        path.Coverage.Summarized.Add(callee.Body!);
+ var variants = VariantsFor(path.State);
 
         foreach (var variant in variants.Skip(1))
             path.Fork(other => Run(other, variant, doubt), doubt);

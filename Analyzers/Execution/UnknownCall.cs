@@ -114,8 +114,8 @@ internal sealed class UnknownCall
         // An unknown object may hold a copy that was lent earlier, and give it to the callback.
         if (hasCallback && Callee.IsLibrary && Arguments[0] is Symbol { Doubt: not null })
             path.Abandon(state.Copies.Where(copy => path.LoanOf(copy) is not null), Doubt);
-        if (Callee.Has(CalleeTraits.CallsBack) && Receiver?.Role == InputRole.This)
-            path.Doubt($"{Callee.Words} may call an override");
+        if (Callee.Has(CalleeTraits.CallsBack) && Receiver?.Role == InputRole.This && path.Explorer.Options.BaseMayCallBack)
+ path.Doubt($"{Callee.Words} may call an override");
 
         if (Callee.Has(CalleeTraits.Constructor) && Receiver?.Role == InputRole.This)
             path.Abandon(Copies, path.DoubtHere("another constructor may keep it"));

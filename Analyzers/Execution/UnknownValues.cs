@@ -13,6 +13,9 @@ internal static class UnknownValues
     public static void Account(PathRun path, Symbol value, IrType? type, bool isNegated = false)
     {
         var (state, op) = (path.State, isNegated ? OpCode.Release : path.Instruction.Op);
+        if (op == OpCode.Release && type is not null)
+            path.Abandon(Views.ShownBy(state, value), path.DoubtHere("it is released through a view of its bytes"));
+
         var isNewObject = type is not null && value.Source == SymbolSource.Created && state[value].Doubt is null;
         if (isNewObject || state.IsNull(value) || state.CopiesIn(value).Count > 0)
             return;
@@ -55,6 +58,9 @@ internal static class UnknownValues
         if (op == OpCode.Dispose && obligation.Layout.Disposal == Disposal.None)
             return null;
 
+        if (type is null && !CanBeMetByNumber(state, copy, op))
+            return null;
+
         var doubt = value.Doubt ?? state[value].Doubt;
         if (!MayBe(type, obligation.Layout.Type!) && (doubt is null || op != OpCode.Report))
             return null;
@@ -72,6 +78,12 @@ internal static class UnknownValues
             && value.Id > (value.Role == InputRole.Result ? path.Copies.FirstLoans[obligation.Origin.Source] : copy).Id;
         return isUnknown || mayBeLentSize || mayBeLentCopy ? loan ?? doubt : null;
     }
+
+    /// <summary>What was reported as a copy is released as a copy, so no number can stand for that release.</summary>
+    private static bool CanBeMetByNumber(State state, Symbol copy, OpCode op) =>
+        state[copy].Obligation is { Layout.NeedsRelease: false }
+        || state[copy].Obligation!.Has(CopyFlags.AsNumber)
+        || (op != OpCode.Release && state.Unreported(copy) != Portion.None);
 
     /// <summary>Whether a value of a type may be, hold or measure a copy of another type.</summary>
     private static bool MayBe(IrType? type, IrType copy)

@@ -272,14 +272,17 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         }
 
         Note(Effect.Keeps, relation);
-        if (field.Type?.Has(TypeTraits.Scalar) == true)
-            return;
+        // A string may be a copy. Any other scalar is at most a size of one.
+ if (field.Type?.Has(TypeTraits.Scalar) == true && !(relation == Relation.Whole && field.Type.Has(TypeTraits.ByteHolder)))
+ return;
 
         (relation == Relation.Whole ? flow.Fields : flow.FieldsOfParts).Add(field.Member!);
 
         // An owner answers for its content. If it is a new one, it is followed as a copy of its own.
         if (!Facts.IsOwned(field))
             Hold(holder, Relation.Part);
+        else if (field.IsInStruct && relation == Relation.Whole)
+            Hold(holder, relation);
     }
 
     /// <summary>Handles a store into a field of a related object that may hold copies.</summary>
@@ -391,6 +394,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 : Effect.Lends,
             relation
         );
+        if (argument > 0 && relation == Relation.Whole && callee.Has(CalleeTraits.Virtual) && !callee.IsLibrary && table.SettlingTargets(callee, argument).Any())
+            Note(Effect.Escapes, relation);
         if (callee.Has(CalleeTraits.MayKeepBytes))
             Note(Effect.TakesBytes, relation);
         if (argument == 0 && callee is { Kind: CalleeKind.Source, Property: null } && callee.Has(CalleeTraits.Virtual))

@@ -85,7 +85,9 @@ internal sealed class FieldInference(
                 found.OwnedFields.Remove(field);
             if (facts.IsSettled)
                 found.SettledFields.Add(field);
-            else if (!IsLink(field) && !facts.IsPassedOn)
+            else if (facts.IsPassedOn)
+ found.PassedOnFields.Add(field);
+ else if (!IsLink(field))
                 found.UnsettledFields.Add(field);
         }
     }
@@ -214,7 +216,7 @@ internal sealed class FieldInference(
         && (
             element is IArrayTypeSymbol
                 ? IsArrayOfObjects(element)
-                : element.TypeKind == TypeKind.Class && !context.Shapes.Of(element).HasCopies
+                : element.TypeKind is TypeKind.Class or TypeKind.Interface && !context.Shapes.Of(element).HasCopies
         );
 
     private bool CanOwn(ISymbol field, FieldFacts facts)

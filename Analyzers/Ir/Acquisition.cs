@@ -24,8 +24,14 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
     /// <summary>The copy stands for an argument, in the exploration for a summary. The caller stays responsible.</summary>
     public bool IsOfCaller { get; init; }
 
+    /// <summary>Set if only a convention says that the result of this abstract method is a copy.</summary>
+    public Callee? Allocator { get; init; }
+
     /// <summary>The value comes from other code. Only its release shows that it is a copy.</summary>
     public bool IsForeign { get; init; }
+
+    /// <summary>Its copies are the elements of a channel. Each belongs to the member that reads it.</summary>
+    public bool IsChannel => this is { Kind: AcquisitionKind.Field, Layout.Type.IsChannel: true };
 
     /// <summary>It is a pooled buffer, or an object that holds one. The sanitizer checks these too, so they get smaller budgets.</summary>
     public bool IsRented => this is { Portion: Portion.None, Loan: Loan.None } && IsBuffer(Layout);

@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Ir;
 
-/// <summary>A field or property. Fields with the same name are the same field, so models can name them.</summary>
+/// <summary>A field or property. Fields with the same <see cref="Id"/> are the same field.</summary>
 internal sealed class Field(string name, IrType? type = null)
 {
     /// <summary>The content of a captured or <c>ref</c> variable, and the value of a pair.</summary>
@@ -31,6 +31,9 @@ internal sealed class Field(string name, IrType? type = null)
 
     public bool IsInPlainRecord { get; init; }
 
+    /// <summary>It is a field of a struct, so whoever has that struct has its content.</summary>
+    public bool IsInStruct { get; init; }
+
     /// <summary>What becomes of an owner that is stored here, if the field is not <see cref="Owned"/>.</summary>
     public Custody Custody { get; set; }
 
@@ -42,7 +45,11 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Its value is a borrow.</summary>
     public bool Lends { get; init; }
 
-    public ulong Id { get; } = Constants.Hash(name);
+    /// <summary>
+    /// It comes from the name, so that models can name a field, and an override is the property that it overrides. A member that only
+    /// has the name of one in a base class gets its own.
+    /// </summary>
+    public ulong Id { get; init; } = Constants.Hash(name);
 
     public IrType? Type { get; } = type;
 

@@ -10,6 +10,9 @@ internal abstract class IrType
     /// <summary>The element type of a collection.</summary>
     public abstract IrType? Element { get; }
 
+    /// <summary>Whether it is a channel, or one end of one.</summary>
+    public virtual bool IsChannel => false;
+
     public abstract bool Has(TypeTraits traits);
 
     public abstract bool IsSubtypeOf(IrType other);

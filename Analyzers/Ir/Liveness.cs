@@ -7,9 +7,12 @@ internal sealed class Liveness
 {
     private readonly List<int>[] _live;
     private readonly List<int>[] _predecessors;
+    private readonly ImmutableArray<Instruction> _code;
+    private bool[]? _reachable;
 
     public Liveness(ImmutableArray<Instruction> code)
     {
+        _code = code;
         _live = [.. code.Select(_ => new List<int>())];
         _predecessors = [.. code.Select(_ => new List<int>(1))];
         var reads = new List<(int Register, int Position)>();
@@ -52,7 +55,22 @@ internal sealed class Liveness
 
     public List<int> Predecessors(int position) => _predecessors[position];
 
+    /// <summary>False for code that no jump leads to, such as the end of a method after <c>while (true)</c>.</summary>
+    public bool HasWayIn(int position) => (_reachable ??= FindReachable())[position];
+
     public bool IsLoopHead(int position) => _predecessors[position] is [.., var last] && last >= position;
 
     public bool IsJoin(int position) => _predecessors[position].Count > (position == 0 ? 0 : 1);
+
+    private bool[] FindReachable()
+    {
+        var reachable = new bool[_code.Length];
+        for (var position = 0; position < reachable.Length; position++)
+            reachable[position] = position == 0 || _predecessors[position].Exists(previous => (previous >= position || reachable[previous]) && !IsExitOfEndlessLoop(previous, position));
+        return reachable;
+    }
+
+    private bool IsExitOfEndlessLoop(int from, int to) =>
+        to != from + 1 && _code[from] is { Op: OpCode.Branch, Region.IsLoopCondition: true, Args: [var condition] }
+        && _code[from - 1] is { Op: OpCode.Const, Data: 1.0 } always && always.Result == condition;
 }

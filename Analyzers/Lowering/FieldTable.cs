@@ -69,6 +69,7 @@ internal sealed class FieldTable(LoweringContext context)
         var fullName = member.IsStatic ? $"{member.ContainingType.Name}.{name}" : name;
         var field = new Field(fullName, context.TypeOf(type))
         {
+            Id = Constants.Hash(HidesInheritedMember(member) ? $"{member.ContainingType.Name}.{name}" : fullName),
             Words = $"'{fullName}'",
             Kind = kind,
             Member =
@@ -76,7 +77,8 @@ internal sealed class FieldTable(LoweringContext context)
                     ? null
                     : member.OriginalDefinition,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
-            Lends = context.Contracts.For(member).Lends,
+            IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
+ Lends = context.Contracts.For(member).Lends,
 
             IsCounter = context.Contracts.For(member).Counts,
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
@@ -108,6 +110,12 @@ internal sealed class FieldTable(LoweringContext context)
 
     private static string NameOf(ISymbol member) =>
         member is IFieldSymbol { AssociatedSymbol: { } declared } ? declared.Name : CapturedParameters.NameOf(member);
+
+    private static bool HidesInheritedMember(ISymbol member) =>
+        (member as IFieldSymbol)?.AssociatedSymbol is not { IsOverride: true }
+        && !member.IsOverride
+        && !member.IsLibrary()
+        && member.ContainingType.SelfAndBases().Skip(1).Any(part => part.GetMembers().Any(inherited => inherited is IFieldSymbol or IPropertySymbol && NameOf(inherited) == NameOf(member)));
 
     private Custody CustodyOf(ISymbol member) =>
         context.Inferred.SettledFields.Contains(member) ? Custody.Released

@@ -20,6 +20,7 @@ internal sealed class Layouts(LoweringContext context)
     public Layout OfField(ITypeSymbol type, Portion portion, bool isMutable, bool isInferred)
     {
         var shape = context.Shapes.OfOwned(type);
+ shape = portion == Portion.None ? context.Shapes.WithReleasedParts(shape) : shape;
         var layout = Of(isInferred ? WithKnownParts(shape) : shape, type, portion, isLazy: false, isField: true);
         return isMutable && layout is CopyLayout && type.IsReferenceType ? layout with { MayBeNull = true } : layout;
     }
@@ -108,7 +109,7 @@ internal sealed class Layouts(LoweringContext context)
         {
             var member = MemberOf(type, name);
             return (
-                new(name, context.TypeOf(part.Type)),
+                member is null ? new(name, context.TypeOf(part.Type)) : PlainPart(member, part.Type),
                 Of(part, member?.HeldType() ?? part.Type, portion, isLazy: false)
             );
         }
@@ -139,11 +140,14 @@ internal sealed class Layouts(LoweringContext context)
         var parts = context
             .Fields.OwnedBy(carrier)
             .ConvertAll(field =>
-                (new Field(context.Fields.Of(field).Name, context.TypeOf(field.Type)), context.Fields.ContentOf(field))
+                (PlainPart(field, field.Type), context.Fields.ContentOf(field))
             );
         _carriers.Remove(context.TypeOf(carrier));
         return parts;
     }
+
+    private Field PlainPart(ISymbol member, ITypeSymbol type) =>
+        new(context.Fields.Of(member).Name, context.TypeOf(type)) { Id = context.Fields.Of(member).Id };
 
     private CopyLayout Copy(ITypeSymbol copy, SourceType declared, Portion portion)
     {

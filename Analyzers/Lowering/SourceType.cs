@@ -19,6 +19,8 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     /// <summary>The type without <see cref="Nullable{T}"/> around it.</summary>
     public ITypeSymbol Symbol { get; } = symbol.WithoutNullable();
 
+    public override bool IsChannel => IsSystem(Symbol) && Symbol.ContainingNamespace?.Name == "Channels";
+
     public override Interval Range => _range ??= FindRange();
 
     public override IrType? Element => field ??= context.TypeOf(TypeShapes.ElementOf(Symbol));

@@ -81,6 +81,12 @@ internal static class FindingBuilder
         var acquisition = verdict.Origin?.Site as SourceSite;
         return verdict switch
         {
+            { Doubt: { Kind: DoubtKind.Exposed } exposed } => finding with
+            {
+                Kind = FindingKind.Undecided,
+                Reason = ": " + exposed.Reason,
+                Properties = finding.Properties.Add(FindingProperties.LacksTracks, "true"),
+            },
             { Doubt: { } doubt } => finding with
             {
                 Kind = FindingKind.Undecided,

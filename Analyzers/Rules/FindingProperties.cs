@@ -36,6 +36,9 @@ internal static class FindingProperties
     /// <summary>The name of a <c>SubjectKind</c>.</summary>
     public const string Subject = "subject";
 
+    /// <summary>Present if the copy is undecided only because its member lacks <c>[TracksMemory]</c>.</summary>
+    public const string LacksTracks = "lacksTracks";
+
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }

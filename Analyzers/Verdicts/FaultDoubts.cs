@@ -11,43 +11,64 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
 
     private Certainty Certainty => field ??= new(run.Exploration.Start);
 
-    /// <param name="verdict">The fault, with one of the violations as its example.</param>
+    /// <summary>The first rule that gives a verdict decides. If none does, the fault is certain.</summary>
+    private (string Name, Func<Verdict, List<Violation>, Verdict?> Apply)[] Rules =>
+        [
+            ("the release was only presumed", FollowsPresumedRelease),
+            ("the content of the field was forgotten", HasForgottenContent),
+            ("no fork matters", NeedsNoFork),
+            ("a flag of the owner may say that it is empty", MayBeEmpty),
+            ("the path has an inexact fork", HasInexactFork),
+            ("the paths that do the work are not understood", HasDoubtOnOtherPaths),
+            ("the path assumes a state of the owner", AssumesStateOfOwner),
+        ];
+
+    /// <param name="fault">The fault, with one of the violations as its example.</param>
     /// <param name="violations">All that show it.</param>
-    public Verdict Weigh(Verdict verdict, List<Violation> violations)
+    public Verdict Weigh(Verdict fault, List<Violation> violations)
     {
-        var example = verdict.Example!;
-        var followsRelease =
-            verdict.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept;
-        if (followsRelease && run.Copies.PresumedReleases.Contains(example.Copy.Origin.Source))
-            return verdict with
-            {
-                Doubt = new(
-                    example.Site,
-                    "the disposal of the object that holds it may not release it",
-                    DoubtKind.PresumedRelease
-                ),
-            };
-        if (example.Copy.IsContent && run.Effort.Took(Shortcuts.ForgotContent))
-            return verdict with { Doubt = Doubt.Merged(example.Site), NeedsHistory = true };
-        if (IsRepeatedAtOnce(example, violations) || IsNeverMet(example))
-            return verdict;
+        foreach (var (name, apply) in Rules)
+        {
+            if (apply(fault, violations) is { } decided)
+                return decided.ChangedByRule(name);
+        }
 
-        if (violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty)))
-            return verdict with { Doubt = new(example.Site, "one of its flags may say that it holds nothing") };
-
-        var acquisitions = AcquisitionsOf(example);
-        if (Certainty.Obstacle(NodesOf(violations), acquisitions, node => node.Doubt is not null) is { } inexact)
-            return verdict with { Doubt = inexact.Doubt, NeedsHistory = example.Copy.IsContent };
-        if (IsOmission(example) && DoubtAboutOtherPaths(example.Copy.Origin, acquisitions) is { } elsewhere)
-            return verdict with { Doubt = elsewhere };
-        return DependsOnOwner(example, violations)
-            ? verdict with
-            {
-                Doubt = new(example.Site, "it depends on the state of its owner"),
-                NeedsHistory = true,
-            }
-            : verdict;
+        return fault with { IsManifest = IsManifest(fault.Example!, violations) };
     }
+
+    private Verdict? FollowsPresumedRelease(Verdict fault, List<Violation> violations) =>
+        fault.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept
+        && run.Copies.PresumedReleases.Contains(fault.Origin!.Source)
+            ? fault with { Doubt = new(fault.Site, "the disposal of the object that holds it may not release it", DoubtKind.PresumedRelease) }
+            : null;
+
+    private Verdict? HasForgottenContent(Verdict fault, List<Violation> violations) =>
+        fault.Example!.Copy.IsContent && run.Effort.Took(Shortcuts.ForgotContent) ? fault with { Doubt = Doubt.Merged(fault.Site), NeedsHistory = true } : null;
+
+    private Verdict? NeedsNoFork(Verdict fault, List<Violation> violations) =>
+        IsRepeatedAtOnce(fault.Example!, violations) || IsNeverMet(fault.Example!) ? fault : null;
+
+    private static Verdict? MayBeEmpty(Verdict fault, List<Violation> violations) =>
+        violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty))
+            ? fault.Doubted("one of its flags may say that it holds nothing")
+            : null;
+
+    private Verdict? HasInexactFork(Verdict fault, List<Violation> violations) =>
+        Certainty.Obstacle(NodesOf(violations), AcquisitionsOf(fault.Example!), node => node.Doubt is not null) is { } inexact
+            ? fault with { Doubt = inexact.Doubt, NeedsHistory = fault.Example!.Copy.IsContent }
+            : null;
+
+    private Verdict? HasDoubtOnOtherPaths(Verdict fault, List<Violation> violations) =>
+        IsOmission(fault.Example!) && DoubtAboutOtherPaths(fault.Origin!, AcquisitionsOf(fault.Example!)) is { } elsewhere ? fault with { Doubt = elsewhere } : null;
+
+    private Verdict? AssumesStateOfOwner(Verdict fault, List<Violation> violations) =>
+        DependsOnOwner(fault.Example!, violations) ? fault.DependingOnOwner() : null;
+
+    /// <summary>The member makes the copy, gives it to no code of its caller, and has the fault whichever way its inputs go.</summary>
+    private bool IsManifest(Violation example, List<Violation> violations) =>
+        example.Copy.Origin.Source is { Kind: AcquisitionKind.Call, IsForeign: false }
+        && !run.Checks.Summary.LeavesCopies
+        && Certainty.Obstacle(NodesOf(violations), [], node => node.Doubt is not null || node.DependsOnCaller) is null;
 
     private static HashSet<PathNode> NodesOf(IEnumerable<Violation> violations) =>
         [.. violations.Select(violation => violation.Node)];
@@ -83,10 +104,10 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool IsNeverMet(Violation loss)
     {
         var source = loss.Copy.Origin.Source;
-        var isSingleCopy = source.Layout is CopyLayout { IsWrapper: false };
+        var isSingleCopy = source.Layout is CopyLayout { IsWrapper: false } || (source.IsChannel && loss.Copy.RemovedAt is not null);
 
-        // Only a disposal is the last member that can deal with the content of a field.
-        var isLastChance = !loss.Copy.IsContent || options.IsDisposal;
+        // Only a disposal, or the reader of a channel, is the last member that can deal with the content of a field.
+        var isLastChance = !loss.Copy.IsContent || options.IsDisposal || source.IsChannel;
         if (!IsLoss(loss) || loss.Exception is not null || !isSingleCopy || !isLastChance)
             return false;
 
@@ -143,7 +164,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         if (unconditional.Count == 0)
             return true;
         var wasInOwner = example.Copy.IsContent || example.Copy.RemovedAt is not null;
-        if (!wasInOwner || (example.IsSelfContained && !MayHoldOtherValues(example)))
+        if (!wasInOwner || (example.Copy.Origin.Source.IsChannel && IsLoss(example)) || (example.IsSelfContained && !MayHoldOtherValues(example)))
             return false;
         return Certainty.Obstacle(NodesOf(unconditional), [], node =>
             node.Doubt is not null || AssumesOtherField(node, example)
@@ -161,7 +182,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool MayBeEmptyAtEachCall(Violation violation) =>
         !options.IsHistory
         && IsLoss(violation)
-        && violation is { IsSelfContained: false, Copy.Origin.Source.IsInferred: true };
+        && violation is { IsSelfContained: false, Copy.Origin.Source: { IsInferred: true, IsChannel: false } };
 
     /// <summary>
     /// A field without an attribute may also hold values that are no copies. A member that releases its content on some paths

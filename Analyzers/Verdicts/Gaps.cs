@@ -66,7 +66,7 @@ internal static class Gaps
             // A finally block is lowered once for each way out, so one site may have several instructions.
             var unreached = Enumerable
                 .Range(0, covered.Length)
-                .Where(position => matches(function.Code[position], function))
+                .Where(position => function.Liveness.HasWayIn(position) && matches(function.Code[position], function))
                 .GroupBy(position => function.Code[position].Site)
                 .FirstOrDefault(site => !site.Any(position => covered[position]));
             if (unreached is not null)

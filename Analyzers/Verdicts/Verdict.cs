@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -15,6 +16,12 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
 
     /// <summary>It is undecided only because it assumes something about its owner.</summary>
     public bool NeedsHistory { get; init; }
+
+    /// <summary>It is certain whatever a caller passes, so no caller need confirm it. Any other fault is latent.</summary>
+    public bool IsManifest { get; init; }
+
+    /// <summary>The names of the rules that have changed it, in order.</summary>
+    public ImmutableArray<string> ChangedBy { get; init; } = [];
 
     /// <summary>The path that shows the fault.</summary>
     public Violation? Example { get; init; }
@@ -53,6 +60,13 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
 
     /// <summary>It is worth a retry, and is not shown.</summary>
     public bool IsDoubtedSuggestion => IsSuggestion && Doubt is not null;
+
+    public Verdict Doubted(string reason) => this with { Doubt = new(Site, reason) };
+
+    /// <summary>Leaves it to the lives of its owner.</summary>
+    public Verdict DependingOnOwner() => Doubted("it depends on the state of its owner") with { NeedsHistory = true };
+
+    public Verdict ChangedByRule(string name) => this with { ChangedBy = ChangedBy.Add(name) };
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
         new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };

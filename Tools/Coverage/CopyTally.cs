@@ -115,7 +115,7 @@ internal sealed class CopyTally(SkippedCode skipped)
         {
             foreach (var verdict in check.Outcome.Verdicts)
             {
-                if (verdict.Origin is { } origin && Responsibility.InOwnCode(verdict, check.Method) is null)
+                if (verdict.Origin is { } origin && verdict.InOwnCode(check.Method) is null)
                     _unshown.TryAdd(
                         origin.Site,
                         verdict.Doubt?.Reason ?? "it may have a fault that depends on a caller in another type"

@@ -65,7 +65,9 @@ namespace OneFindingForOneParameter.Faulty
 
         public void Large(Sender other) => other.Send(ArrayPool<byte>.Shared.Rent(4096));
 
-        public virtual void Send(byte[] body) => ArrayPool<byte>.Shared.Return(body);
+        public virtual void Send(byte[] body) => _last = body;
+
+        private byte[]? _last;
     }
 }
 
