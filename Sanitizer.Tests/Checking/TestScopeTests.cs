@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MemTrace.Sanitizer.Reporting;
 using MemTrace.Sanitizer.Testing;
 
@@ -17,12 +18,53 @@ public sealed class TestScopeTests : LedgerFixture
             byte[] array = Rent();
             Return(array);
             array[0] = 1;
-            return Ledger.EndTest(failed: false);
+            return Ledger.EndTest(failed: false)?.Fault;
         });
 
         Assert.Equal(new Fault(FaultKind.WriteAfterReturn, RentSite, ReturnSite), fault);
         Assert.Null(Ledger.EndTest(failed: false));
         Assert.Equal(1, Assert.Single(Ledger.CreateReport().Faults).Count);
+    }
+
+    [Fact]
+    public void EachFaultyTest_GetsItsOwnStack()
+    {
+        Ledger.BeginTest(new TestScope("Earlier"));
+        Return(new byte[16]);
+        Ledger.EndTest(failed: false);
+        Ledger.BeginTest(new TestScope("Later"));
+        ReturnForeignArray();
+
+        string message = Summary.DescribeWithStack(Ledger.EndTest(failed: false)!);
+
+        Assert.StartsWith("Foreign array returned at A.cs:2.", message);
+        Assert.Contains($"at {typeof(TestScopeTests).FullName}.{nameof(ReturnForeignArray)}", message);
+        Assert.Equal(2, Assert.Single(Ledger.CreateReport().Faults).Count);
+    }
+
+    [Fact]
+    public void EndWithoutABeginning_FailsNoTest()
+    {
+        Return(new byte[16]);
+
+        Assert.Null(Ledger.EndTest(failed: true));
+    }
+
+    [Fact]
+    public void ExceptionThatXunitCaught_IsAFailure()
+    {
+        var aggregator = new Xunit.v3.ExceptionAggregator();
+        aggregator.Run(() => throw new IOException());
+
+        Assert.True(new TestScope("Throws") { LastException = aggregator.ToException() }.ThrewIntoXunit());
+    }
+
+    [Fact]
+    public void ExceptionThatTheTestExpected_IsNoFailure()
+    {
+        Exception expected = Assert.Throws<IOException>(void () => throw new IOException());
+
+        Assert.False(new TestScope("Expects") { LastException = expected }.ThrewIntoXunit());
     }
 
     [Fact]
@@ -64,6 +106,9 @@ public sealed class TestScopeTests : LedgerFixture
         Assert.Equal(OptOut.RealPool, OptOutCategories.Of(typeof(Derived), nameof(ToString)));
         Assert.Equal(OptOut.None, OptOutCategories.Of(typeof(TestScopeTests), nameof(ToString)));
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining | MethodImplOptions.NoOptimization)]
+    private void ReturnForeignArray() => Return(new byte[16]);
 
     [Trait("Category", "MemTrace.RealPool")]
     private class Base

@@ -17,14 +17,15 @@ internal sealed class FaultLog
 
     public void Add(Fault fault, TestScope? test, StackTrace? stack)
     {
-        test?.FirstFault ??= fault;
+        var record = new FaultRecord(fault, 1, test?.Name, stack);
+        test?.FirstFault ??= record;
         if (_records.TryGetValue(fault, out FaultRecord? known))
         {
             _records[fault] = known with { Count = known.Count + 1 };
             return;
         }
 
-        _records.Add(fault, new FaultRecord(fault, 1, test?.Name, stack));
+        _records.Add(fault, record);
         if (test is null)
             OutsideOfTests.Enqueue(fault);
     }

@@ -36,6 +36,13 @@ internal static class Summary
             _ => $"Foreign array returned at {fault.Return}. It was rented from another pool at {fault.Rent}.",
         };
 
+    /// <summary>The message of a test that fails. Its exception has only the stack of the hook that runs after the test.</summary>
+    public static string DescribeWithStack(FaultRecord record) =>
+        string.Join(
+            Environment.NewLine,
+            Origin(test: null, ShortStack.Of(record.Stack)).Prepend(Describe(record.Fault))
+        );
+
     private static IEnumerable<string> FaultLines(FaultRecord record) =>
         [
             $"  {Describe(record.Fault)} Seen {Count(record.Count, "time")}.",

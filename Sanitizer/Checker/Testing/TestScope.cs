@@ -15,7 +15,7 @@ internal sealed class TestScope(string name, OptOut optOut = OptOut.None)
     /// <summary>Background work inherits the scope, and may outlive the test.</summary>
     public bool HasEnded => _hasEnded;
 
-    public Fault? FirstFault { get; set; }
+    public FaultRecord? FirstFault { get; set; }
 
     /// <summary>How many of the arrays that it returned are in the quarantine now.</summary>
     public int QuarantinedArrays { get; set; }

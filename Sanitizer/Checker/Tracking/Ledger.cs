@@ -143,7 +143,7 @@ internal sealed class Ledger
     public void BeginTest(TestScope test) => _test.Value = test;
 
     /// <summary>Ends the current test, and returns its first fault.</summary>
-    public Fault? EndTest(bool? failed)
+    public FaultRecord? EndTest(bool? failed)
     {
         if (CurrentTest is not { } test)
             return null;
