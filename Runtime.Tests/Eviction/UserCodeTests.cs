@@ -63,8 +63,70 @@ public sealed class UserCodeTests
         Assert.True(_root.TryAdd(50_000));
 
         _pressure.Unregister(broken);
-        Assert.Throws<IOException>(() => _pressure.Check());
+        Exception failure = Assert.Throws<InvalidOperationException>(() => _pressure.Check());
+        Assert.StartsWith("The UnreadableCache at 'store' threw in EvictableBytes: ", failure.Message);
+        Assert.IsType<IOException>(failure.InnerException);
         Assert.Equal(MemoryPressureLevel.Normal, _pressure.Check());
+    }
+
+    [Fact]
+    public void CacheThatThrowsInEvict_IsNamedByItsNode()
+    {
+        var cause = new IOException("The disk is full.");
+        _pressure.Register(new UserCache(_root.Child("images"), 95_000) { OnEvict = _ => throw cause });
+
+        Exception failure = Assert.Throws<InvalidOperationException>(() => _pressure.Check());
+
+        Assert.Equal("The UserCache at 'store/images' threw in Evict: The disk is full.", failure.Message);
+        Assert.Same(cause, failure.InnerException);
+    }
+
+    [Fact]
+    public void CacheThatForgetsToSubtract_IsAskedOnce_AndReported()
+    {
+        ForgetfulCache cache = Forgetful(60_000);
+        UserCache other = Registered(20_000);
+
+        Assert.Equal((false, false), (_root.TryAdd(50_000), _root.TryAdd(50_000)));
+
+        Assert.Equal((1, 20_000, 0), (cache.Evictions, other.EvictableBytes, _pressure.EvictedBytes));
+        Assert.StartsWith(
+            "The ForgetfulCache at 'store/images' returned 30000 from Evict, but released nothing.",
+            Assert.Throws<InvalidOperationException>(() => _pressure.Check()).Message
+        );
+    }
+
+    [Fact]
+    public void CacheThatForgetsToSubtract_DoesNotKeepACheckFromEvictingTheOthers()
+    {
+        Forgetful(60_000);
+        Registered(35_000);
+
+        Assert.Throws<InvalidOperationException>(() => _pressure.Check());
+
+        Assert.Equal(70_000, _root.TotalBytes);
+    }
+
+    [Fact]
+    public void CacheThatIsRefilledDuringItsEviction_IsNotReported()
+    {
+        UserCache cache = Registered(95_000);
+        cache.OnEvict = bytes =>
+        {
+            cache.Add(bytes);
+            return bytes;
+        };
+
+        Assert.Equal((MemoryPressureLevel.High, 25_000), (_pressure.Check(), _pressure.EvictedBytes));
+    }
+
+    [Fact]
+    public void CacheThatReleasesBelowItsNode_IsNotReported()
+    {
+        _root.Add(1_000);
+        _pressure.Register(new CacheWithShard(_root, new UserCache(_root.Child("shard"), 94_000)));
+
+        Assert.Equal((MemoryPressureLevel.Normal, 25_000), (_pressure.Check(), _pressure.EvictedBytes));
     }
 
     [Fact]
@@ -172,6 +234,38 @@ public sealed class UserCodeTests
         var cache = new UserCache(_root, bytes);
         _pressure.Register(cache);
         return cache;
+    }
+
+    private ForgetfulCache Forgetful(long bytes)
+    {
+        var cache = new ForgetfulCache(_root.Child("images"));
+        cache.Trace.Add(bytes);
+        _pressure.Register(cache);
+        return cache;
+    }
+
+    private sealed class ForgetfulCache(MemoryTrace trace) : IEvictable
+    {
+        public int Evictions { get; private set; }
+
+        public MemoryTrace Trace => trace;
+
+        public long EvictableBytes => trace.OwnBytes;
+
+        public long Evict(long bytes)
+        {
+            Evictions++;
+            return bytes;
+        }
+    }
+
+    private sealed class CacheWithShard(MemoryTrace trace, UserCache shard) : IEvictable
+    {
+        public MemoryTrace Trace => trace;
+
+        public long EvictableBytes => shard.EvictableBytes;
+
+        public long Evict(long bytes) => shard.Evict(bytes);
     }
 
     private sealed class UnreadableCache(MemoryTrace trace) : IEvictable

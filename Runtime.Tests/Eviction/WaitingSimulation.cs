@@ -138,7 +138,7 @@ internal sealed partial class WaitingSimulation
     {
         _failedSinceCheck.Clear();
         Exception? failure = Record.Exception(() => _pressure.Check());
-        Assert.Equal(_hasUserCodeThrown ? typeof(IOException) : null, failure?.GetType());
+        Assert.Equal(_hasUserCodeThrown ? typeof(IOException) : null, failure?.GetBaseException().GetType());
         _hasUserCodeThrown = false;
     }
 

@@ -4,7 +4,8 @@ namespace MemTrace;
 /// <remarks>
 /// The members are called from any thread, also at the same time, and under no lock of MemTrace. That includes a thread that
 /// is reserving, so do not reserve or call <see cref="MemoryTrace.TryAdd"/> under a lock that they take. If one throws,
-/// the cache is skipped until the next <see cref="MemoryPressure.Check"/>, and a check throws that exception.
+/// the cache is skipped until the next <see cref="MemoryPressure.Check"/>, and a check throws an
+/// <see cref="InvalidOperationException"/> that names the cache and has that exception inside.
 /// </remarks>
 public interface IEvictable
 {

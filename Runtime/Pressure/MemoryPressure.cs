@@ -109,7 +109,8 @@ public sealed class MemoryPressure
     /// <summary>
     /// Evicts so that waiting reservations fit, under a limit at any level. Then reads the usage, evicts if it is high, and tells the level
     /// that is left. What the source throws comes through. If a callback or an <see cref="IEvictable"/> has thrown since the last check,
-    /// the check is completed first, and then the first exception comes through. During another check, it returns the last level at once.
+    /// the check is completed first, and then the first exception comes through. That of a cache is inside an
+    /// <see cref="InvalidOperationException"/> that names it. During another check, it returns the last level at once.
     /// </summary>
     public MemoryPressureLevel Check()
     {

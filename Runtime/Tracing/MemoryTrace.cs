@@ -128,7 +128,7 @@ public sealed partial class MemoryTrace
             throw new InvalidOperationException($"Subtracting {bytes} bytes from the {known} that were added to '{Name}' would go below zero.");
         }
 
-        _own.Add(-bytes);
+        _own.Subtract(bytes);
         _own.Gate.Exit();
         Quota.WakeAll(_own.Quotas);
     }

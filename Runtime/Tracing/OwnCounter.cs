@@ -13,6 +13,7 @@ internal struct OwnCounter(Quota[] quotas)
     public NodeClaims? Claims;
 
     private long _added;
+    private int _subtractions;
     private volatile Quota[] _quotas = quotas;
 
     public long Added => Volatile.Read(ref _added);
@@ -26,6 +27,21 @@ internal struct OwnCounter(Quota[] quotas)
     {
         Volatile.Write(ref _added, _added + bytes);
         Quota.AddToAll(_quotas, bytes);
+    }
+
+    public void Subtract(long bytes)
+    {
+        _subtractions++;
+        Add(-bytes);
+    }
+
+    /// <summary>The added bytes, and a number that changes with each subtraction. It takes the gate itself.</summary>
+    public (long Added, int Subtractions) ReadUnderGate()
+    {
+        Gate.Enter();
+        (long, int) reading = (_added, _subtractions);
+        Gate.Exit();
+        return reading;
     }
 
     /// <summary>Adds bytes that the quotas already count.</summary>
