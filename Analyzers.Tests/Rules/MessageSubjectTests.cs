@@ -104,6 +104,40 @@ public sealed class MessageSubjectTests
             Assert.DoesNotContain("report", message, StringComparison.Ordinal)
         );
 
+    [Theory]
+    [InlineData(
+        "public void Run() => Read();",
+        "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use."
+    )]
+    [InlineData(
+        "public void Run(bool done) { var copy = Read(); _bytes += copy.Length; if (done) _bytes -= copy.Length; }",
+        "Subtract the amount that was added, on every path."
+    )]
+    [InlineData(
+        """
+            private byte[]? _last;
+            public void Load() { _last = Read(); trace.Add(_last.Length); }
+            public void Dispose() { if (_last is not null) trace.Subtract(_last.Length); _last = null; }
+            """,
+        "It is replaced or removed here, so subtract its length first."
+    )]
+    [InlineData(
+        """
+            [OwnsMemory(MemoryPortion.None)] private Lease? _last;
+            public void Load() => _last = cache.RentReported();
+            public void Dispose() => _last?.Dispose();
+            """,
+        "It is replaced or removed here, so release it first."
+    )]
+    public async Task Advice_FitsTheCopyAndThePlace(string members, string advice) =>
+        Assert.EndsWith(
+            advice,
+            await MessageAsync(
+                "[CountsMemory] private long _bytes; [TracksMemory] public byte[] Read() => new byte[8];" + members
+            ),
+            StringComparison.Ordinal
+        );
+
     private static async Task<string> MessageAsync(string members) => Assert.Single(await MessagesAsync(members));
 
     private static async Task<string[]> MessagesAsync(string members)

@@ -13,6 +13,7 @@ internal sealed class OwnCacheRun
         public sealed class Blobs
         {
             [LendsMemory] public byte[] Get(string key) => new byte[10 * key.Length];
+            [LendsMemory] public ReadOnlyMemory<byte> Peek(string key) => new byte[10 * key.Length];
             [TracksMemory] public byte[] Copy(string key) => new byte[10 * key.Length];
             [TracksMemory] public byte[]? Find(string key) => key.Length > 1 ? new byte[key.Length] : null;
             [TracksMemory] public ReadOnlyMemory<byte> CopyMemory(string key) => new byte[10 * key.Length];

@@ -36,6 +36,12 @@ internal sealed record Finding(
 
     public SubjectKind SubjectKind { get; init; }
 
+    /// <summary>The copy is a plain .NET value, such as an array or a string. Code counts it by its length.</summary>
+    public bool IsPlain { get; init; }
+
+    /// <summary>The diagnostic stands where a field or collection loses the copy.</summary>
+    public bool IsAtRemoval { get; init; }
+
     /// <summary>The project that needs an attribute for this finding and cannot use the attributes yet. Null if there is none.</summary>
     public string? ProjectWithoutAttributes { get; init; }
 

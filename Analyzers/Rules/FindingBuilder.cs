@@ -40,6 +40,8 @@ internal static class FindingBuilder
             Keeper = keeper,
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),
+            IsPlain = example?.Copy.Layout is CopyLayout { IsPlain: true },
+            IsAtRemoval = example?.Copy.RemovedAt == site,
             ProjectWithoutAttributes =
                 (keeper ?? method)?.ContainingAssembly is { } project && !project.HasMemoryAttributes()
                     ? project.Name

@@ -17,6 +17,14 @@ internal static class FindingMessage
         FindingKind.WrongAmount when finding.SubjectKind == SubjectKind.Resized =>
             ["number of bytes in " + Copy(finding), ": its size changes here, after it was reported", "Report the difference, or report the copy after the change"],
         FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding), "Use the copy itself or its current byte count"],
+        FindingKind.NeverReported when finding.IsPlain =>
+            Loss(finding, CopyWithVerb(finding), "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use"),
+        FindingKind.NotReleasedOnEveryPath when finding is { IsAtRemoval: true, SubjectKind: SubjectKind.Copy } => Loss(
+            finding,
+            Copy(finding) + " is reported but",
+            $"It is replaced or removed here, so {(finding.IsPlain ? "subtract its length" : "release it")} first"),
+        FindingKind.NotReleasedOnEveryPath when finding.IsPlain =>
+            Loss(finding, Copy(finding) + " is reported but", "Subtract the amount that was added, on every path"),
         FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), "Report the copy to the memory trace, or transfer its ownership"),
         FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), "Report the copy on every path, for example right after it is made"),
         FindingKind.NotReleasedOnEveryPath => Loss(

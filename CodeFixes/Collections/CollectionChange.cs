@@ -45,10 +45,15 @@ internal sealed record CollectionChange(
     public bool IsBulk => Form is ChangeForm.InsertRange or ChangeForm.RemoveRange or ChangeForm.RemoveWhere;
 
     public bool Inserts =>
-        Form is ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.Replace or ChangeForm.Assign
+        Form
+            is ChangeForm.Insert
+                or ChangeForm.InsertRange
+                or ChangeForm.Replace
+                or ChangeForm.Assign
+                or ChangeForm.AssignIfNull
         && Value is not null;
 
-    public bool Removes => Form is not (ChangeForm.Insert or ChangeForm.InsertRange);
+    public bool Removes => Form is not (ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.AssignIfNull);
 }
 
 internal enum ChangeForm
@@ -61,6 +66,9 @@ internal enum ChangeForm
 
     /// <summary>An assignment to a field that holds one value.</summary>
     Assign,
+
+    /// <summary>The same with <c>??=</c>, which replaces nothing.</summary>
+    AssignIfNull,
 
     /// <summary>An argument has the element, its node or its key.</summary>
     Remove,

@@ -51,6 +51,11 @@ internal static class CollectionChanges
                             OperatorToken.Text: "=",
                             Parent: not InitializerExpressionSyntax
                         } assignment => OfAssignment(fault, assignment),
+                        AssignmentExpressionSyntax { OperatorToken.Text: "??=" } lazy => OfSingleValue(
+                            fault,
+                            ChangeForm.AssignIfNull,
+                            lazy
+                        ),
                         _ => null,
                     }
                 )
@@ -151,9 +156,6 @@ internal static class CollectionChanges
 
     private static CollectionChange? OfAssignment(Fault fault, AssignmentExpressionSyntax assignment)
     {
-        var isEmpty =
-            assignment.Right.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression
-            || assignment.Right is CollectionExpressionSyntax { Elements: [] };
         if (assignment.Left is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var key] } element)
             return OfCollection(fault, ChangeForm.Replace, assignment, element.Expression) is { } change
                 ? change with
@@ -164,13 +166,21 @@ internal static class CollectionChanges
                 : null;
         if (OfCollection(fault, ChangeForm.Clear, assignment, assignment.Left) is { IsShared: false } swap)
             return IsSwap(fault, swap.Store, assignment) ? swap : null;
+        return OfSingleValue(fault, ChangeForm.Assign, assignment);
+    }
+
+    private static CollectionChange? OfSingleValue(Fault fault, ChangeForm form, AssignmentExpressionSyntax assignment)
+    {
+        var isEmpty =
+            assignment.Right.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression
+            || assignment.Right is CollectionExpressionSyntax { Elements: [] };
 
         // The default value of an immutable array has no length.
         return
             FieldOf(fault, assignment.Left) is { } store
             && PlainSizes.Has(store.HeldType())
             && store.HeldType().Name != "ImmutableArray"
-            ? new(ChangeForm.Assign, assignment, store, assignment.Left, store.HeldType())
+            ? new(form, assignment, store, assignment.Left, store.HeldType())
             {
                 Value = isEmpty ? null : assignment.Right,
             }

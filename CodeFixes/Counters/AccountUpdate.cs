@@ -11,10 +11,16 @@ namespace MemTrace.CodeFixes.Counters;
 /// <summary>Code that adds to an account or subtracts from it.</summary>
 /// <param name="Account">The account, in the form that this code uses.</param>
 /// <param name="Node">The assignment or call.</param>
-/// <param name="Amount">The amount, without its sign.</param>
+/// <param name="Amount">The amount. It has no sign, except for a <see cref="Minus"/>.</param>
 /// <param name="Adds">False for a subtraction.</param>
 internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, ExpressionSyntax Amount, bool Adds)
 {
+    /// <summary>The factor that has the sign of a product, as in <c>-2 * text.Length</c>. <see cref="Adds"/> includes that sign.</summary>
+    public PrefixUnaryExpressionSyntax? Minus { get; private init; }
+
+    /// <summary>The amount without any sign.</summary>
+    public string AmountText => Minus is null ? $"{Amount}" : $"{Amount}".Remove(Minus.SpanStart - Amount.SpanStart, 1);
+
     /// <summary>The statement that is nothing but the update, or null.</summary>
     public ExpressionStatementSyntax? Statement =>
         (Node.Parent as ConditionalAccessExpressionSyntax ?? Node).Parent as ExpressionStatementSyntax;
@@ -39,7 +45,12 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             );
 
     public SourceEdit ReplaceAmount(SourceEdit edit, string amount) =>
-        edit.Replace(Amount, Amount.Parent is PrefixUnaryExpressionSyntax ? Expressions.AsOperand(amount) : amount);
+        edit.Replace(
+            Amount,
+            Minus is not null ? "-" + Expressions.AsOperand(amount)
+                : Amount.Parent is PrefixUnaryExpressionSyntax ? Expressions.AsOperand(amount)
+                : amount
+        );
 
     /// <summary>A private helper that only adds or subtracts its parameter stands for that update at each of its calls.</summary>
     private static IEnumerable<AccountUpdate> AtCallers(Fault fault, AccountUpdate update)
@@ -72,7 +83,17 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
     private static AccountUpdate Signed(Account account, ExpressionSyntax node, ExpressionSyntax amount, bool adds) =>
         amount is PrefixUnaryExpressionSyntax { OperatorToken.Text: "-", Operand: var negated }
             ? new(account, node, (negated as ParenthesizedExpressionSyntax)?.Expression ?? negated, !adds)
-            : new(account, node, amount, adds);
+        : NegatedFactor(amount) is { } minus ? new(account, node, amount, !adds) { Minus = minus }
+        : new(account, node, amount, adds);
+
+    private static PrefixUnaryExpressionSyntax? NegatedFactor(ExpressionSyntax product) =>
+        product switch
+        {
+            PrefixUnaryExpressionSyntax { OperatorToken.Text: "-" } minus => minus,
+            BinaryExpressionSyntax { OperatorToken.Text: "*" } factors => NegatedFactor(factors.Left)
+                ?? NegatedFactor(factors.Right),
+            _ => null,
+        };
 
     private static AccountUpdate? Of(Fault fault, SyntaxNode node) =>
         node switch

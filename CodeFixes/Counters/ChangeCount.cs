@@ -61,7 +61,7 @@ internal static class ChangeCount
     {
         if (stray is not { Account: CounterAccount, Statement: { } old })
             return null;
-        var update = stray.Adds ? right.Add($"{stray.Amount}") : right.Subtract($"{stray.Amount}");
+        var update = stray.Adds ? right.Add(stray.AmountText) : right.Subtract(stray.AmountText);
         return new SourceEdit(fault.Source) { FollowsCollection = true }.ReplaceStatement(old, update);
     }
 
@@ -72,7 +72,7 @@ internal static class ChangeCount
             from update in fault.UpdatesOf(account)
             from name in update.Amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()
             where SymbolEqualityComparer.Default.Equals(fault.TypeOf(name), change.ValueType)
-            select ElementSize.From(fault, change with { Value = name }, update.Amount);
+            select ElementSize.From(fault, change with { Value = name }, update.Amount, update.Minus);
         return used.Append(PlainSizes.Of(ElementSize.Value, change.ValueType) is { } length ? new(length) : null)
             .OfType<ElementSize>();
     }

@@ -33,6 +33,20 @@ internal sealed class ChangeUpdates(
             return;
         }
 
+        if (change.Form == ChangeForm.AssignIfNull)
+        {
+            var store = $"{change.Receiver}";
+            Code.Before.Add(
+                Block(
+                    $"if ({store} is null)",
+                    Line($"{store} = {OneLine.Of(change.Value!)};"),
+                    account.Add(SizeOf(store))
+                )
+            );
+            Code.Replace(change.Node, store);
+            return;
+        }
+
         var amount = SizeOf(Element());
         if (timing == AddTiming.OnSuccess && (change.MayFail || change.Removes))
         {

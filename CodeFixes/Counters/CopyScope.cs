@@ -33,7 +33,7 @@ internal static class CopyScope
         };
     }
 
-    /// <summary>Whether the copy may still be in use after those statements, through an outer local or a task.</summary>
+    /// <summary>Whether the copy may still be in use after those statements, through an outer local, a task or a result.</summary>
     public static bool IsOutlived(Fault fault, List<StatementSyntax> scope)
     {
         var function = Bodies.Around(fault.Acquisition);
@@ -45,8 +45,15 @@ internal static class CopyScope
             .Prepend(fault.Acquisition)
             .ToList();
         return uses.Exists(use =>
-            use.SpanStart > end || (!LocalUses.IsTransient(fault, use) && use.Ancestors().Any(MayHold))
+            use.SpanStart > end
+            || (!LocalUses.IsTransient(fault, use) && (use.Ancestors().Any(MayHold) || IsInResult(use)))
         );
+
+        bool IsInResult(SyntaxNode use) =>
+            use.AncestorsAndSelf()
+                .TakeWhile(outer => outer != function)
+                .OfType<ExpressionSyntax>()
+                .Any(result => MayReachCaller(fault, result));
 
         bool MayHold(SyntaxNode outer) =>
             outer switch
@@ -64,6 +71,26 @@ internal static class CopyScope
             holder is not null && Expressions.UsesOf(fault, holder).Any(use => use.SpanStart > end);
     }
 
+    /// <summary>
+    /// Whether an expression is a result of a lambda or local function that may hold the copy. The analysis follows it into the
+    /// caller. If that caller drops the copy, the finding says that nothing keeps it.
+    /// </summary>
+    private static bool MayReachCaller(Fault fault, ExpressionSyntax result)
+    {
+        var isResult =
+            result.Parent is ReturnStatementSyntax or YieldStatementSyntax || Bodies.OfExpression(result) is not null;
+        if (!isResult || fault.TypeOf(result) is not { SpecialType: not SpecialType.System_Void } type)
+            return false;
+        var function = fault.Source.Model.GetEnclosingSymbol(result.SpanStart, fault.CancellationToken);
+        var isCopiedText =
+            type.SpecialType == SpecialType.System_String
+            && fault.Value is { } copy
+            && SymbolEqualityComparer.Default.Equals(fault.TypeOf(copy), type);
+        return function is IMethodSymbol { MethodKind: MethodKind.AnonymousFunction or MethodKind.LocalFunction } nested
+            && Bodies.Returns(nested)
+            && (isCopiedText || !PlainTypes.IsScalar(type));
+    }
+
     /// <summary>The local collection whose method is called, or null.</summary>
     public static ILocalSymbol? LocalCollectionOf(Fault fault, InvocationExpressionSyntax call) =>
         call.Expression is MemberAccessExpressionSyntax member
@@ -73,7 +100,7 @@ internal static class CopyScope
             : null;
 
     /// <summary>A task that goes into a local is judged by the uses of that local.</summary>
-    private static bool IsPendingTask(Fault fault, InvocationExpressionSyntax call) =>
+    public static bool IsPendingTask(Fault fault, InvocationExpressionSyntax call) =>
         fault.TypeOf(call)?.Name is nameof(Task) or nameof(ValueTask)
         && !call.Ancestors().Any(outer => outer is AwaitExpressionSyntax or VariableDeclaratorSyntax);
 }

@@ -47,7 +47,7 @@ internal sealed class CopyUpdates
         );
 
     /// <summary>The amount without the numeric locals that lead to it, so that it can be computed before their declarations.</summary>
-    public string AmountOf(AccountUpdate update) => Inlined(update.Amount);
+    public string AmountOf(AccountUpdate update) => Inlined(update.Amount, update.Minus);
 
     public SourceEdit Remove(SourceEdit edit, IEnumerable<AccountUpdate> updates) =>
         DeadCode.Remove(
@@ -59,10 +59,9 @@ internal sealed class CopyUpdates
             _fault.CancellationToken
         );
 
-    private string Inlined(ExpressionSyntax amount) =>
-        Expressions.Rewrite(amount, part =>
-            NumericTypes.IsNumeric(_fault.TypeOf(part)) && Expressions.PureValueOf(_fault, part) is { } value
+    private string Inlined(ExpressionSyntax amount, PrefixUnaryExpressionSyntax? minus = null) =>
+        Expressions.Rewrite(amount, part => part == minus ? Inlined(minus.Operand)
+            : NumericTypes.IsNumeric(_fault.TypeOf(part)) && Expressions.PureValueOf(_fault, part) is { } value
                 ? Inlined(value)
-                : null
-        );
+            : null);
 }

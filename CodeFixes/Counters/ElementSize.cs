@@ -14,7 +14,13 @@ internal sealed record ElementSize(string Text)
     public const string Value = "__value";
 
     /// <summary>The amount as a function of the element that changes. Null if it needs another variable, or has an effect.</summary>
-    public static ElementSize? From(Fault fault, CollectionChange change, ExpressionSyntax amount)
+    /// <remarks>The size leaves out the sign of <paramref name="minus"/>, which is a factor of the amount.</remarks>
+    public static ElementSize? From(
+        Fault fault,
+        CollectionChange change,
+        ExpressionSyntax amount,
+        PrefixUnaryExpressionSyntax? minus = null
+    )
     {
         var parts = ElementParts.Of(fault, change).ToList();
         var purity = new Purity(fault.Source, fault.CancellationToken);
@@ -24,6 +30,8 @@ internal sealed record ElementSize(string Text)
 
         string? Generalize(ExpressionSyntax code)
         {
+            if (code == minus)
+                return Expressions.Rewrite(minus.Operand, Generalize);
             if (parts.Find(part => part.Code.IsEquivalentTo(code, topLevel: false)) is { } known)
                 return known.Path;
             if (change.Removes && IsReadFromStore(fault, change, code))

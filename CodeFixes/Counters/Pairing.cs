@@ -100,5 +100,5 @@ internal sealed class Pairing(Fault fault, Account account)
         _pairs.Exists(pair => pair.Update == update && SizeOf(pair) is not null);
 
     private ElementSize? SizeOf((AccountUpdate Update, CollectionChange Change) pair) =>
-        ElementSize.From(fault, pair.Change, pair.Update.Amount);
+        ElementSize.From(fault, pair.Change, pair.Update.Amount, pair.Update.Minus);
 }

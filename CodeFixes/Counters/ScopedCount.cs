@@ -30,7 +30,7 @@ internal static class ScopedCount
             .OfType<LockStatementSyntax>()
             .FirstOrDefault(guard => !guard.Contains(fault.Acquisition))
             ?? (StatementSyntax)report.Statement;
-        var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.Amount.ToString());
+        var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.AmountText);
         if (
             Guard(
                 fault,
@@ -73,7 +73,8 @@ internal static class ScopedCount
             .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
             .Select(place => At(fault, MissingCopies.Refine(fault, place), updates))
-            .OfType<SourceEdit>();
+            .OfType<SourceEdit>()
+            .Concat(GatheredCount.Edits(fault));
     }
 
     private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates)

@@ -1,5 +1,6 @@
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace MemTrace.CodeFixes.Counters;
 
@@ -21,7 +22,10 @@ internal static class WrongAmount
         var same = updates.FindAll(update =>
             update.Node.SpanStart >= place.Position
             && update.Account.Name == wrong.Account.Name
-            && update.Amount.IsEquivalentTo(wrong.Amount, topLevel: false)
+            && SyntaxFactory.AreEquivalent(
+                SyntaxFactory.ParseExpression(update.AmountText),
+                SyntaxFactory.ParseExpression(wrong.AmountText)
+            )
         );
 
         // Another member that subtracts the old number would no longer match.

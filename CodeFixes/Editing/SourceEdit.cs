@@ -204,6 +204,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Puts everything from one statement to the end of its block into <c>try</c>, with a <c>finally</c>.</summary>
     public SourceEdit WrapInTry(IReadOnlyList<StatementSyntax> statements, params NewStatement[] inFinally)
     {
+        statements = LocalFunctions.WithoutTrailing(statements, source.Model);
         var first = statements[0];
         var last = statements[statements.Count - 1];
         var indent = _layout.IndentAt(first.SpanStart);

@@ -59,6 +59,10 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             var result => result == operation ? ("true", "false") : null,
         };
 
+    /// <summary>What <see cref="Text"/> replaces. A name in place of the operation needs no parentheses.</summary>
+    private ExpressionSyntax Outermost =>
+        _replaced.ContainsKey(operation) && operation.Parent is ParenthesizedExpressionSyntax outer ? outer : operation;
+
     private string Text
     {
         get
@@ -132,12 +136,12 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     private void ReplaceOperation(SourceEdit edit)
     {
         if (Text != operation.ToString())
-            edit.Replace(operation, Text);
+            edit.Replace(Outermost, Text);
     }
 
     private bool TryWriteInHost(SourceEdit edit, StatementHost host)
     {
-        var same = host.Rewritten(part => part == operation ? Text : null);
+        var same = host.Rewritten(part => part == Outermost ? Text : null);
         if (StatementsFor(host, Instead ?? same) is not { } statements)
             return false;
         if (Instead is not null)

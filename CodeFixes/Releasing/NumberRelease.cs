@@ -24,7 +24,7 @@ internal static class NumberRelease
         if (new CopyUpdates(fault).Reports is [{ Account: CounterAccount counter } added])
         {
             var account = Accounts.LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!);
-            NewStatement[] subtraction = [account.Subtract($"{added.Amount}")];
+            NewStatement[] subtraction = [account.Subtract(added.AmountText)];
             return ScopedCount.IsRepeatable(fault, added.Amount) ? [subtraction] : [];
         }
 

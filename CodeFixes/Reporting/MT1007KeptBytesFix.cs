@@ -17,6 +17,11 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
         fault.Subject switch
         {
+            SubjectKind.Borrow when StoredBorrow.Proposals(fault).ToList() is [_, ..] copies =>
+            [
+                .. EntryCopy.Proposals(fault),
+                .. copies,
+            ],
             SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
             SubjectKind.Borrow => EntryCopy.Proposals(fault),
             SubjectKind.Payload when StoredCount.Proposals(fault).ToList() is [_, ..] counts => counts,

@@ -1,0 +1,48 @@
+using MemTrace.Analyzers.Symbols;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Borrows;
+
+/// <summary>Stores a copy in place of borrowed memory. <see cref="StoredCount"/> then counts that copy, as the second step of the same fix.</summary>
+internal static class StoredBorrow
+{
+    public static IEnumerable<FixProposal> Proposals(Fault fault)
+    {
+        // Code may write to the cache through any other borrow, and a copy would hide that.
+        if (
+            fault.Value is not { } borrow
+            || fault.TypeOf(borrow) is not { MetadataName: "ReadOnlyMemory`1" }
+            || StoredCopy.AllOf(fault) is not [{ Change: var change }]
+            || ComparesElements(fault, change)
+        )
+            return [];
+        var edit = new SourceEdit(fault.Source).Replace(borrow, Expressions.AsOperand($"{borrow}") + ".ToArray()");
+        return
+        [
+            new($"Keep a counted copy in '{change.Store.Name}'", StoredCount.Key, [edit]) { MayTakeSeveral = true },
+        ];
+    }
+
+    /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
+    private static bool ComparesElements(Fault fault, CollectionChange insertion) =>
+        insertion
+            .Store.HeldType()
+            .AllInterfaces.Prepend(insertion.Store.HeldType())
+            .Any(type => type.MetadataName == "ISet`1")
+        || Expressions
+            .UsesOf(fault, insertion.Store)
+            .Select(use => use.Parent?.Parent)
+            .OfType<InvocationExpressionSyntax>()
+            .Where(call => !fault.Changes.Exists(change => change.Inserts && change.Node.Contains(call)))
+            .SelectMany(call => call.ArgumentList.Arguments.Where(argument => argument.RefKindKeyword.RawKind == 0))
+            .Any(argument =>
+                SymbolEqualityComparer.Default.Equals(
+                    fault.Source.Model.GetTypeInfo(argument.Expression, fault.CancellationToken).ConvertedType,
+                    insertion.ValueType
+                )
+            );
+}
