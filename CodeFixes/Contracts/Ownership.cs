@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Checking;
@@ -33,7 +34,19 @@ internal static class Ownership
     /// <c>Try…</c> method says which result means that.
     /// </summary>
     public static bool NeedsReview(Fault fault) =>
-        KeepersOf(fault).Take(1).Any(keeper => MayRefuse(keeper) && !IsOfTryMethod(keeper));
+        KeepersOf(fault)
+            .Take(1)
+            .Any(keeper => (MayRefuse(keeper) && !IsOfTryMethod(keeper)) || OnlyMovesTheFinding(fault, keeper));
+
+    /// <summary>A class that counts nothing cannot keep the contract for a plain copy. A run that edits only attributes wants it anyway.</summary>
+    private static bool OnlyMovesTheFinding(Fault fault, ISymbol keeper) =>
+        keeper is IFieldSymbol { DeclaredAccessibility: Accessibility.Private }
+        && fault.Diagnostic.Id == Descriptors.MT1001NeverReported.Id
+        && fault.Value is { } copy
+        && ByteHolders.IsOne(fault.TypeOf(copy))
+        && keeper.Locations.Any(declared => fault.Type.Contains(fault.NodeAt(declared)))
+        && fault.Updates.Count == 0
+        && !BuildProperties.FixesOnlyAttributes(fault.Source.Document.Project.AnalyzerOptions);
 
     private static bool MayRefuse(ISymbol keeper) =>
         keeper is IParameterSymbol { ContainingSymbol: IMethodSymbol method } && ResultTypes.IsBoolean(method);

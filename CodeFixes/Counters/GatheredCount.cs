@@ -10,7 +10,7 @@ using static MemTrace.CodeFixes.Editing.NewStatement;
 
 namespace MemTrace.CodeFixes.Counters;
 
-/// <summary>Counts the copies that one expression gathers in a local collection, as a query does, by the sum of their sizes.</summary>
+/// <summary>Counts what a query or a delegate delivers to a local: one copy, or a collection by the sum of its sizes.</summary>
 internal static class GatheredCount
 {
     public static IEnumerable<SourceEdit> Edits(Fault fault)
@@ -21,13 +21,17 @@ internal static class GatheredCount
             fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>(statement => statement.Parent == body)
                 is not LocalDeclarationStatementSyntax { Declaration.Variables: [var variable] } declaration
             || fault.Source.Model.GetDeclaredSymbol(variable, fault.CancellationToken) is not ILocalSymbol batch
-            || ElementOf(batch.Type) is not { } element
         )
             yield break;
-        var each = NewNames.For("copy", fault.Acquisition);
+        var (copies, element) = CopiesIn(batch);
+        var each = copies is null ? batch.Name : NewNames.For("copy", fault.Acquisition);
         var scope = EarlyRelease.Following(declaration).ToList();
+
+        // A local that gets the copy directly is counted by ScopedCount.
+        var isGathered = copies is not null || Bodies.Around(fault.Acquisition) != Bodies.Around(declaration);
         if (
-            PlainSizes.Of(each, element, MissingCopies.MayBeNull(fault)) is not { } size
+            !isGathered
+            || PlainSizes.Of(each, element, MissingCopies.MayBeNull(fault)) is not { } size
             || Accounts.Choose(fault, Accounts.For(fault, element, store: null)) is not { CanSubtract: true } chosen
             || !IsOnlyReadIn(fault, batch, scope, chosen)
         )
@@ -36,24 +40,39 @@ internal static class GatheredCount
         var bytes = NewNames.For(batch.Name + "Bytes", declaration);
 
         // The second sum is for an account that takes an 'int'.
-        foreach (var term in (string[])["(long)" + Expressions.AsOperand(size), size])
+        string[] totals = copies is null
+            ? [size]
+            : [$"{copies}.Sum({each} => (long){Expressions.AsOperand(size)})", $"{copies}.Sum({each} => {size})"];
+        foreach (var total in totals)
             yield return new SourceEdit(fault.Source)
-                .InsertAfter(
-                    declaration,
-                    Line($"var {bytes} = {batch.Name}.Sum({each} => {term});"),
-                    account.Add(bytes)
-                )
+                .InsertAfter(declaration, Line($"var {bytes} = {total};"), account.Add(bytes))
                 .WrapInTry(scope, account.Subtract(bytes));
     }
 
-    /// <summary>Null for a lazy sequence, because the sum would make its copies once more.</summary>
-    private static ITypeSymbol? ElementOf(ITypeSymbol type) =>
-        type is IArrayTypeSymbol || CollectionChanges.IsCollection(type) ? TypeShapes.SequenceElement(type) : null;
+    /// <summary>The sequence is null if the local is no collection. A lazy query is none, because a sum would make its copies once more.</summary>
+    private static (string? Sequence, ITypeSymbol Element) CopiesIn(ILocalSymbol batch)
+    {
+        var isCollection =
+            batch.Type is IArrayTypeSymbol ? !PlainSizes.Has(batch.Type) : CollectionChanges.IsCollection(batch.Type);
+        return (isCollection ? TypeShapes.SequenceElement(batch.Type) : null) switch
+        {
+            INamedTypeSymbol { MetadataName: "KeyValuePair`2", TypeArguments: [_, var value] } => (
+                batch.Name + ".Values",
+                value
+            ),
+            { } element => (batch.Name, element),
+            null => (null, batch.Type),
+        };
+    }
 
     /// <summary>The sum must stay right to the end of the scope. An update that is there already may be meant for these copies.</summary>
     private static bool IsOnlyReadIn(Fault fault, ILocalSymbol batch, List<StatementSyntax> scope, Account account) =>
         scope.Count > 0
-        && Expressions.UsesOf(fault, batch).All(use => StoreUses.OnlyReads(fault, use))
+        && Expressions
+            .UsesOf(fault, batch)
+            .All(use =>
+                PlainSizes.Has(batch.Type) ? LocalUses.IsTransient(fault, use) : StoreUses.OnlyReads(fault, use)
+            )
         && !fault.Updates.Exists(update => scope[0].Parent!.Contains(update.Node))
         && !scope.Exists(statement => Accounts.IsReadIn(fault, account, statement.Span))
         && !scope

@@ -12,8 +12,10 @@ namespace MemTrace.CodeFixes.Counters;
 /// <summary>Counts a copy that nothing keeps: adds its size right after it is made, and subtracts that in a <c>finally</c> block.</summary>
 internal static class ScopedCount
 {
+    public const string Key = "MemTrace.Payload.Report";
+
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        TraceChoice.Proposals(fault, "MemTrace.Payload.Report", " while it is in scope", Edits);
+        TraceChoice.Proposals(fault, Key, " while it is in scope", Edits);
 
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
     public static IEnumerable<SourceEdit> Releases(Fault fault)

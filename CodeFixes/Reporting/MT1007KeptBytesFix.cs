@@ -17,7 +17,7 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
         fault.Subject switch
         {
-            SubjectKind.Borrow when StoredBorrow.Proposals(fault).ToList() is [_, ..] copies =>
+            SubjectKind.Borrow when MemoryCopy.Proposals(fault).ToList() is [_, ..] copies =>
             [
                 .. EntryCopy.Proposals(fault),
                 .. copies,

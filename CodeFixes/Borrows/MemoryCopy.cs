@@ -7,24 +7,30 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Borrows;
 
-/// <summary>Stores a copy in place of borrowed memory. <see cref="StoredCount"/> then counts that copy, as the second step of the same fix.</summary>
-internal static class StoredBorrow
+/// <summary>Takes a copy in place of borrowed memory. The proposal has the key of the one that counts that copy in a second step.</summary>
+internal static class MemoryCopy
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
         // Code may write to the cache through any other borrow, and a copy would hide that.
-        if (
-            fault.Value is not { } borrow
-            || fault.TypeOf(borrow) is not { MetadataName: "ReadOnlyMemory`1" }
-            || StoredCopy.AllOf(fault) is not [{ Change: var change }]
-            || ComparesElements(fault, change)
-        )
+        if (fault.Value is not { } borrow || fault.TypeOf(borrow) is not { MetadataName: "ReadOnlyMemory`1" } type)
             return [];
+        var (title, key) = StoredCopy.AllOf(fault) switch
+        {
+            [{ Change: var change }] when !ComparesElements(fault, change) => (
+                $"Keep a counted copy in '{change.Store.Name}'",
+                StoredCount.Key
+            ),
+            []
+                when fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null
+                    && Accounts.For(fault, type, store: null).Count > 0 => (
+                "Hold a counted copy across the 'await'",
+                ScopedCount.Key
+            ),
+            _ => default((string?, string)),
+        };
         var edit = new SourceEdit(fault.Source).Replace(borrow, Expressions.AsOperand($"{borrow}") + ".ToArray()");
-        return
-        [
-            new($"Keep a counted copy in '{change.Store.Name}'", StoredCount.Key, [edit]) { MayTakeSeveral = true },
-        ];
+        return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true }];
     }
 
     /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
