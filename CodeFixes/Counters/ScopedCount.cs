@@ -12,8 +12,10 @@ namespace MemTrace.CodeFixes.Counters;
 /// <summary>Counts a copy that nothing keeps: adds its size right after it is made, and subtracts that in a <c>finally</c> block.</summary>
 internal static class ScopedCount
 {
+    public const string Key = "MemTrace.Payload.Report";
+
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        TraceChoice.Proposals(fault, "MemTrace.Payload.Report", " while it is in scope", Edits);
+        TraceChoice.Proposals(fault, Key, " while it is in scope", Edits);
 
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
     public static IEnumerable<SourceEdit> Releases(Fault fault)
@@ -30,7 +32,7 @@ internal static class ScopedCount
             .OfType<LockStatementSyntax>()
             .FirstOrDefault(guard => !guard.Contains(fault.Acquisition))
             ?? (StatementSyntax)report.Statement;
-        var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.Amount.ToString());
+        var release = Accounts.LockedAt(fault, report.Account, start).Subtract(report.AmountText);
         if (
             Guard(
                 fault,
@@ -73,7 +75,8 @@ internal static class ScopedCount
             .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
             .Select(place => At(fault, MissingCopies.Refine(fault, place), updates))
-            .OfType<SourceEdit>();
+            .OfType<SourceEdit>()
+            .Concat(GatheredCount.Edits(fault));
     }
 
     private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates)
