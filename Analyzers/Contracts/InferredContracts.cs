@@ -23,9 +23,6 @@ internal sealed record InferredContracts
     /// <summary>The fields that get a copy which nothing reports or releases from there.</summary>
     public HashSet<ISymbol> UnsettledFields { get; } = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The other fields that nothing settles: their content goes to a delegate, another container or code without a model.</summary>
-    public HashSet<ISymbol> PassedOnFields { get; } = new(SymbolEqualityComparer.Default);
-
     /// <summary>The owned fields that hold an owner, and no copy of their own.</summary>
     public HashSet<ISymbol> ObjectFields { get; } = new(SymbolEqualityComparer.Default);
 
@@ -46,4 +43,7 @@ internal sealed record InferredContracts
 
     /// <summary>The members that may report or release an argument.</summary>
     public HashSet<IMethodSymbol> Consumers { get; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>Whether inference knows every way out of a field.</summary>
+    public bool HasFollowed(ISymbol field) => SettledFields.Contains(field) || UnsettledFields.Contains(field);
 }

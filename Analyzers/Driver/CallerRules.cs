@@ -24,7 +24,11 @@ internal sealed class CallerRules(MemberChecks members)
             ("the callers get the copy", suspect => IsLeftToCaller(suspect.Verdict), AtCallers),
             ("other types call the member", IsCalledByOtherTypes, ForAnyCaller),
             ("the member is public", IsPublic, suspect => suspect.Verdict),
-            ("the callers decide a latent fault", _ => true, suspect => new LatentFault(suspect, members, this).Decide(CallersOf(suspect))),
+            (
+                "the callers decide a latent fault",
+                _ => true,
+                suspect => new LatentFault(suspect, members, this).Decide(CallersOf(suspect))
+            ),
         ];
 
     /// <summary>The verdicts that a check answers for itself.</summary>
@@ -39,14 +43,20 @@ internal sealed class CallerRules(MemberChecks members)
 
     public static Verdict NeedingHistory(Verdict verdict) =>
         verdict.Example is { IsSelfContained: false }
-            ? verdict with { Doubt = verdict.Doubt ?? new(verdict.Site, "it depends on who calls this member"), NeedsHistory = true }
+            ? verdict with
+            {
+                Doubt = verdict.Doubt ?? new(verdict.Site, "it depends on who calls this member"),
+                NeedsHistory = true,
+            }
             : verdict;
 
     /// <summary>A delegate may put the copy into a captured variable, or into a field whose content the project deals with.</summary>
     private static Verdict InDelegate(Suspect suspect)
     {
         var verdict = suspect.Verdict;
-        var hasPlace = suspect.Check.Nested!.CaptureCount > 0 || verdict.Example?.Copy is { KeptBy.IsInferred: true } or { StoredIn.Custody: Custody.Released };
+        var hasPlace =
+            suspect.Check.Nested!.CaptureCount > 0
+            || verdict.Example?.Copy is { KeptBy.IsInferred: true } or { StoredIn.Custody: Custody.Released };
         return hasPlace && IsLeftToCaller(verdict) ? verdict.Doubted("a delegate leaves it for other code") : verdict;
     }
 
@@ -58,32 +68,44 @@ internal sealed class CallerRules(MemberChecks members)
     private static bool NeedsNoCaller(Suspect suspect) =>
         suspect.Check.Body is null
         || suspect.Verdict.Origin?.Source.Kind == AcquisitionKind.Parameter
-        || (!IsLeftToCaller(suspect.Verdict) && (suspect.Verdict.IsManifest || suspect.Verdict.Origin?.Source.IsChannel == true));
-
-    
+        || (
+            !IsLeftToCaller(suspect.Verdict)
+            && (suspect.Verdict.IsManifest || suspect.Verdict.Origin?.Source.IsChannel == true)
+        );
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>
-        verdict.Example is { Kind: ViolationKind.Unreported or ViolationKind.Unreleased } loss && loss.Copy.Has(CopyFlags.Visible);
+        verdict.Example is { Kind: ViolationKind.Unreported or ViolationKind.Unreleased } loss
+        && loss.Copy.Has(CopyFlags.Visible);
 
     private Verdict? AtCallers(Suspect suspect) =>
-        CallersOf(suspect).SelectMany(members.ShownFor).Any(caller => caller.Outcome.HasRun(suspect.Check.Body!)) ? null : suspect.Verdict;
+        CallersOf(suspect).SelectMany(members.ShownFor).Any(caller => caller.Outcome.HasRun(suspect.Check.Body!))
+            ? null
+            : suspect.Verdict;
 
     private bool IsCalledByOtherTypes(Suspect suspect) =>
         Index.AreCallersInSight(suspect.Method)
-            ? !suspect.Method.IsPrivateCode() && CallersOf(suspect).Exists(caller => !SymbolFacts.Same(caller.OutermostType(), suspect.Method.OutermostType()))
+            ? !suspect.Method.IsPrivateCode()
+                && CallersOf(suspect)
+                    .Exists(caller => !SymbolFacts.Same(caller.OutermostType(), suspect.Method.OutermostType()))
             : suspect.Method.DeclaredAccessibility == Accessibility.Internal;
 
     /// <summary>Recycled objects are prepared by overwriting a field without a look at it.</summary>
     private static Verdict ForAnyCaller(Suspect suspect) =>
-        suspect.Verdict.Example is { Kind: ViolationKind.Unreleased, IsSelfContained: false, Copy.IsSingleContent: true }
-            ? suspect.Verdict.Doubted("it depends on what the field holds at each call") with { NeedsHistory = false }
+        suspect.Verdict.Example
+            is { Kind: ViolationKind.Unreleased, IsSelfContained: false, Copy.IsSingleContent: true }
+            ? suspect.Verdict.Doubted("it depends on what the field holds at each call") with
+            {
+                NeedsHistory = false,
+            }
             : suspect.Verdict;
 
     /// <summary>A public member that only its own type calls is there for callers that do not exist yet.</summary>
-    private static bool IsPublic(Suspect suspect) => suspect.Method.DeclaredAccessibility == Accessibility.Public && !suspect.Method.IsPrivateCode();
+    private static bool IsPublic(Suspect suspect) =>
+        suspect.Method.DeclaredAccessibility == Accessibility.Public && !suspect.Method.IsPrivateCode();
 
-    private List<IMethodSymbol> CallersOf(Suspect suspect) => Index.AreCallersInSight(suspect.Method) ? Index.CallersOf(suspect.Method).Members : [];
+    private List<IMethodSymbol> CallersOf(Suspect suspect) =>
+        Index.AreCallersInSight(suspect.Method) ? Index.CallersOf(suspect.Method).Members : [];
 }
 
 /// <summary>A verdict that the rules have yet to decide.</summary>

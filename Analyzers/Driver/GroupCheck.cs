@@ -14,7 +14,6 @@ namespace MemTrace.Analyzers.Driver;
 internal sealed class GroupCheck
 {
     private readonly MemberChecks _members;
-    
 
     /// <summary>The owned collections that a counter measures.</summary>
     private readonly HashSet<Acquisition> _measured = [];
@@ -58,7 +57,7 @@ internal sealed class GroupCheck
     private void CheckAll(FileGroup group)
     {
         Checks.AddRange(Candidates.Members(group, Context).SelectMany(_members.Of));
-        
+
         foreach (var check in Checks)
             Collect(check.Method.ContainingType, check, EntryBuilder.SiteOf(check.Method), () =>
                 check.VerdictsInOwnCode
@@ -67,9 +66,7 @@ internal sealed class GroupCheck
             Collect(type, null, SourceSite.Of(type)!, () =>
                 new OwnerDisposal(type, _members, Checks)
                     .Check()
-                    .Select(verdict =>
-                        verdict.InOwnCode(type) ?? verdict with { Site = SourceSite.Of(type)! }
-                    )
+                    .Select(verdict => verdict.InOwnCode(type) ?? verdict with { Site = SourceSite.Of(type)! })
             );
         foreach (var type in Candidates.Owners(group, Context))
             Collect(type, null, SourceSite.Of(type)!, () =>
@@ -129,8 +126,12 @@ internal sealed class GroupCheck
     private void Collect(INamedTypeSymbol type, MemberCheck? check, Site site, Func<IEnumerable<Verdict>> decide)
     {
         var decided = new List<Verdict>();
-        var failure = Failures.Catch(site, () => decided.AddRange(decide().Select(verdict => Rules.Apply(verdict, type, check)).OfType<Verdict>()));
-        Verdicts.AddRange(decided.Append(failure).OfType<Verdict>().Select(verdict => new FoundVerdict(verdict, check)));
+        var failure = Failures.Catch(site, () =>
+            decided.AddRange(decide().Select(verdict => Rules.Apply(verdict, type, check)).OfType<Verdict>())
+        );
+        Verdicts.AddRange(
+            decided.Append(failure).OfType<Verdict>().Select(verdict => new FoundVerdict(verdict, check))
+        );
     }
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
@@ -143,7 +144,8 @@ internal sealed class GroupCheck
                 .Select(same => same.First())
         )
         {
-            var reports = Rules.CopiesKeptBy(release.Copy.Origin.Source)
+            var reports = Rules
+                .CopiesKeptBy(release.Copy.Origin.Source)
                 .Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
                 .Select(copy => copy.Trace)
                 .ToList();

@@ -24,12 +24,21 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
     private bool MayExploreAgain =>
         _verdict.Example is not null
         && _bodies.Count <= MaxLevels
-        && suspect.Check.Outcome.Runs[0].Effort.Steps < (_verdict is { Doubt: not null, Origin.Source.IsRented: true } ? Refinement.CheapSteps / 4 : 2 * Refinement.CheapSteps);
+        && suspect.Check.Outcome.Runs[0].Effort.Steps
+            < (
+                _verdict is { Doubt: not null, Origin.Source.IsRented: true }
+                    ? Refinement.CheapSteps / 4
+                    : 2 * Refinement.CheapSteps
+            );
 
     /// <summary>Null if the callers rule the fault out, or show it themselves.</summary>
     public Verdict? Decide(List<IMethodSymbol> callers)
     {
-        var runs = callers.Where(caller => !IsStartOfWorker(caller)).SelectMany(ChecksThatRunHelper).Where(caller => !_bodies.Contains(caller.Body!)).ToList();
+        var runs = callers
+            .Where(caller => !IsStartOfWorker(caller))
+            .SelectMany(ChecksThatRunHelper)
+            .Where(caller => !_bodies.Contains(caller.Body!))
+            .ToList();
         if (runs.Count == 0)
             return MayDependOnUnseenCaller(callers) ? CallerRules.NeedingHistory(_verdict) : _verdict;
         if (runs.Exists(caller => caller.Outcome.RanOutOfBudget))
@@ -47,7 +56,10 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
     /// <summary>Names the caller that leads to the fault, if the helper may be right for others.</summary>
     private Verdict? Confirmed(List<Verdict> repeats, int callers)
     {
-        if (repeats.Find(repeat => repeat.Doubt is null or { IsShortcut: true } || _verdict.Doubt is not null) is not { } confirmed)
+        if (
+            repeats.Find(repeat => repeat.Doubt is null or { IsShortcut: true } || _verdict.Doubt is not null)
+            is not { } confirmed
+        )
             return null;
         var isRightForOthers = repeats.Select(repeat => repeat.Caller).Distinct().Count() < callers;
         return isRightForOthers || IsChosenByArgument() ? _verdict with { Caller = confirmed.Caller } : _verdict;
@@ -90,7 +102,9 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
     {
         var checks = members.Of(caller).FindAll(RunsHelper);
         var focus = _verdict.Origin?.Source is { IsRented: true, Kind: AcquisitionKind.Call } source ? source : null;
-        return checks.Count == 0 && MayExploreAgain ? members.Running(_bodies, caller, focus).FindAll(RunsHelper) : checks;
+        return checks.Count == 0 && MayExploreAgain
+            ? members.Running(_bodies, caller, focus).FindAll(RunsHelper)
+            : checks;
 
         bool RunsHelper(MemberCheck check) => _bodies.TrueForAll(check.Outcome.HasEntered);
     }
@@ -98,23 +112,30 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
     /// <summary>A caller that was not explored may know that a field is empty, or may go on to empty it.</summary>
     private bool MayDependOnUnseenCaller(List<IMethodSymbol> callers)
     {
-        var takesCopies = suspect.Method.IsPrivateCode() && members.Context.Contracts.For(suspect.Method).Parameters.Any(parameter => parameter.Owns is not null);
+        var takesCopies =
+            suspect.Method.IsPrivateCode()
+            && members.Context.Contracts.For(suspect.Method).Parameters.Any(parameter => parameter.Owns is not null);
         var mayBeEmptied = !MayExploreAgain && callers.Count > 0 && _verdict.Example is { StaysInOwner: true };
         return IsAboutContent && (takesCopies || mayBeEmptied);
     }
 
     /// <summary>A loop that a constructor starts runs on while the owner is filled. The constructor sees only the empty collection.</summary>
     private bool IsStartOfWorker(IMethodSymbol caller) =>
-        suspect.Method.IsAsync && caller.MethodKind == MethodKind.Constructor && _verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
+        suspect.Method.IsAsync
+        && caller.MethodKind == MethodKind.Constructor
+        && _verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
 
     /// <summary>The test at which the faulty path leaves the correct ones reads a parameter.</summary>
     private bool IsChosenByArgument() =>
         _verdict.Cause is { Step: TrailStep.True or TrailStep.False, Site: SourceSite test }
-        && test.Node.DescendantTokens().Any(word => suspect.Method.Parameters.Any(parameter => parameter.Name == word.ValueText));
+        && test.Node.DescendantTokens()
+            .Any(word => suspect.Method.Parameters.Any(parameter => parameter.Name == word.ValueText));
 
     private bool IsShown(MemberCheck check) => members.ShownFor(check.Method).Contains(check);
 
     /// <summary>A caller that owns an object of the helper's type follows it as one copy, so it cannot rule out a fault in its fields.</summary>
     private bool OwnsWholeObject(MemberCheck caller) =>
-        members.Context.Fields.OwnedBy(caller.Method.ContainingType).Exists(field => SymbolFacts.Same(field.Type.OriginalDefinition, suspect.Method.ContainingType));
+        members
+            .Context.Fields.OwnedBy(caller.Method.ContainingType)
+            .Exists(field => SymbolFacts.Same(field.Type.OriginalDefinition, suspect.Method.ContainingType));
 }

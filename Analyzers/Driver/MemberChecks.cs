@@ -38,12 +38,15 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
     public List<MemberCheck> Of(IMethodSymbol method) => OwnChecks(method).Result!;
 
     /// <summary>The checks whose verdicts are shown. A member has none unless inference has found it.</summary>
-    public List<MemberCheck> ShownFor(IMethodSymbol method) => context.Inferred.Members.Contains(method) ? Of(method) : [];
+    public List<MemberCheck> ShownFor(IMethodSymbol method) =>
+        context.Inferred.Members.Contains(method) ? Of(method) : [];
 
     /// <summary>Checks a caller again, and runs the bodies of the suspects even where they leave nothing to it.</summary>
     public List<MemberCheck> Running(List<Function> suspects, IMethodSymbol caller, Acquisition? focus)
     {
-        var known = _reruns.Find(rerun => SymbolFacts.Same(rerun.Caller, caller) && rerun.Focus == focus && rerun.Suspects.SequenceEqual(suspects));
+        var known = _reruns.Find(rerun =>
+            SymbolFacts.Same(rerun.Caller, caller) && rerun.Focus == focus && rerun.Suspects.SequenceEqual(suspects)
+        );
         if (known is null)
             _reruns.Add(known = new(caller, suspects, focus, Check(caller, suspects, focus)));
         return known.Checks;
@@ -167,8 +170,12 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             return Summary.Unknown;
 
         var method = called.Definition();
-        var (checks, isOnCycle) = copies.Count == 0 ? OwnChecks(method) : default;
-        if (!isOnCycle && checks is not [{ Nested: null }, ..])
+        var (checks, isOnCycle) = OwnChecks(method);
+
+        // More copies make no fewer paths.
+        var isOwnCheckEnough =
+            checks is [{ Nested: null } own, ..] && (copies.Count == 0 || own.Outcome.RanOutOfBudget);
+        if (!isOnCycle && !isOwnCheckEnough)
             (checks, isOnCycle) = _checks.Get(new(method, copies), Explore);
         return !isOnCycle && checks is [var check, ..] ? check.Outcome.Summary : Summary.Unknown;
 
@@ -257,7 +264,12 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 
     private static bool IsDisposableOwner(IrType type) => type.Has(TypeTraits.Disposable) && type.Has(TypeTraits.Owner);
 
-    private sealed record Rerun(IMethodSymbol Caller, List<Function> Suspects, Acquisition? Focus, List<MemberCheck> Checks);
+    private sealed record Rerun(
+        IMethodSymbol Caller,
+        List<Function> Suspects,
+        Acquisition? Focus,
+        List<MemberCheck> Checks
+    );
 
     /// <summary>A member, and the copies that it gets for a summary. These are null for its own check.</summary>
     private sealed record Question(IMethodSymbol Method, List<CopyArgument>? Copies)
@@ -278,5 +290,6 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 /// <param name="Outcome">What the check by itself has found.</param>
 internal sealed record MemberCheck(IMethodSymbol Method, NestedFunction? Nested, Function? Body, Outcome Outcome)
 {
-    public IEnumerable<Verdict> VerdictsInOwnCode => Outcome.Verdicts.Select(verdict => verdict.InOwnCode(Method)).OfType<Verdict>();
+    public IEnumerable<Verdict> VerdictsInOwnCode =>
+        Outcome.Verdicts.Select(verdict => verdict.InOwnCode(Method)).OfType<Verdict>();
 }

@@ -34,5 +34,4 @@ internal static class OwnCode
             .Node.AncestorsAndSelf()
             .OfType<TypeDeclarationSyntax>()
             .Any(type => type.Modifiers.Any(SyntaxKind.FileKeyword));
-
 }

@@ -13,6 +13,7 @@ namespace MemTrace.Analyzers.Driver;
 internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members, List<MemberCheck> checks)
 {
     private readonly LoweringContext _context = members.Context;
+    private readonly Dictionary<ISymbol, bool> _meetsAllFields = new(SymbolEqualityComparer.Default);
 
     /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
     public List<IMethodSymbol> Methods => field ??= [.. type.InstanceMethods()];
@@ -27,7 +28,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 .Select(kind => kind.First()),
         ];
 
-    private IEnumerable<IMethodSymbol> OverridesOfOtherAssemblies => Methods.Where(method => _context.Project.HasSource(method) && OverridesOtherAssembly(method));
+    private IEnumerable<IMethodSymbol> OverridesOfOtherAssemblies =>
+        Methods.Where(method => _context.Project.HasSource(method) && OverridesOtherAssembly(method));
 
     public IEnumerable<Verdict> Check()
     {
@@ -109,6 +111,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             : NeedsRelease(source.Layout) ? "reported and released"
             : "reported";
         var failures = Disposals
+            .Where(disposal => !MeetsAllFields(disposal))
             .Select(disposal => Run(field, [disposal], duty))
             .OfType<Verdict>()
             .OrderBy(verdict => verdict.Doubt is not null)
@@ -164,7 +167,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
     }
 
     private bool OverridesOtherAssembly(IMethodSymbol method) =>
-        method.OverriddenMethod is { } overridden && (!_context.Project.HasSource(overridden) || OverridesOtherAssembly(overridden));
+        method.OverriddenMethod is { } overridden
+        && (!_context.Project.HasSource(overridden) || OverridesOtherAssembly(overridden));
 
     /// <summary>
     /// Whether an override may empty a field as its object ends. A worker that only waits for the elements of a channel does not: it is
@@ -196,20 +200,43 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             _ => layout is CopyLayout { NeedsRelease: true },
         };
 
+    /// <summary>One rough exploration for all fields spares one for each, if it finds nothing.</summary>
+    private bool MeetsAllFields(IMethodSymbol disposal)
+    {
+        var fields = _context.Fields.OwnedBy(type).ConvertAll(field => _context.Fields.Of(field));
+        if (fields.Count < 2 || fields.Exists(field => field.Owned is null))
+            return false;
+        if (_meetsAllFields.TryGetValue(disposal, out var known))
+            return known;
+
+        var options = members.OptionsFor(type) with { AllExceptions = false, Reach = Reach.Unlimited };
+        var outcome = Refinement.Explore(
+            Ending([disposal], fields),
+            EntryBuilder.SiteOf(disposal),
+            options,
+            isWanted: _ => false
+        );
+        return _meetsAllFields[disposal] = outcome.Verdicts.Count == 0;
+    }
+
+    private Function Ending(List<IMethodSymbol> methods, List<Field> fields)
+    {
+        var code = new EntryBuilder(_context) { Site = fields[0].Owned!.Site };
+        End(code, Undisposed(code), methods, fields);
+        return code.Build($"the disposal of {type.Name}");
+    }
+
     private Verdict? Run(Field field, List<IMethodSymbol> methods, string duty)
     {
-        var code = new EntryBuilder(_context) { Site = field.Owned!.Site };
-        var self = Undisposed(code);
-        End(code, self, methods, [field]);
         var seen = Refinement.Explore(
-            code.Build($"the disposal of {type.Name}"),
+            Ending(methods, [field]),
             EntryBuilder.SiteOf(methods[0]),
             members.OptionsFor(type) with
             {
                 AllExceptions = false,
                 Reach = Reach.Unlimited,
                 Focus = field.Owned,
- BaseMayCallBack = OverridesOfOtherAssemblies.Any(method => MayEmpty(method, field, methods)),
+                BaseMayCallBack = OverridesOfOtherAssemblies.Any(method => MayEmpty(method, field, methods)),
             }
         );
 
@@ -234,8 +261,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             ? verdict
             : verdict with
             {
-                Site = shown is null ? field.Owned.Site : EntryBuilder.SiteOf(shown),
-                Origin = new(field.Owned, field.Owned.Site, 0),
+                Site = shown is null ? field.Owned!.Site : EntryBuilder.SiteOf(shown),
+                Origin = new(field.Owned!, field.Owned!.Site, 0),
                 Reason = $"it is not {duty} on every path of '{MemberNames.LastPart((shown ?? methods[0]).Name)}'",
             };
     }

@@ -101,7 +101,9 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
     }
 
     private static bool IsRead(ISymbol member, Run lives) =>
-        lives.Coverage.Entered.Keys.SelectMany(function => function.Code).Any(load => load is { Op: OpCode.Load, Data: Field field } && member.Equals(field.Member));
+        lives
+            .Coverage.Entered.Keys.SelectMany(function => function.Code)
+            .Any(load => load is { Op: OpCode.Load, Data: Field field } && member.Equals(field.Member));
 
     private static bool IsSetFromOutside(ISymbol member) =>
         member is IFieldSymbol { IsReadOnly: false, IsConst: false, DeclaredAccessibility: >= Accessibility.Internal }

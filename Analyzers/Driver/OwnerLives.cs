@@ -112,15 +112,12 @@ internal sealed class OwnerLives
         var skipsOwnedFields = _fields.Count > 0 && !_fields.Exists(_context.Callees.Of(method, method).MayAccess);
         if (skipsOwnedFields && Counts(method))
             _code.Do(OpCode.Doubt, [], "the member may need a matching call");
-        
     }
 
     /// <summary>A member that counts, such as <c>AddReference</c>, may need a matching call that a short history lacks.</summary>
     private bool Counts(IMethodSymbol method) =>
         _context.Callees.Lower(method) is { } member
         && CallTree.Contains(member.Body, instruction => instruction.Op == OpCode.Add, _ => false);
-
-    
 
     /// <summary>Whether a member names a field that can change. Any other member cannot matter to a history.</summary>
     private bool MayChangeState(IMethodSymbol method)

@@ -57,7 +57,12 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
 
     /// <summary>If no member leaves a copy in a field without an attribute, only a history can lose one there.</summary>
     private Verdict InScratchField(Verdict verdict) =>
-        verdict is { Doubt: null, Example: { Kind: ViolationKind.Unreleased, Copy.IsSingleContent: true }, Origin.Source: { IsInferred: true } field }
+        verdict
+            is {
+                Doubt: null,
+                Example: { Kind: ViolationKind.Unreleased, Copy.IsSingleContent: true },
+                Origin.Source: { IsInferred: true } field
+            }
         && CopiesKeptBy(field).All(copy => copy.IsContent || copy.Has(CopyFlags.Transferred))
             ? verdict.DependingOnOwner()
             : verdict;
@@ -75,10 +80,17 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
     private Verdict WithoutNumber(Verdict verdict)
     {
         var lacksSubtraction =
-            verdict is { Doubt: null, Example: { Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed, Copy: var content } }
+            verdict
+                is {
+                    Doubt: null,
+                    Example: { Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed, Copy: var content }
+                }
             && content is { IsContent: true, Origin.Source.Portion: Portion.None, Layout.NeedsRelease: true }
             && content.Has(CopyFlags.NeedsNumber);
-        return lacksSubtraction && !CopiesKeptBy(verdict.Example!.Copy.Origin.Source).Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber))
+        return
+            lacksSubtraction
+            && !CopiesKeptBy(verdict.Example!.Copy.Origin.Source)
+                .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber))
             ? verdict.Doubted("it is not known whether it was reported as a number")
             : verdict;
     }
@@ -86,13 +98,20 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
     /// <summary>Whatever gets the content of the field may release it.</summary>
     private Verdict InFieldThatIsPassedOn(Verdict verdict, MemberCheck? check) =>
         verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath }
-        && Keepers.StoredLosses(verdict, check).Select(loss => loss.Copy.StoredIn!).FirstOrDefault(field => Context.Inferred.PassedOnFields.Contains((ISymbol)field.Member!)) is { } keeper
+        && Keepers
+            .StoredLosses(verdict, check)
+            .Select(loss => loss.Copy.StoredIn!)
+            .FirstOrDefault(field => !Context.Inferred.HasFollowed((ISymbol)field.Member!))
+            is { } keeper
             ? verdict.Doubted($"it is stored in {keeper.Words}, whose content goes to code that is not followed")
             : verdict;
 
     /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>
     private static Verdict RentedForUnseenCallers(Verdict verdict) =>
         verdict is { Doubt: null, Kind: FindingKind.UnmarkedHandOut, Origin.Source.IsRented: true }
-            ? verdict with { Doubt = new(verdict.Site, "it goes to callers that are out of sight", DoubtKind.Exposed) }
+            ? verdict with
+            {
+                Doubt = new(verdict.Site, "it goes to callers that are out of sight", DoubtKind.Exposed),
+            }
             : verdict;
 }

@@ -27,7 +27,10 @@ internal static class Acquiring
     /// <summary>Whether the result of an allocator is a new copy. It is none if the call has run, or if all its implementations lend.</summary>
     public static bool IsAllocated(Value result, Acquisition source) =>
         result is Symbol { Role: InputRole.Result, Copy: null }
-        && !(source.Allocator?.Implementations is [_, ..] targets && targets.All(target => target.Body?.OnlyReturnsField == true));
+        && !(
+            source.Allocator?.Implementations is [_, ..] targets
+            && targets.All(target => target.Body?.OnlyReturnsField == true)
+        );
 
     /// <summary>What an owned field held before the analyzed member was called.</summary>
     public static Value Content(PathRun path, Acquisition source, Symbol owner, Field field)

@@ -36,8 +36,10 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>An annotated member does not run, so the path does not see it take a copy out of its owner.</summary>
     public bool MayTakeContent =>
         callee.Has(CalleeTraits.Annotated)
-        && _receiver is { Role: not InputRole.This } && _receiver.Has(TypeTraits.Owner)
-        && ContractOf(0) is { ChangesFullOwner: true } contract && contract.Parts.HasFlag(Effect.Returns);
+        && _receiver is { Role: not InputRole.This }
+        && _receiver.Has(TypeTraits.Owner)
+        && ContractOf(0) is { ChangesFullOwner: true } contract
+        && contract.Parts.HasFlag(Effect.Returns);
 
     /// <summary>The type of an object that the path has created, and of the analyzed object, decides a virtual call.</summary>
     public static bool HasKnownType(Symbol? receiver) =>
@@ -110,7 +112,10 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             return IsWorthItsResult() ? Treatment.RunForResult : treatment;
 
         var affected = Enumerable.Range(0, arguments.Length).Where(index => needs[index] != Treatment.Borrow).ToList();
-        var isLarge = affected.Select(ContractOf).Append(NewCopies()).Any(flow => flow.Weight > (IsAboutRented(flow) ? InPlaceWeightForRented : InPlaceWeight));
+        var isLarge = affected
+            .Select(ContractOf)
+            .Append(NewCopies())
+            .Any(flow => flow.Weight > (IsAboutRented(flow) ? InPlaceWeightForRented : InPlaceWeight));
         if (treatment == Treatment.Run && !(isLarge && _options.PrefersSummaries))
             return treatment;
 
@@ -372,7 +377,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
                 && callee.IsSmall
                 && (MayEndPath(callee.Body!) || MayUseArgumentLater(callee.Body!));
 
-        return (callee.Kind == CalleeKind.Helper || AsksAnalyzedObject() || ReadsNewObject() || IsPartOfKnownObject()) && callee.IsSmall;
+        return (callee.Kind == CalleeKind.Helper || AsksAnalyzedObject() || ReadsNewObject() || IsPartOfKnownObject())
+            && callee.IsSmall;
     }
 
     private static bool IsResultOutsideSlice(PathRun path) =>
@@ -381,7 +387,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
     /// <summary>Whatever its accessibility, such a method reads the state of the object, and a free result could contradict that.</summary>
     private bool AsksAnalyzedObject() =>
-        _receiver?.Role == InputRole.This && path.Instruction.Type?.Has(TypeTraits.Boolean) == true && !callee.Has(CalleeTraits.Virtual);
+        _receiver?.Role == InputRole.This
+        && path.Instruction.Type?.Has(TypeTraits.Boolean) == true
+        && !callee.Has(CalleeTraits.Virtual);
 
     /// <summary>The path knows the fields of an object that it has created, and a free result could contradict them.</summary>
     private bool ReadsNewObject() =>

@@ -110,7 +110,7 @@ internal static class CallResults
             && type.Has(TypeTraits.ValueEquality)
             && !type.Has(TypeTraits.Scalar | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
-            ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
+                ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
             : WasAskedBefore(path, call) ? path.DoubtHere($"{call.Callee.Words} may give the same answer as before")
             : null;
     }
@@ -124,7 +124,10 @@ internal static class CallResults
         var question = new Formula(call.Callee, call.Arguments);
         var places = path.Explorer.PlacesOf(question);
         places.Add(path.Site);
-        return places.Count > 1 && Trail.Between(null, path.Trail).Exists(test => places.Any(place => place != path.Site && test.Site.Contains(place)));
+        return places.Count > 1
+            && Trail
+                .Between(null, path.Trail)
+                .Exists(test => places.Any(place => place != path.Site && test.Site.Contains(place)));
     }
 
     /// <summary>Whether the path knows something about an argument that decides a result of this type.</summary>

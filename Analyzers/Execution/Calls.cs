@@ -72,9 +72,9 @@ internal static class Calls
 
         var treatment = policy.Decide();
         if (callee.Kind is CalleeKind.Helper or CalleeKind.Source)
- path.Coverage.Treatments.Add((path.Site, callee, treatment));
+            path.Coverage.Treatments.Add((path.Site, callee, treatment));
 
- var isEntered = policy.HasKnownTarget
+        var isEntered = policy.HasKnownTarget
             ? treatment is Treatment.Run or Treatment.RunForResult && TryEnter(path, callee, arguments, treatment)
             : new VirtualCall(path, callee, arguments).TryEnterTargets();
         if (!isEntered)

@@ -166,8 +166,9 @@ internal static class Conditions
         var question = path.Explorer.Intern(formula, () =>
             new(SymbolSource.Computed) { Formula = formula, Range = new(0, 1) }
         );
-        if (!path.Facts.RangeOf(question).IsPoint) {
- path.Node.DependsOnCaller = IsFromCaller(value);
+        if (!path.Facts.RangeOf(question).IsPoint)
+        {
+            path.Node.DependsOnCaller = IsFromCaller(value);
             path.Fork(
                 other => other.Facts.Assume(question, Interval.Point(0)),
                 doubt,
@@ -218,7 +219,7 @@ internal static class Conditions
         }
 
         path.Node.DependsOnCaller = IsFromCaller(value);
- path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
+        path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
         facts.Assume(value, yes);
         return true;
     }
@@ -276,7 +277,12 @@ internal static class Conditions
             }
 
             // That length follows from the size which was asked for, so no caller can choose it freely.
-            if (value.Terms.Length == 1 && bound > 1 && symbol.Field == Field.Count && path.State[symbol.Parent!].Obligation is { Origin.Source.IsRented: true })
+            if (
+                value.Terms.Length == 1
+                && bound > 1
+                && symbol.Field == Field.Count
+                && path.State[symbol.Parent!].Obligation is { Origin.Source.IsRented: true }
+            )
                 return path.DoubtHere("the pool decides the length of the buffer");
 
             if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
@@ -289,7 +295,13 @@ internal static class Conditions
     }
 
     private static bool IsFromCaller(Value value) =>
-        value.Terms.SelectMany(term => term.Symbol.Inputs).Any(input => input.Root is { Source: SymbolSource.Input, Role: not InputRole.Result } or { Source: SymbolSource.Computed });
+        value
+            .Terms.SelectMany(term => term.Symbol.Inputs)
+            .Any(input =>
+                input.Root
+                    is { Source: SymbolSource.Input, Role: not InputRole.Result }
+                        or { Source: SymbolSource.Computed }
+            );
 
     private static Field? AssumptionOf(Value value) =>
         value

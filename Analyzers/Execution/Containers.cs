@@ -36,8 +36,8 @@ internal static class Containers
 
     private static bool MayBeMoved(State state, Value argument, UnknownCall call)
     {
-        // Bytes are passed to be read or written.
-        if (argument.Has(TypeTraits.ByteBuffer))
+        // Bytes are passed to be read or written, unless the callee takes them as any object.
+        if (argument.Has(TypeTraits.ByteBuffer) && !call.TakesAsObject(argument))
             return false;
 
         var mayBeStored =

@@ -23,7 +23,10 @@ internal static class Escapes
                 path.Coverage.Skipped.Add(closure.Callee);
             if (CodeOf(content) is { } code && content.Behavior is Iterator && Does(code, OpCode.Acquire))
                 path.Copies.Abandoned.Add((null, doubt));
-            var isContainer = content.Behavior is null && symbol.Copy is null && (symbol.Source == SymbolSource.Created || content.Items is not null);
+            var isContainer =
+                content.Behavior is null
+                && symbol.Copy is null
+                && (symbol.Source == SymbolSource.Created || content.Items is not null);
 
             // What other code puts into an owned collection is in order there, so this path need not see it.
             var staysEmpty = content.Items is [] && symbol is { Source: SymbolSource.Input, Field.Owned: not null };

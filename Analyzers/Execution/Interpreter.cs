@@ -107,7 +107,8 @@ internal static class Interpreter
             OpCode.Closure => Calls.Closure(path, instruction.Get<Callee>()),
             OpCode.Enumerate => Enumerators.Start(path, first),
             OpCode.Catch => Exceptions.Catch(state),
-            OpCode.Acquire when instruction.Args is [_] && !Acquiring.IsAllocated(first, instruction.Get<Acquisition>()) => first,
+            OpCode.Acquire
+                when instruction.Args is [_] && !Acquiring.IsAllocated(first, instruction.Get<Acquisition>()) => first,
             OpCode.Acquire => Acquiring.Acquire(path, instruction.Get<Acquisition>()),
             OpCode.Measure => Sizes.Measure(path, first, instruction.Get<Portion>()),
             OpCode.Share => Fields.Share(path, first),

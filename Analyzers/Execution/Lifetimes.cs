@@ -37,7 +37,7 @@ internal static class Lifetimes
         foreach (var copy in print.Unreachable)
         {
             if (path.State.IsOpen(copy) && !IsLostByEarlierIteration(path.State, copy))
- path.State.Flag(copy, CopyFlags.Unreachable);
+                path.State.Flag(copy, CopyFlags.Unreachable);
             else
                 Judge(path, copy, null);
         }

@@ -185,7 +185,7 @@ internal static class Lists
             return !(position.IsConstant && position.Offset < items.Length)
                 && !HoldsCopies()
                 && path.State.CopiesBehind(items).Count == 0
- && !path.State.Reach(items, entersOwner: false).Exists(item => path.State[item].Behavior is Closure);
+                && !path.State.Reach(items, entersOwner: false).Exists(item => path.State[item].Behavior is Closure);
         return !HoldsCopies()
             && !(
                 content.Unread == Unread.Default

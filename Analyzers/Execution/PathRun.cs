@@ -127,7 +127,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         var other = new PathRun(Explorer, State.Clone(), Node.LinkTo(new()))
         {
             VisitedHandler = VisitedHandler,
- IsForImplementation = IsForImplementation,
+            IsForImplementation = IsForImplementation,
             Trail = Trail,
             HasForked = true,
             IsExact = IsExact &= doubt is null,

@@ -10,7 +10,7 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
     {
         var doubt = new Doubt(path.Site, $"it depends on the path that {callee.Words} takes", DoubtKind.Summarized);
         path.Coverage.Summarized.Add(callee.Body!);
- var variants = VariantsFor(path.State);
+        var variants = VariantsFor(path.State);
 
         foreach (var variant in variants.Skip(1))
             path.Fork(other => Run(other, variant, doubt), doubt);

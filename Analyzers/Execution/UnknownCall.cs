@@ -60,6 +60,12 @@ internal sealed class UnknownCall
         );
     }
 
+    /// <summary>Whether a rented buffer goes to a parameter whose type says nothing about bytes.</summary>
+    public bool TakesAsObject(Value argument) =>
+        argument is Symbol { Source: SymbolSource.Copy }
+        && Callee.TypeOfArgument(Array.IndexOf(Arguments, argument)) is { Element: null } parameter
+        && !parameter.Has(TypeTraits.Generic);
+
     private void Write(PathRun path, Field property)
     {
         Fields.Store(
@@ -114,8 +120,12 @@ internal sealed class UnknownCall
         // An unknown object may hold a copy that was lent earlier, and give it to the callback.
         if (hasCallback && Callee.IsLibrary && Arguments[0] is Symbol { Doubt: not null })
             path.Abandon(state.Copies.Where(copy => path.LoanOf(copy) is not null), Doubt);
-        if (Callee.Has(CalleeTraits.CallsBack) && Receiver?.Role == InputRole.This && path.Explorer.Options.BaseMayCallBack)
- path.Doubt($"{Callee.Words} may call an override");
+        if (
+            Callee.Has(CalleeTraits.CallsBack)
+            && Receiver?.Role == InputRole.This
+            && path.Explorer.Options.BaseMayCallBack
+        )
+            path.Doubt($"{Callee.Words} may call an override");
 
         if (Callee.Has(CalleeTraits.Constructor) && Receiver?.Role == InputRole.This)
             path.Abandon(Copies, path.DoubtHere("another constructor may keep it"));

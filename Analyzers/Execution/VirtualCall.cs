@@ -15,7 +15,12 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
     /// <summary>Runs the implementations that matter. Returns false if this path has yet to make the call without a body.</summary>
     public bool TryEnterTargets()
     {
-        if (callee.IsLibrary || callee.Has(CalleeTraits.Annotated) || path.State.Copies.IsEmpty || path.Explorer.Options.Flows is not { } flows)
+        if (
+            callee.IsLibrary
+            || callee.Has(CalleeTraits.Annotated)
+            || path.State.Copies.IsEmpty
+            || path.Explorer.Options.Flows is not { } flows
+        )
             return false;
 
         var copies = ArgumentsThat(argument => path.State.CopiesIn(argument).Exists(IsOwedAsObject));
@@ -34,9 +39,8 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
         return false;
     }
 
-    
-
-    private bool IsOwedAsObject(Symbol copy) => path.State[copy].Obligation is { IsBorrow: false } && path.State.IsOpen(copy);
+    private bool IsOwedAsObject(Symbol copy) =>
+        path.State[copy].Obligation is { IsBorrow: false } && path.State.IsOpen(copy);
 
     private List<int> ArgumentsThat(Func<Value, bool> matches) =>
         [.. Enumerable.Range(1, arguments.Length - 1).Where(index => matches(arguments[index]))];
@@ -58,5 +62,13 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
     }
 
     private void Fork(Callee target, Doubt? doubt) =>
-        path.Fork(other => { other.IsForImplementation |= doubt is null; if (!Calls.TryEnter(other, target, arguments, Treatment.Run)) other.Drop(); }, doubt);
+        path.Fork(
+            other =>
+            {
+                other.IsForImplementation |= doubt is null;
+                if (!Calls.TryEnter(other, target, arguments, Treatment.Run))
+                    other.Drop();
+            },
+            doubt
+        );
 }

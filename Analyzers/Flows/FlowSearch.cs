@@ -273,8 +273,11 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
 
         Note(Effect.Keeps, relation);
         // A string may be a copy. Any other scalar is at most a size of one.
- if (field.Type?.Has(TypeTraits.Scalar) == true && !(relation == Relation.Whole && field.Type.Has(TypeTraits.ByteHolder)))
- return;
+        if (
+            field.Type?.Has(TypeTraits.Scalar) == true
+            && !(relation == Relation.Whole && field.Type.Has(TypeTraits.ByteHolder))
+        )
+            return;
 
         (relation == Relation.Whole ? flow.Fields : flow.FieldsOfParts).Add(field.Member!);
 
@@ -394,7 +397,13 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 : Effect.Lends,
             relation
         );
-        if (argument > 0 && relation == Relation.Whole && callee.Has(CalleeTraits.Virtual) && !callee.IsLibrary && table.SettlingTargets(callee, argument).Any())
+        if (
+            argument > 0
+            && relation == Relation.Whole
+            && callee.Has(CalleeTraits.Virtual)
+            && !callee.IsLibrary
+            && table.SettlingTargets(callee, argument).Any()
+        )
             Note(Effect.Escapes, relation);
         if (callee.Has(CalleeTraits.MayKeepBytes))
             Note(Effect.TakesBytes, relation);

@@ -29,7 +29,9 @@ internal sealed class FlowTable(IFlowFacts facts)
 
     /// <summary>The implementations of a virtual callee that may report or release an argument. Inference has found all that could.</summary>
     public IEnumerable<Callee> SettlingTargets(Callee callee, int argument) =>
-        callee.Implementations.Where(target => facts.HandlesCopies(target) && (OfArgument(target, argument).Whole & Effect.Settles) != 0);
+        callee.Implementations.Where(target =>
+            facts.HandlesCopies(target) && (OfArgument(target, argument).Whole & Effect.Settles) != 0
+        );
 
     /// <summary>The slice of a function. Each bit of <paramref name="parameters"/> stands for a parameter that leads to copies.</summary>
     public Slice SliceOf(Function function, ulong parameters, bool isResultRead)

@@ -85,9 +85,7 @@ internal sealed class FieldInference(
                 found.OwnedFields.Remove(field);
             if (facts.IsSettled)
                 found.SettledFields.Add(field);
-            else if (facts.IsPassedOn)
- found.PassedOnFields.Add(field);
- else if (!IsLink(field))
+            else if (!IsLink(field) && !facts.IsPassedOn)
                 found.UnsettledFields.Add(field);
         }
     }
@@ -161,6 +159,13 @@ internal sealed class FieldInference(
             users.Where(user =>
                 context.Callees.TryLower(user) is { } code && new MemberCode(code).Fields.Contains(field)
             )
+        );
+
+        facts.IsPassedOn |= users.Exists(user =>
+            !user.IsAbstract
+            && !user.IsImplicitlyDeclared
+            && context.Callees.TryLower(user) is null
+            && user.AssociatedSymbol is null
         );
 
         // A disposal with a compiler error is presumed to release the field, so that a typo there gives no warning elsewhere.

@@ -27,7 +27,7 @@ internal sealed class Function(string name, FunctionKind kind, int parameterCoun
         && Code.Where((exit, position) => exit.Op == OpCode.Return && Liveness.HasWayIn(position))
             .SelectMany(exit => Registers.Sources(exit.Args[0]))
             .All(source => source is { Op: OpCode.Const } or { Op: OpCode.Load, Data: Field { Member: not null } })
- && Code.Any(instruction => instruction.Op == OpCode.Load);
+        && Code.Any(instruction => instruction.Op == OpCode.Load);
 
     public override string ToString() => Name;
 }

@@ -66,11 +66,18 @@ internal sealed class Liveness
     {
         var reachable = new bool[_code.Length];
         for (var position = 0; position < reachable.Length; position++)
-            reachable[position] = position == 0 || _predecessors[position].Exists(previous => (previous >= position || reachable[previous]) && !IsExitOfEndlessLoop(previous, position));
+            reachable[position] =
+                position == 0
+                || _predecessors[position]
+                    .Exists(previous =>
+                        (previous >= position || reachable[previous]) && !IsExitOfEndlessLoop(previous, position)
+                    );
         return reachable;
     }
 
     private bool IsExitOfEndlessLoop(int from, int to) =>
-        to != from + 1 && _code[from] is { Op: OpCode.Branch, Region.IsLoopCondition: true, Args: [var condition] }
-        && _code[from - 1] is { Op: OpCode.Const, Data: 1.0 } always && always.Result == condition;
+        to != from + 1
+        && _code[from] is { Op: OpCode.Branch, Region.IsLoopCondition: true, Args: [var condition] }
+        && _code[from - 1] is { Op: OpCode.Const, Data: 1.0 } always
+        && always.Result == condition;
 }

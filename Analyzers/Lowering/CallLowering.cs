@@ -188,7 +188,10 @@ internal sealed class CallLowering(BodyBuilder code)
             isLazy: false,
             ResultTypes.Of(allocator)
         )!;
-        var source = new Acquisition(AcquisitionKind.Call, code.Site!, MemberWords.Of(allocator), Portion.None, layout) { Allocator = allocator.IsAbstract ? code.Context.Callees.Of(allocator, code.Member.Method) : null };
+        var source = new Acquisition(AcquisitionKind.Call, code.Site!, MemberWords.Of(allocator), Portion.None, layout)
+        {
+            Allocator = allocator.IsAbstract ? code.Context.Callees.Of(allocator, code.Member.Method) : null,
+        };
         return code.Emit(OpCode.Acquire, [result], source);
     }
 

@@ -78,7 +78,7 @@ internal sealed class FieldTable(LoweringContext context)
                     : member.OriginalDefinition,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
- Lends = context.Contracts.For(member).Lends,
+            Lends = context.Contracts.For(member).Lends,
 
             IsCounter = context.Contracts.For(member).Counts,
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
@@ -115,7 +115,15 @@ internal sealed class FieldTable(LoweringContext context)
         (member as IFieldSymbol)?.AssociatedSymbol is not { IsOverride: true }
         && !member.IsOverride
         && !member.IsLibrary()
-        && member.ContainingType.SelfAndBases().Skip(1).Any(part => part.GetMembers().Any(inherited => inherited is IFieldSymbol or IPropertySymbol && NameOf(inherited) == NameOf(member)));
+        && member
+            .ContainingType.SelfAndBases()
+            .Skip(1)
+            .Any(part =>
+                part.GetMembers()
+                    .Any(inherited =>
+                        inherited is IFieldSymbol or IPropertySymbol && NameOf(inherited) == NameOf(member)
+                    )
+            );
 
     private Custody CustodyOf(ISymbol member) =>
         context.Inferred.SettledFields.Contains(member) ? Custody.Released

@@ -20,7 +20,7 @@ internal sealed class Layouts(LoweringContext context)
     public Layout OfField(ITypeSymbol type, Portion portion, bool isMutable, bool isInferred)
     {
         var shape = context.Shapes.OfOwned(type);
- shape = portion == Portion.None ? context.Shapes.WithReleasedParts(shape) : shape;
+        shape = portion == Portion.None ? context.Shapes.WithReleasedParts(shape) : shape;
         var layout = Of(isInferred ? WithKnownParts(shape) : shape, type, portion, isLazy: false, isField: true);
         return isMutable && layout is CopyLayout && type.IsReferenceType ? layout with { MayBeNull = true } : layout;
     }
@@ -139,9 +139,7 @@ internal sealed class Layouts(LoweringContext context)
         _carriers.Add(context.TypeOf(carrier));
         var parts = context
             .Fields.OwnedBy(carrier)
-            .ConvertAll(field =>
-                (PlainPart(field, field.Type), context.Fields.ContentOf(field))
-            );
+            .ConvertAll(field => (PlainPart(field, field.Type), context.Fields.ContentOf(field)));
         _carriers.Remove(context.TypeOf(carrier));
         return parts;
     }
@@ -159,7 +157,16 @@ internal sealed class Layouts(LoweringContext context)
         var hasOwnContract = context.Contracts.IsReportable(copy) || context.Contracts.HasOwnRelease(copy);
         if (portion == Portion.None && layout.NeedsRelease)
             return layout with { MayBePlain = !hasOwnContract };
-        return hasOwnContract ? layout with { IsPlain = true } : CopyLayout.Plain(declared);
+        // Where nothing can be reported, such a value can only be the view of a rented buffer.
+        return hasOwnContract
+            ? layout with
+            {
+                IsPlain = true,
+            }
+            : CopyLayout.Plain(declared) with
+            {
+                IsPooled = layout.IsPooled && !context.Contracts.HasReports,
+            };
     }
 
     private CopyLayout ByContracts(ITypeSymbol copy, SourceType declared, Portion portion)

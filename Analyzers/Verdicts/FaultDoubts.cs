@@ -33,17 +33,33 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
                 return decided.ChangedByRule(name);
         }
 
-        return fault with { IsManifest = IsManifest(fault.Example!, violations) };
+        return fault with
+        {
+            IsManifest = IsManifest(fault.Example!, violations),
+        };
     }
 
     private Verdict? FollowsPresumedRelease(Verdict fault, List<Violation> violations) =>
         fault.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept
         && run.Copies.PresumedReleases.Contains(fault.Origin!.Source)
-            ? fault with { Doubt = new(fault.Site, "the disposal of the object that holds it may not release it", DoubtKind.PresumedRelease) }
+            ? fault with
+            {
+                Doubt = new(
+                    fault.Site,
+                    "the disposal of the object that holds it may not release it",
+                    DoubtKind.PresumedRelease
+                ),
+            }
             : null;
 
     private Verdict? HasForgottenContent(Verdict fault, List<Violation> violations) =>
-        fault.Example!.Copy.IsContent && run.Effort.Took(Shortcuts.ForgotContent) ? fault with { Doubt = Doubt.Merged(fault.Site), NeedsHistory = true } : null;
+        fault.Example!.Copy.IsContent && run.Effort.Took(Shortcuts.ForgotContent)
+            ? fault with
+            {
+                Doubt = Doubt.Merged(fault.Site),
+                NeedsHistory = true,
+            }
+            : null;
 
     private Verdict? NeedsNoFork(Verdict fault, List<Violation> violations) =>
         IsRepeatedAtOnce(fault.Example!, violations) || IsNeverMet(fault.Example!) ? fault : null;
@@ -54,12 +70,23 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             : null;
 
     private Verdict? HasInexactFork(Verdict fault, List<Violation> violations) =>
-        Certainty.Obstacle(NodesOf(violations), AcquisitionsOf(fault.Example!), node => node.Doubt is not null) is { } inexact
-            ? fault with { Doubt = inexact.Doubt, NeedsHistory = fault.Example!.Copy.IsContent }
+        Certainty.Obstacle(NodesOf(violations), AcquisitionsOf(fault.Example!), node => node.Doubt is not null)
+            is { } inexact
+            ? fault with
+            {
+                Doubt = inexact.Doubt,
+                NeedsHistory = fault.Example!.Copy.IsContent,
+            }
             : null;
 
     private Verdict? HasDoubtOnOtherPaths(Verdict fault, List<Violation> violations) =>
-        IsOmission(fault.Example!) && DoubtAboutOtherPaths(fault.Origin!, AcquisitionsOf(fault.Example!)) is { } elsewhere ? fault with { Doubt = elsewhere } : null;
+        IsOmission(fault.Example!)
+        && DoubtAboutOtherPaths(fault.Origin!, AcquisitionsOf(fault.Example!)) is { } elsewhere
+            ? fault with
+            {
+                Doubt = elsewhere,
+            }
+            : null;
 
     private Verdict? AssumesStateOfOwner(Verdict fault, List<Violation> violations) =>
         DependsOnOwner(fault.Example!, violations) ? fault.DependingOnOwner() : null;
@@ -104,7 +131,8 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool IsNeverMet(Violation loss)
     {
         var source = loss.Copy.Origin.Source;
-        var isSingleCopy = source.Layout is CopyLayout { IsWrapper: false } || (source.IsChannel && loss.Copy.RemovedAt is not null);
+        var isSingleCopy =
+            source.Layout is CopyLayout { IsWrapper: false } || (source.IsChannel && loss.Copy.RemovedAt is not null);
 
         // Only a disposal, or the reader of a channel, is the last member that can deal with the content of a field.
         var isLastChance = !loss.Copy.IsContent || options.IsDisposal || source.IsChannel;
@@ -164,7 +192,11 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         if (unconditional.Count == 0)
             return true;
         var wasInOwner = example.Copy.IsContent || example.Copy.RemovedAt is not null;
-        if (!wasInOwner || (example.Copy.Origin.Source.IsChannel && IsLoss(example)) || (example.IsSelfContained && !MayHoldOtherValues(example)))
+        if (
+            !wasInOwner
+            || (example.Copy.Origin.Source.IsChannel && IsLoss(example))
+            || (example.IsSelfContained && !MayHoldOtherValues(example))
+        )
             return false;
         return Certainty.Obstacle(NodesOf(unconditional), [], node =>
             node.Doubt is not null || AssumesOtherField(node, example)

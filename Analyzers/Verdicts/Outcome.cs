@@ -59,7 +59,8 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
     public bool HasEntered(Function function) => Runs.Any(run => run.Coverage.Entered.ContainsKey(function));
 
     /// <summary>Whether a function has run, itself or through its summary.</summary>
-    public bool HasRun(Function function) => HasEntered(function) || Runs.Any(run => run.Coverage.Summarized.Contains(function));
+    public bool HasRun(Function function) =>
+        HasEntered(function) || Runs.Any(run => run.Coverage.Summarized.Contains(function));
 
     public bool HasSkipped(Callee callee) => Runs.Any(run => run.Coverage.Skipped.Contains(callee));
 
