@@ -29,6 +29,7 @@ public sealed class PackageContentTests(Consumers consumers)
             .. Directory.GetFiles(Path.Combine(Repository.Folder, "docs"), "*", SearchOption.AllDirectories)
                 .Select(page => Path.GetRelativePath(Repository.Folder, page).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),
+            "icon.png",
             "package/services/metadata/core-properties/nuget.psmdcp",
             "sanitizer/Instrumentation.targets",
             "sanitizer/MemTrace.Sanitizer.Generator.dll",
@@ -49,6 +50,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "README.md",
             "[Content_Types].xml",
             "_rels/.rels",
+            "icon.png",
             "lib/net10.0/MemTrace.dll",
             "lib/net10.0/MemTrace.xml",
             "package/services/metadata/core-properties/nuget.psmdcp",

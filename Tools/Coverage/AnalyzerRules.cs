@@ -22,11 +22,22 @@ internal static class AnalyzerRules
         .OfType<FlowRule>()
         .ToDictionary(rule => rule.Kind, rule => rule.SupportedDiagnostics[0]);
 
+    public static ImmutableArray<DiagnosticAnalyzer> Analyzers { get; } = [.. s_all];
+
+    public static DiagnosticDescriptor Undecided => Descriptors.MT5001CouldNotBeChecked;
+
     /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
     public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
     [.. s_all.Where(rule => rule is not FlowRule)];
 
-    public static bool IsFault(Diagnostic finding) => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id;
+    public static bool IsFault(Diagnostic finding) => finding.Id != Undecided.Id;
+
+    /// <summary>The steps of a finding's path. An additional location without a text is not one.</summary>
+    public static IEnumerable<(Location Location, string Text)> StepsOf(Diagnostic finding) =>
+        from step in finding.AdditionalLocations.Index()
+        let text = finding.Properties.GetValueOrDefault($"{FindingProperties.Step}{step.Index + 1}")
+        where text is not null
+        select (step.Item, text);
 
     public static Diagnostic DiagnosticOf(Finding finding) =>
         FindingDiagnostic.Create(s_descriptors[finding.Kind], finding);

@@ -10,6 +10,8 @@ namespace MemTrace.Coverage;
 /// <param name="Gap">Why the analysis has not judged it, or null.</param>
 internal sealed record Place(SourceSite Site, string Subject, IReadOnlyList<Diagnostic> Findings, string? Gap)
 {
+    public Location Location => Site.Location;
+
     public PlaceVerdict Verdict =>
         Findings.Any(AnalyzerRules.IsFault) ? PlaceVerdict.Faulty
         : Findings.Count > 0 || Gap is not null ? PlaceVerdict.Undecided

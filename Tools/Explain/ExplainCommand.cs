@@ -7,24 +7,26 @@ namespace MemTrace.Explain;
 /// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 public static class ExplainCommand
 {
+    public const string Description = "Prints the IR, the paths and the verdicts of a method.";
     private const int MaxSuggestions = 20;
 
     /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
     {
-        var member = new Argument<string>("member") { Description = "Method or Type.Method" };
-        return new ToolCommand(
-            "Prints the IR, the paths and the verdicts of a method.",
-            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method>",
-            member
-        ).RunAsync(args, output, error, (path, settings, parsed) =>
-            ExplainAsync(path, settings, parsed.GetRequiredValue(member), output)
+        var (member, stats) = (MemberArgument(), StatsOption());
+        var usage = "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--stats]";
+        return new ToolCommand(Description, usage) { Arguments = [member], Options = [stats] }.RunAsync(args, output, error, (path, settings, parsed) =>
+            ExplainAsync(path, settings, parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
         );
     }
 
-    private static Task<int> Main(string[] args) => RunAsync(args, Console.Out, Console.Error);
+    public static Argument<string> MemberArgument() => new("member") { Description = "Method or Type.Method" };
 
-    private static async Task ExplainAsync(string path, AddedSettings settings, string name, TextWriter output)
+    public static Option<bool> StatsOption() =>
+        new("--stats") { Description = "Also print how many steps the analysis took for each member.", Arity = ArgumentArity.Zero };
+
+    /// <exception cref="BadInputException">A project does not load, or there is no such member.</exception>
+    public static async Task ExplainAsync(string path, AddedSettings settings, string name, bool showsCost, TextWriter output)
     {
         var others = new List<IMethodSymbol>();
 
@@ -32,6 +34,7 @@ public static class ExplainCommand
         var explained = new HashSet<(string Project, string File, int Position)>();
         await foreach (var project in LoadAsync(path, settings))
         {
+            var before = explained.Count;
             foreach (var (declaration, method) in NamedMembers.In(project.Compilation))
             {
                 if (!NamedMembers.Matches(method, name))
@@ -39,11 +42,16 @@ public static class ExplainCommand
                 else if (explained.Add((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart)))
                     Explanation.Write(project, declaration, method, output);
             }
+
+            if (showsCost && explained.Count > before)
+                AnalysisCost.Write(project, output);
         }
 
         if (explained.Count == 0)
             throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
     }
+
+    private static Task<int> Main(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
     private static IAsyncEnumerable<LoadedProject> LoadAsync(string path, AddedSettings settings) =>
         Directory.Exists(path) || InputFile.IsProject(path) || InputFile.IsSolution(path)

@@ -21,7 +21,7 @@ public static class InputFile
     public static bool IsSolution(string path) =>
         Path.GetExtension(path).ToLowerInvariant() is ".sln" or ".slnx" or ".slnf";
 
-    /// <summary>The full path of a solution or project. A folder stands for its only solution, or else its only project.</summary>
+    /// <summary>The full path of a solution or project. A folder stands for its only solution, or else its only filter or project.</summary>
     /// <exception cref="BadInputException">There is none, or more than one.</exception>
     public static string FindSolutionOrProject(string path)
     {
@@ -36,7 +36,8 @@ public static class InputFile
             throw new BadInputException($"'{path}' does not exist.");
 
         var files = Directory.GetFiles(path).Order(StringComparer.Ordinal).ToList();
-        return files.FindAll(files.Exists(IsSolution) ? IsSolution : IsProject) switch
+        Predicate<string>[] kinds = [file => IsSolution(file) && !IsFilter(file), IsFilter, IsProject];
+        return (kinds.Select(files.FindAll).FirstOrDefault(found => found.Count > 0) ?? []) switch
         {
             [] => throw new BadInputException($"The folder '{path}' has no solution and no C# project."),
             [var only] => Path.GetFullPath(only),
@@ -45,4 +46,6 @@ public static class InputFile
             ),
         };
     }
+
+    private static bool IsFilter(string path) => Path.GetExtension(path).ToLowerInvariant() is ".slnf";
 }

@@ -1,0 +1,13 @@
+namespace MemTrace.Tool.Baselines;
+
+/// <summary>One <c>SuppressMessage</c> attribute of a baseline.</summary>
+/// <param name="Rule">The rule's id.</param>
+/// <param name="Member">The documentation ID of its target.</param>
+/// <param name="Attribute">Its source text, which keeps a justification that the user has written.</param>
+/// <param name="Builds">Where the warning was found. Empty if the file does not say.</param>
+internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds);
+
+/// <summary>A project for one target framework. Projects in the same folder share a baseline.</summary>
+/// <param name="Project">The name of the project file.</param>
+/// <param name="Framework">Empty if it is not known.</param>
+internal readonly record struct Build(string Project, string Framework);

@@ -1,0 +1,44 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>Names the declaration around a location in a way that edits elsewhere do not change.</summary>
+internal static class EnclosingMember
+{
+    /// <summary>The documentation ID of the innermost member or type that a <c>SuppressMessage</c> can name, or null.</summary>
+    public static string? IdAt(Location location, Compilation compilation)
+    {
+        if (location.SourceTree is not { } tree)
+            return null;
+
+        var model = compilation.GetSemanticModel(tree);
+        var innermost = tree.GetRoot()
+            .FindNode(location.SourceSpan, getInnermostNodeForTie: true)
+            .AncestorsAndSelf()
+            .Select(node => DeclaredBy(node, model))
+            .FirstOrDefault(symbol => symbol is not null);
+        for (var symbol = innermost; symbol is not null; symbol = symbol.ContainingType)
+        {
+            // The compiler cannot resolve every ID that it can write.
+            if (DocumentationCommentId.CreateDeclarationId(symbol) is { } id
+                && DocumentationCommentId.GetSymbolsForDeclarationId(id, compilation).Length > 0)
+                return id;
+        }
+
+        return null;
+    }
+
+    private static ISymbol? DeclaredBy(SyntaxNode node, SemanticModel model) =>
+        node switch
+        {
+            BaseFieldDeclarationSyntax { Declaration.Variables: [var first, ..] } => model.GetDeclaredSymbol(first),
+            VariableDeclaratorSyntax { Parent.Parent: BaseFieldDeclarationSyntax }
+            or BaseMethodDeclarationSyntax
+            or BasePropertyDeclarationSyntax
+            or BaseTypeDeclarationSyntax
+            or DelegateDeclarationSyntax
+            or CompilationUnitSyntax => model.GetDeclaredSymbol(node),
+            _ => null,
+        };
+}

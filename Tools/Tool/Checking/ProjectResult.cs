@@ -1,0 +1,37 @@
+using MemTrace.Coverage;
+using MemTrace.Projects;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>The check of a project for all target frameworks that have loaded.</summary>
+internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Targets)
+{
+    public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
+
+    /// <summary>Why the project was left out on purpose. Null if it was not.</summary>
+    public string? SkipReason { get; init; }
+
+    /// <summary>Why the project, or a part of it, could not be checked.</summary>
+    public IReadOnlyList<ProjectProblem> Problems { get; init; } = [];
+
+    /// <summary>Whether the command line has left out a target framework.</summary>
+    public bool OmitsFrameworks { get; init; }
+
+    public bool IsChecked => Targets.Any(target => target.IsAnnotated);
+
+    public List<Finding> Findings => Finding.Merge(Targets.SelectMany(target => target.Findings));
+
+    public List<Copy> Copies => Copy.Merge(Targets.SelectMany(target => target.Copies));
+
+    public int Count(PlaceVerdict verdict) => Copies.Count(copy => copy.Verdict == verdict);
+
+    /// <summary>What to say beside the counts. Empty if there is nothing to say.</summary>
+    public string Remark =>
+        this switch
+        {
+            { SkipReason: { } reason } => $"skipped: {reason}",
+            { Problems: [var problem, ..] } => $"{(IsChecked ? "checked in part" : "not checked")}: {problem.Summary}",
+            { IsChecked: false } => "nothing is annotated",
+            _ => "",
+        };
+}

@@ -1,0 +1,80 @@
+using MemTrace.Projects;
+using MemTrace.Tool.Baselines;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>Checks the projects of a solution, one after another.</summary>
+internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
+{
+    private readonly List<string> _notes = [];
+
+    /// <summary>Finds what would be found without the baseline files.</summary>
+    public bool IgnoresBaseline { get; init; }
+
+    /// <summary>Gets each project as soon as it is checked.</summary>
+    public Action<ProjectResult> OnChecked { get; init; } = _ => { };
+
+    public async Task<SolutionResult> RunAsync(LoadedSolution solution)
+    {
+        if (solution.Sdk.Substitution is { } substitution)
+            _notes.Add(substitution);
+
+        List<ProjectResult> projects = [];
+        foreach (var project in solution.Projects)
+        {
+            terminal.ShowProgress($"Checking {project.Name}", projects.Count, solution.Projects.Count);
+            projects.Add(await CheckAsync(project));
+            terminal.HideProgress();
+            OnChecked(projects[^1]);
+        }
+
+        if (projects.Exists(project => project.Targets.Count > 0) && !projects.Exists(project => project.IsChecked))
+            _notes.Add("Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers, or --annotations FILE.");
+        return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
+    }
+
+    private async Task<ProjectResult> CheckAsync(SolutionProject project)
+    {
+        List<TargetResult> targets = [];
+        List<(string Framework, ProjectProblem Problem)> problems = [];
+        var frameworks = 0;
+        await foreach (var loaded in project.CompileAsync(settings))
+        {
+            frameworks++;
+            try
+            {
+                targets.Add(await TargetResult.CheckAsync(ApplyBaseline(loaded)));
+                problems.AddRange(targets[^1].Problems.Select(problem => (loaded.Framework, problem)));
+            }
+            catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
+            {
+                // The other projects are still worth a report.
+                problems.Add((loaded.Framework, new("the analyzer has failed", failure.ToString().Split('\n'))));
+            }
+        }
+
+        var merged = problems.GroupBy(
+            pair => pair.Problem.Summary,
+            (summary, same) =>
+                new ProjectProblem(
+                    frameworks > 1 ? $"{summary} ({string.Join(", ", same.Select(pair => pair.Framework))})" : summary,
+                    [.. same.SelectMany(pair => pair.Problem.Details).Distinct()]
+                )
+        );
+        return new(project.Path, targets)
+        {
+            SkipReason = project.SkipReason,
+            Problems = [.. project.Problems, .. merged],
+            OmitsFrameworks = project.OmitsFrameworks,
+        };
+    }
+
+    private LoadedProject ApplyBaseline(LoadedProject project)
+    {
+        var path = BaselineFile.PathFor(project.Path);
+        var trees = project.Compilation.SyntaxTrees.Where(tree => tree.FilePath == path).ToList();
+        if (trees.Count == 0 && File.Exists(path))
+            _notes.Add($"'{project.Path}' does not compile its baseline. Add <Compile Include=\"{BaselineFile.Name}\" /> to it.");
+        return IgnoresBaseline ? project with { Compilation = project.Compilation.RemoveSyntaxTrees(trees) } : project;
+    }
+}

@@ -1,0 +1,35 @@
+using MemTrace.Coverage;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>The check of a solution.</summary>
+/// <param name="Folder">Reports give paths relative to it.</param>
+/// <param name="Projects">In the order of their paths.</param>
+/// <param name="Notes">What the reader should know about the whole run.</param>
+internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult> Projects, IReadOnlyList<string> Notes)
+{
+    /// <summary>A check of nothing must not pass for a clean one.</summary>
+    public bool IsComplete => Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);
+
+    /// <summary>Each finding once, also that of a file which several projects compile. Includes suppressed findings.</summary>
+    public List<Finding> Findings => Finding.Merge(Projects.SelectMany(project => project.Findings));
+
+    public int Count(PlaceVerdict verdict) => Projects.Sum(project => project.Count(verdict));
+
+    public List<Finding> Shown(bool listsUndecided) =>
+        Findings.FindAll(finding => !finding.IsSuppressed && (listsUndecided || !finding.IsDoubt));
+
+    public int ExitCodeFor(FailOn failOn)
+    {
+        var fails = failOn != FailOn.Never
+            && Shown(listsUndecided: failOn == FailOn.Undecided).Exists(finding => finding.IsWarningOrError || finding.IsDoubt);
+        return !IsComplete ? ExitCode.NotChecked : fails ? ExitCode.Findings : ExitCode.Success;
+    }
+}
+
+internal enum FailOn
+{
+    Warning,
+    Undecided,
+    Never,
+}

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using MemTrace.Coverage;
+using MemTrace.Projects;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>The check of a project for one target framework.</summary>
+/// <param name="Framework">Empty if it is not known.</param>
+/// <param name="IsAnnotated">Whether there was anything to check.</param>
+/// <param name="Findings">What a build finds, and the undecided copies that a build does not mention.</param>
+/// <param name="Copies">The verdicts.</param>
+/// <param name="Problems">Why a part of the code was not checked.</param>
+internal sealed record TargetResult(
+    string Framework,
+    bool IsAnnotated,
+    IReadOnlyList<Finding> Findings,
+    IReadOnlyList<Copy> Copies,
+    IReadOnlyList<ProjectProblem> Problems
+)
+{
+    /// <summary>The analyzers run as in a build, so that severities and suppressions have the same effect.</summary>
+    public static async Task<TargetResult> CheckAsync(LoadedProject project)
+    {
+        var observer = new CompilationObserver();
+        List<string> crashes = [];
+        var options = new CompilationWithAnalyzersOptions(
+            project.Options,
+            (failure, _, _) =>
+            {
+                lock (crashes)
+                    crashes.Add($"{failure.GetType().Name}: {failure.Message}");
+            },
+            concurrentAnalysis: true,
+            logAnalyzerExecutionTime: false,
+            reportSuppressedDiagnostics: true
+        );
+        var all = await project.Compilation.WithAnalyzers([.. AnalyzerRules.Analyzers, observer], options).GetAllDiagnosticsAsync();
+        var compilation = observer.Compilation ?? project.Compilation;
+
+        // A warning that the project treats as an error hides nothing.
+        List<Diagnostic> errors = [.. all.Where(problem => problem.DefaultSeverity == DiagnosticSeverity.Error)];
+        var coverage = ProjectCoverage.Of(compilation, project.Options, errors);
+        List<Place> places = [.. coverage?.Copies ?? [], .. coverage?.Counters ?? []];
+        var findings = all.Where(diagnostic => s_ruleIds.Contains(diagnostic.Id))
+            .Select(diagnostic => Finding.Of(diagnostic, compilation))
+            .Concat(places.Where(place => place.Verdict == PlaceVerdict.Undecided).SelectMany(place => DoubtsOf(place, compilation)))
+            .Where(finding => finding.Severity != DiagnosticSeverity.Hidden);
+
+        List<ProjectProblem> problems = [];
+        if (errors.Count > 0)
+            problems.Add(new("some code does not compile", [.. project.BuildMessages, .. Describe(errors)]));
+        if (crashes.Count > 0)
+            problems.Add(new("the analyzer has failed", [.. crashes.Distinct()]));
+        return new(
+            project.Framework,
+            coverage is not null,
+            Finding.Merge(findings),
+            [.. places.Select(place => Copy.Of(place, compilation)).OfType<Copy>()],
+            problems
+        );
+    }
+
+    private static readonly HashSet<string> s_ruleIds =
+        [.. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Select(rule => rule.Id)];
+
+    /// <summary>
+    /// A build shows no doubt for some undecided places, such as those in generated code. These never fail a build, so they stay
+    /// suggestions in every mode.
+    /// </summary>
+    private static IEnumerable<Finding> DoubtsOf(Place place, Compilation compilation)
+    {
+        var doubts = place.Findings.Count > 0 ? place.Findings : [Diagnostic.Create(AnalyzerRules.Undecided, place.Location)];
+        return from doubt in CompilationWithAnalyzers.GetEffectiveDiagnostics(doubts, compilation)
+            where doubt.Severity != DiagnosticSeverity.Hidden
+            let finding = Finding.Of(doubt, compilation) with { Severity = DiagnosticSeverity.Info }
+            select place.Findings.Count > 0 ? finding : finding with { Message = $"{place.Subject} was not checked: {place.Gap}." };
+    }
+
+    private static IEnumerable<string> Describe(List<Diagnostic> errors) =>
+        errors
+            .OrderBy(error => error.Location.SourceTree?.FilePath, StringComparer.Ordinal)
+            .ThenBy(error => error.Location.SourceSpan.Start)
+            .Select(error => CSharpDiagnosticFormatter.Instance.Format(error, CultureInfo.InvariantCulture));
+
+    /// <summary>
+    /// The analyzers get a copy of the compilation, and keep their work with it. The verdicts are read from that copy, so
+    /// that no member is explored twice.
+    /// </summary>
+    [SuppressMessage("MicrosoftCodeAnalysisCorrectness", "RS1001", Justification = "No compiler loads it.")]
+    private sealed class CompilationObserver : DiagnosticAnalyzer
+    {
+        public Compilation? Compilation { get; private set; }
+
+        /// <summary>An analyzer without an enabled rule does not run.</summary>
+        public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+            [new("MTOBSERVER", "", "", "", DiagnosticSeverity.Hidden, isEnabledByDefault: true)];
+
+        public override void Initialize(AnalysisContext context)
+        {
+            context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
+            context.EnableConcurrentExecution();
+            context.RegisterCompilationAction(end => Compilation = end.Compilation);
+        }
+    }
+}

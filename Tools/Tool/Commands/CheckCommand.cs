@@ -1,0 +1,95 @@
+using System.CommandLine;
+using MemTrace.Projects;
+using MemTrace.Tool.Baselines;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary><c>memtrace check</c></summary>
+internal sealed class CheckCommand : Command
+{
+    private readonly Terminal _terminal;
+    private readonly LoadArguments _load;
+    private readonly SettingsOptions _settings = new();
+    private readonly Option<string[]> _projects = new("--project") { Description = "Check only this project. May be repeated.", HelpName = "NAME" };
+    private readonly Option<bool> _undecided = new("--undecided")
+    {
+        Description = "List the undecided copies. Otherwise they are only counted.",
+        Arity = ArgumentArity.Zero,
+    };
+    private readonly Option<string> _format = Choice<Format>("--format", "The format of the report.");
+    private readonly Option<string> _output = new("--output") { Description = "Write the report to a file, and print it as text.", HelpName = "FILE" };
+    private readonly Option<string> _failOn = Choice<FailOn>("--fail-on", "What gives the exit code 1.");
+    private readonly Option<bool> _writeBaseline = new("--write-baseline")
+    {
+        Description = $"Suppress today's warnings in {BaselineFile.Name} in each project.",
+        Arity = ArgumentArity.Zero,
+    };
+
+    public CheckCommand(Terminal terminal)
+        : base("check", "Prints the findings of a solution, and how many copies are clean, faulty and undecided.")
+    {
+        _terminal = terminal;
+        Array.ForEach<Option>([_settings.Pools, _settings.Annotations, _undecided, _format, _output, _failOn, _writeBaseline, _projects], Add);
+        _load = new(this);
+        SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
+    }
+
+    private enum Format
+    {
+        Text,
+        Sarif,
+        Markdown,
+    }
+
+    /// <summary>The first value is the default.</summary>
+    private static Option<string> Choice<T>(string name, string description)
+        where T : struct, Enum
+    {
+        string[] values = [.. Enum.GetNames<T>().Select(value => value.ToLowerInvariant())];
+        return new Option<string>(name) { Description = description, DefaultValueFactory = _ => values[0] }.AcceptOnlyFromAmong(values);
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed)
+    {
+        var format = Enum.Parse<Format>(parsed.GetRequiredValue(_format), ignoreCase: true);
+        var failOn = Enum.Parse<FailOn>(parsed.GetRequiredValue(_failOn), ignoreCase: true);
+        var (file, writesBaseline, settings) = (parsed.GetValue(_output), parsed.GetValue(_writeBaseline), _settings.Read(parsed));
+        var options = _load.OptionsOf(parsed, _terminal) with { Projects = parsed.GetValue(_projects) ?? [] };
+
+        // A run that fails must show why.
+        var listsUndecided = parsed.GetValue(_undecided) || failOn == FailOn.Undecided;
+        if (file is not null)
+            OutputFile.Prepare(file);
+
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
+        var text = format == Format.Text || file is not null ? new TextReport(_terminal.Output, solution.File.Folder, _terminal.HasColors) : null;
+        var result = await new SolutionCheck(settings, _terminal)
+        {
+            IgnoresBaseline = writesBaseline,
+            OnChecked = project => (writesBaseline ? null : text)?.Add(project),
+        }.RunAsync(solution);
+        if (writesBaseline)
+            result = Baseline.Write(result);
+
+        if (text is null)
+            _terminal.Output.Write(Render(result, format, listsUndecided));
+        text?.Finish(result, listsUndecided);
+        if (file is not null)
+            OutputFile.Write(file, Render(result, format, listsUndecided));
+        return result.ExitCodeFor(failOn);
+    }
+
+    private static string Render(SolutionResult result, Format format, bool listsUndecided)
+    {
+        using var output = new StringWriter { NewLine = "\n" };
+        if (format == Format.Sarif)
+            new SarifReport(result).Write(listsUndecided, output);
+        else if (format == Format.Markdown)
+            MarkdownReport.Write(result, listsUndecided, output);
+        else
+            new TextReport(output, result.Folder, hasColors: false).Finish(result, listsUndecided);
+        return output.ToString();
+    }
+}

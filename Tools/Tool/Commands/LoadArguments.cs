@@ -1,0 +1,55 @@
+using System.CommandLine;
+using MemTrace.Projects;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary>The part of a command line that says what is loaded, and how.</summary>
+internal sealed class LoadArguments
+{
+    private readonly Argument<string> _path = new("path")
+    {
+        Description = "A solution, a solution filter, a project, or a folder that has one.",
+        DefaultValueFactory = _ => ".",
+    };
+    private readonly Option<string> _framework = new("--framework") { Description = "Use only this target framework.", HelpName = "TFM" };
+    private readonly Option<string[]> _properties = new("--property")
+    {
+        Description = "Set an MSBuild property. May be repeated.",
+        HelpName = "NAME=VALUE",
+    };
+    private readonly Option<bool> _noRestore = new("--no-restore") { Description = "Do not restore packages.", Arity = ArgumentArity.Zero };
+
+    public LoadArguments(Command command)
+    {
+        command.Add(_path);
+        command.Add(_framework);
+        command.Add(_properties);
+        command.Add(_noRestore);
+    }
+
+    /// <exception cref="BadInputException">The parser has taken an unknown option for the path.</exception>
+    public string PathOf(ParseResult parsed) =>
+        parsed.GetRequiredValue(_path) is var path && path.StartsWith('-') && !Path.Exists(path)
+            ? throw new BadInputException($"'{path}' is not an option. Add --help to list the options.")
+            : path;
+
+    /// <exception cref="BadInputException">A property has no name or no value.</exception>
+    public LoadOptions OptionsOf(ParseResult parsed, Terminal terminal)
+    {
+        var properties = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var property in parsed.GetValue(_properties) ?? [])
+        {
+            if (property.Split('=', 2) is not [[_, ..] name, var value])
+                throw new BadInputException($"--property needs NAME=VALUE, and got '{property}'.");
+            properties[name] = value;
+        }
+
+        return new()
+        {
+            Framework = parsed.GetValue(_framework),
+            Properties = properties,
+            Restores = !parsed.GetValue(_noRestore),
+            OnStep = terminal.ShowProgress,
+        };
+    }
+}

@@ -1,0 +1,43 @@
+using System.CommandLine;
+using MemTrace.Projects;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Reports;
+using MemTrace.Tool.Testing;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary><c>memtrace test</c></summary>
+internal sealed class TestCommand : Command
+{
+    private readonly Terminal _terminal;
+    private readonly LoadArguments _load;
+    private readonly SettingsOptions _settings = new();
+
+    /// <param name="terminal">Where to print.</param>
+    /// <param name="testArguments">The arguments after <c>--</c>.</param>
+    public TestCommand(Terminal terminal, string[] testArguments)
+        : base("test", "Runs the tests with the sanitizer, and shows what they did at each undecided Rent site. Arguments after -- go to 'dotnet test'.")
+    {
+        _terminal = terminal;
+        Add(_settings.Annotations);
+        _load = new(this);
+        SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed, testArguments)));
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, string[] testArguments)
+    {
+        var settings = new AddedSettings(checksPools: true, parsed.GetValue(_settings.Annotations) ?? []);
+        var options = _load.OptionsOf(parsed, _terminal);
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
+        var result = await new SolutionCheck(settings, _terminal).RunAsync(solution);
+        var run = await SanitizedRun.StartAsync(solution, options, testArguments, _terminal.Error);
+
+        var text = new TextReport(_terminal.Output, result.Folder, _terminal.HasColors);
+        text.PrintProblems(result);
+        new TestReport(result, run, _terminal.Output).Write();
+        text.PrintNotes(result);
+        return !result.IsComplete || run.Reports.Count == 0 ? ExitCode.NotChecked
+            : run.HasFailed ? ExitCode.Findings
+            : ExitCode.Success;
+    }
+}

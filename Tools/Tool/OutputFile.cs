@@ -1,0 +1,34 @@
+using MemTrace.Projects;
+
+namespace MemTrace.Tool;
+
+/// <summary>Changes a file. Each method throws <see cref="BadInputException"/> with the cause if it cannot.</summary>
+internal static class OutputFile
+{
+    /// <summary>Creates the folder, and fails now if the file could not be written later. The content stays as it is.</summary>
+    public static void Prepare(string path) =>
+        Change(path, () =>
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+            var isNew = !File.Exists(path);
+            File.AppendAllText(path, "");
+            if (isNew)
+                File.Delete(path);
+        });
+
+    public static void Write(string path, string text) => Change(path, () => File.WriteAllText(path, text));
+
+    public static void Delete(string path) => Change(path, () => File.Delete(path));
+
+    private static void Change(string path, Action change)
+    {
+        try
+        {
+            change();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"Cannot write '{path}'. {failure.Message}");
+        }
+    }
+}

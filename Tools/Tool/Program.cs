@@ -1,0 +1,31 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using MemTrace.Projects;
+using MemTrace.Tool.Commands;
+
+namespace MemTrace.Tool;
+
+/// <summary>The command <c>memtrace</c>.</summary>
+internal static class Program
+{
+    private const string Usage = "Usage: memtrace check|explain|test [options]. Add --help to list the options.";
+
+    public static Task<int> RunAsync(string[] args, Terminal terminal)
+    {
+        // The parser would take the first argument after '--' for the path.
+        var end = args is ["test", ..] && Array.IndexOf(args, "--") is > 0 and var separator ? separator : args.Length;
+
+        // A RootCommand would take the name of the assembly.
+        var root = new Command("memtrace", "Finds pooled buffers and cached bytes that are leaked, released twice or never counted.")
+        {
+            new CheckCommand(terminal),
+            new ExplainMemberCommand(terminal),
+            new TestCommand(terminal, [.. args.Skip(end + 1)]),
+            new HelpOption(),
+            new VersionOption(),
+        };
+        return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(root, args[..end], terminal.Output, terminal.Error);
+    }
+
+    private static Task<int> Main(string[] args) => RunAsync(args, Terminal.OfConsole());
+}
