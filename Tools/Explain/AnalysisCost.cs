@@ -15,13 +15,13 @@ internal static class AnalysisCost
             return;
 
         output.WriteLine($"Cost in {loaded.Name} (lowered bodies: {statistics.LoweredBodies}):");
-        output.WriteLine($"  {"Steps",10}  {"Explorations",12}  {"Unfinished",10}  Member");
+        output.WriteLine($"  {"Steps", 10}  {"Explorations", 12}  {"Unfinished", 10}  Member");
         foreach (var (member, cost) in statistics.DearestFirst.Take(MaxMembers))
             Row(member, cost);
         Row("Total", statistics.Total);
         output.WriteLine();
 
         void Row(string name, Cost cost) =>
-            output.WriteLine($"  {cost.Steps,10}  {cost.Explorations,12}  {cost.Unfinished,10}  {name}");
+            output.WriteLine($"  {cost.Steps, 10}  {cost.Explorations, 12}  {cost.Unfinished, 10}  {name}");
     }
 }

@@ -14,19 +14,34 @@ public static class ExplainCommand
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
     {
         var (member, stats) = (MemberArgument(), StatsOption());
-        var usage = "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--stats]";
-        return new ToolCommand(Description, usage) { Arguments = [member], Options = [stats] }.RunAsync(args, output, error, (path, settings, parsed) =>
-            ExplainAsync(path, settings, parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
+        var usage =
+            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--stats]";
+        return new ToolCommand(Description, usage) { Arguments = [member], Options = [stats] }.RunAsync(
+            args,
+            output,
+            error,
+            (path, settings, parsed) =>
+                ExplainAsync(path, settings, parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
         );
     }
 
     public static Argument<string> MemberArgument() => new("member") { Description = "Method or Type.Method" };
 
     public static Option<bool> StatsOption() =>
-        new("--stats") { Description = "Also print how many steps the analysis took for each member.", Arity = ArgumentArity.Zero };
+        new("--stats")
+        {
+            Description = "Also print how many steps the analysis took for each member.",
+            Arity = ArgumentArity.Zero,
+        };
 
     /// <exception cref="BadInputException">A project does not load, or there is no such member.</exception>
-    public static async Task ExplainAsync(string path, AddedSettings settings, string name, bool showsCost, TextWriter output)
+    public static async Task ExplainAsync(
+        string path,
+        AddedSettings settings,
+        string name,
+        bool showsCost,
+        TextWriter output
+    )
     {
         var others = new List<IMethodSymbol>();
 

@@ -13,7 +13,9 @@ public sealed class CommandRunner(string usage, int badInputExitCode)
         {
             var parsed = command.Parse(args);
             if (parsed.Errors.Count > 0)
-                throw new BadInputException(string.Join('\n', [usage, .. parsed.Errors.Select(one => one.Message).Distinct()]));
+                throw new BadInputException(
+                    string.Join('\n', [usage, .. parsed.Errors.Select(one => one.Message).Distinct()])
+                );
             return await parsed.InvokeAsync(
                 new()
                 {

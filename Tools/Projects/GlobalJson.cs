@@ -11,7 +11,10 @@ internal sealed class GlobalJson(string path, JsonObject content)
     public string? SdkVersion => Section(content, "sdk")?["version"]?.ToString();
 
     public bool UsesTestingPlatform =>
-        "Microsoft.Testing.Platform".Equals(Section(content, "test")?["runner"]?.ToString(), StringComparison.OrdinalIgnoreCase);
+        "Microsoft.Testing.Platform".Equals(
+            Section(content, "test")?["runner"]?.ToString(),
+            StringComparison.OrdinalIgnoreCase
+        );
 
     /// <summary>Null if there is none, or if it is not valid. The SDK ignores such a file too.</summary>
     public static GlobalJson? Find(string? folder)
@@ -24,8 +27,14 @@ internal sealed class GlobalJson(string path, JsonObject content)
 
         try
         {
-            var format = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
-            return JsonNode.Parse(InputFile.Read(path), documentOptions: format) is JsonObject content ? new(path, content) : null;
+            var format = new JsonDocumentOptions
+            {
+                CommentHandling = JsonCommentHandling.Skip,
+                AllowTrailingCommas = true,
+            };
+            return JsonNode.Parse(InputFile.Read(path), documentOptions: format) is JsonObject content
+                ? new(path, content)
+                : null;
         }
         catch (JsonException)
         {

@@ -73,7 +73,9 @@ public sealed class LoadedSolution : IDisposable
 
         return selected.Exists(project => project.SkipReason is null)
             ? selected
-            : throw new BadInputException($"'{file.Path}' has no C# project{(names.Count > 0 ? " with that name" : "")}.");
+            : throw new BadInputException(
+                $"'{file.Path}' has no C# project{(names.Count > 0 ? " with that name" : "")}."
+            );
 
         static bool HasName(SolutionProject project, string name) =>
             new[] { project.Name, Path.GetFileName(project.Path) }.Contains(name, StringComparer.OrdinalIgnoreCase);
@@ -100,14 +102,21 @@ public sealed class LoadedSolution : IDisposable
             await OpenProjectsAsync(present);
         }
 
-        var targets = Generators.WithOwnAttributes(_workspace.CurrentSolution).Projects.ToLookup(project => project.FilePath);
+        var targets = Generators
+            .WithOwnAttributes(_workspace.CurrentSolution)
+            .Projects.ToLookup(project => project.FilePath);
         foreach (var project in present)
             AddTargets(project, [.. targets[project.Path]]);
 
         if (present.TrueForAll(project => project.SkipReason is not null))
         {
-            var known = present.SelectMany(project => targets[project.Path]).Select(SolutionProject.FrameworkOf).Distinct();
-            throw new BadInputException($"No project targets '{_options.Framework}'. The frameworks: {string.Join(", ", known)}.");
+            var known = present
+                .SelectMany(project => targets[project.Path])
+                .Select(SolutionProject.FrameworkOf)
+                .Distinct();
+            throw new BadInputException(
+                $"No project targets '{_options.Framework}'. The frameworks: {string.Join(", ", known)}."
+            );
         }
     }
 
@@ -141,7 +150,10 @@ public sealed class LoadedSolution : IDisposable
             new XElement("PropertyGroup", new XElement("TargetFramework", "net10.0")),
             new XElement(
                 "ItemGroup",
-                projects.Select(project => new XElement("ProjectReference", new XAttribute("Include", Escape(project.Path))))
+                projects.Select(project => new XElement(
+                    "ProjectReference",
+                    new XAttribute("Include", Escape(project.Path))
+                ))
             ),
             new XElement("Target", new XAttribute("Name", "Compile")),
             new XElement("Target", new XAttribute("Name", "CoreCompile"))
@@ -168,7 +180,8 @@ public sealed class LoadedSolution : IDisposable
         // A project that has failed may have no known framework, and must not pass for one that was left out.
         project.Targets = all.FindAll(target =>
             _options.Framework is not { } wanted
-            || SolutionProject.FrameworkOf(target) is var own && (own is "" || own.Equals(wanted, StringComparison.OrdinalIgnoreCase))
+            || SolutionProject.FrameworkOf(target) is var own
+                && (own is "" || own.Equals(wanted, StringComparison.OrdinalIgnoreCase))
         );
         project.BuildMessages = MessagesAbout(project.Path);
         project.OmitsFrameworks = project.Targets.Count < all.Count;

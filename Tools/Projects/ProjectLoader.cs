@@ -20,7 +20,9 @@ public static class ProjectLoader
 
         var causes = solution
             .Projects.SelectMany(project =>
-                project.Problems.SelectMany(problem => problem.Details.Prepend($"{problem.Summary} for '{project.Path}':"))
+                project.Problems.SelectMany(problem =>
+                    problem.Details.Prepend($"{problem.Summary} for '{project.Path}':")
+                )
             )
             .ToList();
         if (causes.Count > 0)

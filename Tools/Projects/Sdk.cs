@@ -63,6 +63,17 @@ public sealed partial class Sdk : IDisposable
     public Task<int> RunAsync(string verb, IEnumerable<string> arguments, Action<string> onLine) =>
         StartAsync([verb, .. Properties.Select(pair => PropertyArgument(pair.Key, pair.Value)), .. arguments], onLine);
 
+    /// <summary>The first line of each error in the output of a command. All of it, if no line is an error of MSBuild.</summary>
+    public static List<string> ErrorsIn(IReadOnlyList<string> lines)
+    {
+        var errors = lines
+            .Select(line => ErrorLine().Match(line))
+            .Where(match => match.Success)
+            .Select(match => match.Groups["error"].Value);
+        var details = errors.Any() ? errors : lines.Where(line => !string.IsNullOrWhiteSpace(line));
+        return [.. details.Select(line => line.Trim()).Distinct()];
+    }
+
     public void Dispose() => _scratch.Delete(recursive: true);
 
     /// <summary>Null on success. The locked mode keeps NuGet from rewriting a <c>packages.lock.json</c>.</summary>
@@ -89,13 +100,20 @@ public sealed partial class Sdk : IDisposable
     private async Task<ProjectProblem?> RunQuietlyAsync(string verb, string path, string option)
     {
         List<string> lines = [];
-        string[] arguments = [path, option, IgnoreWarnings, "--verbosity", "quiet", "--nologo", "--disable-build-servers"];
+        string[] arguments =
+        [
+            path,
+            option,
+            IgnoreWarnings,
+            "--verbosity",
+            "quiet",
+            "--nologo",
+            "--disable-build-servers",
+        ];
         if (await RunAsync(verb, arguments, lines.Add) == 0)
             return null;
 
-        var errors = lines.Select(line => ErrorLine().Match(line)).Where(match => match.Success).Select(match => match.Groups["error"].Value);
-        var details = errors.Any() ? errors : lines.Where(line => !string.IsNullOrWhiteSpace(line));
-        return new($"'dotnet {verb}' fails", [.. details.Select(line => line.Trim()).Distinct()]);
+        return new($"'dotnet {verb}' fails", ErrorsIn(lines)) { IsCommandFailure = true };
     }
 
     private async Task<int> StartAsync(IEnumerable<string> arguments, Action<string> onLine)
@@ -119,7 +137,9 @@ public sealed partial class Sdk : IDisposable
         }
         catch (Win32Exception failure)
         {
-            throw new BadInputException($"Cannot run '{start.FileName}'. Put the .NET SDK on the PATH. {failure.Message}");
+            throw new BadInputException(
+                $"Cannot run '{start.FileName}'. Put the .NET SDK on the PATH. {failure.Message}"
+            );
         }
 
         process.BeginOutputReadLine();
@@ -137,7 +157,7 @@ public sealed partial class Sdk : IDisposable
         }
     }
 
-    /// <summary>An error of MSBuild, between the file that raised it and the project that was built.</summary>
-    [GeneratedRegex(@": (?<error>error ?\w*: .*?\S)( \[[^\[\]]+\])?$")]
+    /// <summary>An error of MSBuild, between the file that raised it and the project that was built. Its further lines are indented.</summary>
+    [GeneratedRegex(@": (?<error>error ?\w*: \S.*?)( \[[^\[\]]+\])?$")]
     private static partial Regex ErrorLine();
 }

@@ -13,7 +13,11 @@ public sealed class SettingsOptions
         };
 
     public Option<string[]> Annotations { get; } =
-        new("--annotations") { Description = "Add an annotation file to each project. May be repeated.", HelpName = "FILE" };
+        new("--annotations")
+        {
+            Description = "Add an annotation file to each project. May be repeated.",
+            HelpName = "FILE",
+        };
 
     /// <exception cref="BadInputException">An annotation file cannot be used.</exception>
     public AddedSettings Read(ParseResult parsed) => new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? []);

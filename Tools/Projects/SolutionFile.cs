@@ -29,7 +29,13 @@ public sealed record SolutionFile(string Path, string? Solution, IReadOnlyList<s
             return Of(file, file, model.SolutionProjects.Select(project => project.FilePath));
         }
         catch (Exception failure)
-            when (failure is SolutionException or XmlException or JsonException or IOException or UnauthorizedAccessException)
+            when (failure
+                    is SolutionException
+                        or XmlException
+                        or JsonException
+                        or IOException
+                        or UnauthorizedAccessException
+            )
         {
             throw new BadInputException($"Cannot read '{file}'. {failure.Message}");
         }
@@ -39,7 +45,10 @@ public sealed record SolutionFile(string Path, string? Solution, IReadOnlyList<s
     public void WriteFilter(string filter, IEnumerable<string> projects)
     {
         var folder = System.IO.Path.GetDirectoryName(Solution)!;
-        var content = new FilterContent(Solution!, [.. projects.Select(one => System.IO.Path.GetRelativePath(folder, one))]);
+        var content = new FilterContent(
+            Solution!,
+            [.. projects.Select(one => System.IO.Path.GetRelativePath(folder, one))]
+        );
         File.WriteAllText(filter, JsonSerializer.Serialize(new Filter(content), s_filterFormat));
     }
 
@@ -62,7 +71,11 @@ public sealed record SolutionFile(string Path, string? Solution, IReadOnlyList<s
     }
 
     private static SolutionFile Of(string file, string solution, IEnumerable<string> projects) =>
-        new(file, solution, [.. projects.Select(project => Beside(solution, project)).Distinct().Order(StringComparer.Ordinal)]);
+        new(
+            file,
+            solution,
+            [.. projects.Select(project => Beside(solution, project)).Distinct().Order(StringComparer.Ordinal)]
+        );
 
     private static string Beside(string file, string path) =>
         System.IO.Path.GetFullPath(path.Replace('\\', '/'), System.IO.Path.GetDirectoryName(file)!);

@@ -18,6 +18,8 @@ public sealed class SolutionProject(string path)
     /// <summary>Whether <see cref="LoadOptions.Framework"/> has left out a target framework.</summary>
     public bool OmitsFrameworks { get; internal set; }
 
+    public IEnumerable<string> Frameworks => Targets.Select(FrameworkOf);
+
     /// <summary>One for each selected target framework.</summary>
     internal IReadOnlyList<Project> Targets { get; set; } = [];
 

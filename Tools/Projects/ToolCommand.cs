@@ -27,6 +27,11 @@ public sealed class ToolCommand(string description, string usage)
         Array.ForEach(Arguments, command.Add);
         Array.ForEach(Options, command.Add);
         command.SetAction((parsed, _) => action(parsed.GetRequiredValue(path), settings.Read(parsed), parsed));
-        return new CommandRunner($"Usage: {usage} [--pools] [--annotations FILE]", badInputExitCode: 1).RunAsync(command, args, output, error);
+        return new CommandRunner($"Usage: {usage} [--pools] [--annotations FILE]", badInputExitCode: 1).RunAsync(
+            command,
+            args,
+            output,
+            error
+        );
     }
 }

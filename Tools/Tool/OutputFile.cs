@@ -6,8 +6,7 @@ namespace MemTrace.Tool;
 internal static class OutputFile
 {
     /// <summary>Creates the folder, and fails now if the file could not be written later. The content stays as it is.</summary>
-    public static void Prepare(string path) =>
-        Change(path, () =>
+    public static void Prepare(string path) => Change(path, () =>
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
             var isNew = !File.Exists(path);

@@ -16,7 +16,10 @@ internal static class Program
         var end = args is ["test", ..] && Array.IndexOf(args, "--") is > 0 and var separator ? separator : args.Length;
 
         // A RootCommand would take the name of the assembly.
-        var root = new Command("memtrace", "Finds pooled buffers and cached bytes that are leaked, released twice or never counted.")
+        var root = new Command(
+            "memtrace",
+            "Finds pooled buffers and cached bytes that are leaked, released twice or never counted."
+        )
         {
             new CheckCommand(terminal),
             new ExplainMemberCommand(terminal),
@@ -24,7 +27,12 @@ internal static class Program
             new HelpOption(),
             new VersionOption(),
         };
-        return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(root, args[..end], terminal.Output, terminal.Error);
+        return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(
+            root,
+            args[..end],
+            terminal.Output,
+            terminal.Error
+        );
     }
 
     private static Task<int> Main(string[] args) => RunAsync(args, Terminal.OfConsole());

@@ -27,7 +27,8 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         return new(Console.Out, Console.Error)
         {
             HasColors = knowsEscapes && !Console.IsOutputRedirected && Variable("NO_COLOR") is "",
-            Width = knowsEscapes && !Console.IsErrorRedirected && Console.WindowWidth is > 0 and var width ? width : null,
+            Width =
+                knowsEscapes && !Console.IsErrorRedirected && Console.WindowWidth is > 0 and var width ? width : null,
         };
 
         static string Variable(string name) => Environment.GetEnvironmentVariable(name) ?? "";

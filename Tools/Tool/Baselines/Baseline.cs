@@ -28,7 +28,9 @@ internal static class Baseline
             BaselineFile.Write(path, entries);
             var added = entries.ExceptBy(old.Select(KeyOf), KeyOf).Count();
             var dropped = old.ExceptBy(entries.Select(KeyOf), KeyOf).Count();
-            notes.Add($"{Path.GetRelativePath(result.Folder, path)}: {Words.Count(entries.Count, "suppression")}, {added} added, {dropped} dropped.");
+            notes.Add(
+                $"{Path.GetRelativePath(result.Folder, path)}: {Words.Count(entries.Count, "suppression")}, {added} added, {dropped} dropped."
+            );
         }
 
         return result with
@@ -45,16 +47,34 @@ internal static class Baseline
             from target in project.Targets
             from finding in target.Findings.Where(NeedsEntry)
             let build = new Build(Path.GetFileName(project.Path), target.Framework)
-            select new BaselineEntry(finding.Rule.Id, finding.Member!, BaselineFile.AttributeFor(finding.Rule, finding.Member!), [build]);
+            select new BaselineEntry(
+                finding.Rule.Id,
+                finding.Member!,
+                BaselineFile.AttributeFor(finding.Rule, finding.Member!),
+                [build]
+            );
 
         // An old entry comes first, so that its text is kept.
         return
         [
-            .. old.Select(entry => (Entry: entry with { Builds = [.. entry.Builds.Where(IsUnchecked)] }, IsNeeded: MayStillApply(entry)))
+            .. old.Select(entry =>
+                    (
+                        Entry: entry with
+                        {
+                            Builds = [.. entry.Builds.Where(IsUnchecked)],
+                        },
+                        IsNeeded: MayStillApply(entry)
+                    )
+                )
                 .Concat(found.Select(entry => (Entry: entry, IsNeeded: true)))
                 .GroupBy(pair => KeyOf(pair.Entry))
                 .Where(same => same.Any(pair => pair.IsNeeded))
-                .Select(same => same.First().Entry with { Builds = [.. same.SelectMany(pair => pair.Entry.Builds).Distinct()] }),
+                .Select(same =>
+                    same.First().Entry with
+                    {
+                        Builds = [.. same.SelectMany(pair => pair.Entry.Builds).Distinct()],
+                    }
+                ),
         ];
 
         bool MayStillApply(BaselineEntry entry) =>
@@ -63,24 +83,36 @@ internal static class Baseline
         // A project or framework that is gone needs no check.
         bool IsUnchecked(Build build) =>
             projects.Find(project => Path.GetFileName(project.Path) == build.Project) is { } project
-                ? project.Problems.Count > 0 || (project.OmitsFrameworks && project.Targets.All(target => target.Framework != build.Framework))
+                ? project.Problems.Count > 0
+                    || (project.OmitsFrameworks && project.Targets.All(target => target.Framework != build.Framework))
                 : File.Exists(Path.Combine(folder, build.Project));
     }
 
     private static bool IsCheckedInFull(ProjectResult project) => project is { Problems: [], OmitsFrameworks: false };
 
-    private static bool NeedsEntry(Finding finding) => finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null };
+    private static bool NeedsEntry(Finding finding) =>
+        finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null };
 
     private static (string, string) KeyOf(BaselineEntry entry) => (entry.Rule, entry.Member);
 
     private static ProjectResult Suppress(ProjectResult project)
     {
-        var entries = project.Targets.SelectMany(target => target.Findings).Where(NeedsEntry).Select(finding => (finding.Rule.Id, finding.Member)).ToHashSet();
-        return !project.IsChecked ? project : project with
-        {
-            Targets = [.. project.Targets.Select(target => target with { Findings = [.. target.Findings.Select(Apply)] })],
-        };
+        var entries = project
+            .Targets.SelectMany(target => target.Findings)
+            .Where(NeedsEntry)
+            .Select(finding => (finding.Rule.Id, finding.Member))
+            .ToHashSet();
+        return !project.IsChecked
+            ? project
+            : project with
+            {
+                Targets =
+                [
+                    .. project.Targets.Select(target => target with { Findings = [.. target.Findings.Select(Apply)] }),
+                ],
+            };
 
-        Finding Apply(Finding finding) => entries.Contains((finding.Rule.Id, finding.Member)) ? finding with { IsSuppressed = true } : finding;
+        Finding Apply(Finding finding) =>
+            entries.Contains((finding.Rule.Id, finding.Member)) ? finding with { IsSuppressed = true } : finding;
     }
 }

@@ -33,7 +33,8 @@ internal static partial class BaselineFile
 
         var root = SyntaxFactory.ParseCompilationUnit(InputFile.Read(path));
         var entries = root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>().ToList();
-        var hasOnlyEntries = !root.ContainsDiagnostics && !root.ContainsDirectives && root.ChildNodes().Count() == entries.Count;
+        var hasOnlyEntries =
+            !root.ContainsDiagnostics && !root.ContainsDirectives && root.ChildNodes().Count() == entries.Count;
         return hasOnlyEntries
             ? entries
             : throw new BadInputException(
@@ -47,7 +48,9 @@ internal static partial class BaselineFile
         var lines = entries
             .OrderBy(entry => entry.Member[1..], StringComparer.Ordinal)
             .ThenBy(entry => entry.Rule, StringComparer.Ordinal)
-            .Select(entry => entry.Builds.Count == 0 ? entry.Attribute : $"{entry.Attribute} // {Describe(entry.Builds)}");
+            .Select(entry =>
+                entry.Builds.Count == 0 ? entry.Attribute : $"{entry.Attribute} // {Describe(entry.Builds)}"
+            );
         if (entries.Count == 0)
             OutputFile.Delete(path);
         else
@@ -68,7 +71,7 @@ internal static partial class BaselineFile
         if (list.Attributes is not [{ ArgumentList.Arguments: [_, var check, ..] arguments }])
             return null;
         var target = arguments.FirstOrDefault(argument => argument.NameEquals?.Name.Identifier.Text == "Target");
-        if (TextOf(check) is not { } rule || TextOf(target) is not ['~', _, .. ] member)
+        if (TextOf(check) is not { } rule || TextOf(target) is not ['~', _, ..] member)
             return null;
 
         var builds =
@@ -77,7 +80,8 @@ internal static partial class BaselineFile
             select new Build(match.Groups["project"].Value.Trim(), framework);
         return new(rule.Split(':')[0], member[1..], list.ToString(), [.. builds]);
 
-        static string? TextOf(AttributeArgumentSyntax? argument) => (argument?.Expression as LiteralExpressionSyntax)?.Token.Value as string;
+        static string? TextOf(AttributeArgumentSyntax? argument) =>
+            (argument?.Expression as LiteralExpressionSyntax)?.Token.Value as string;
     }
 
     private static string Quote(string text) => SymbolDisplay.FormatLiteral(text, quote: true);

@@ -11,7 +11,9 @@ namespace MemTrace.Tool.Checking;
 internal sealed record Copy(SourceRange Place, PlaceVerdict Verdict, SourceRange? RentName)
 {
     public static Copy? Of(Place place, Compilation compilation) =>
-        SourceRange.Of(place.Location) is { } range ? new(range, place.Verdict, RentNameAt(place.Location, compilation)) : null;
+        SourceRange.Of(place.Location) is { } range
+            ? new(range, place.Verdict, RentNameAt(place.Location, compilation))
+            : null;
 
     /// <summary>Each place once, with the worst verdict that any framework gives it.</summary>
     public static List<Copy> Merge(IEnumerable<Copy> copies) =>
@@ -25,12 +27,18 @@ internal sealed record Copy(SourceRange Place, PlaceVerdict Verdict, SourceRange
     private static SourceRange? RentNameAt(Location location, Compilation compilation)
     {
         var tree = location.SourceTree!;
-        if (tree.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is not InvocationExpressionSyntax call)
+        if (
+            tree.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true)
+            is not InvocationExpressionSyntax call
+        )
             return null;
 
         var method = compilation.GetSemanticModel(tree).GetSymbolInfo(call).Symbol;
-        var isRent = method?.Name == "Rent"
-            && method.ContainingType.OriginalDefinition.ToString() is "System.Buffers.ArrayPool<T>" or "System.Buffers.MemoryPool<T>";
+        var isRent =
+            method?.Name == "Rent"
+            && method.ContainingType.OriginalDefinition.ToString()
+                is "System.Buffers.ArrayPool<T>"
+                    or "System.Buffers.MemoryPool<T>";
         return isRent ? SourceRange.Of(call.Expression.GetLastToken().GetLocation()) : null;
     }
 }

@@ -20,9 +20,13 @@ internal static class EnclosingMember
             .FirstOrDefault(symbol => symbol is not null);
         for (var symbol = innermost; symbol is not null; symbol = symbol.ContainingType)
         {
-            // The compiler cannot resolve every ID that it can write.
-            if (DocumentationCommentId.CreateDeclarationId(symbol) is { } id
-                && DocumentationCommentId.GetSymbolsForDeclarationId(id, compilation).Length > 0)
+            // Not every ID leads back to its symbol. That of a partial member names the part without the body.
+            if (
+                DocumentationCommentId.CreateDeclarationId(symbol) is { } id
+                && DocumentationCommentId
+                    .GetSymbolsForDeclarationId(id, compilation)
+                    .Contains(symbol, SymbolEqualityComparer.Default)
+            )
                 return id;
         }
 

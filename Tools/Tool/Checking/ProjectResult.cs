@@ -19,6 +19,15 @@ internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Ta
 
     public bool IsChecked => Targets.Any(target => target.IsAnnotated);
 
+    /// <summary>All code may compile although the restore has failed, as when only a package for packing is missing.</summary>
+    public bool IsAllCodeChecked => IsChecked && Problems.All(problem => problem.IsCommandFailure);
+
+    /// <summary>How far the check of a project with problems has come.</summary>
+    public string Status =>
+        IsAllCodeChecked ? "checked despite errors"
+        : IsChecked ? "checked in part"
+        : "not checked";
+
     public List<Finding> Findings => Finding.Merge(Targets.SelectMany(target => target.Findings));
 
     public List<Copy> Copies => Copy.Merge(Targets.SelectMany(target => target.Copies));
@@ -30,7 +39,7 @@ internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Ta
         this switch
         {
             { SkipReason: { } reason } => $"skipped: {reason}",
-            { Problems: [var problem, ..] } => $"{(IsChecked ? "checked in part" : "not checked")}: {problem.Summary}",
+            { Problems: [var problem, ..] } => $"{Status}: {problem.Summary}",
             { IsChecked: false } => "nothing is annotated",
             _ => "",
         };

@@ -22,18 +22,23 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         List<ProjectResult> projects = [];
         foreach (var project in solution.Projects)
         {
-            terminal.ShowProgress($"Checking {project.Name}", projects.Count, solution.Projects.Count);
-            projects.Add(await CheckAsync(project));
+            projects.Add(
+                await CheckAsync(project, name =>
+                    terminal.ShowProgress($"Checking {name}", projects.Count, solution.Projects.Count)
+                )
+            );
             terminal.HideProgress();
             OnChecked(projects[^1]);
         }
 
         if (projects.Exists(project => project.Targets.Count > 0) && !projects.Exists(project => project.IsChecked))
-            _notes.Add("Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers, or --annotations FILE.");
+            _notes.Add(
+                "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers, or --annotations FILE."
+            );
         return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
     }
 
-    private async Task<ProjectResult> CheckAsync(SolutionProject project)
+    private async Task<ProjectResult> CheckAsync(SolutionProject project, Action<string> onStart)
     {
         List<TargetResult> targets = [];
         List<(string Framework, ProjectProblem Problem)> problems = [];
@@ -41,10 +46,15 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         await foreach (var loaded in project.CompileAsync(settings))
         {
             frameworks++;
+            onStart(loaded.Name);
             try
             {
                 targets.Add(await TargetResult.CheckAsync(ApplyBaseline(loaded)));
                 problems.AddRange(targets[^1].Problems.Select(problem => (loaded.Framework, problem)));
+
+                // MSBuild's messages may explain compiler errors. After a failed restore they only repeat it.
+                if (targets[^1].Problems.Count > 0 && project.Problems.Count == 0 && loaded.BuildMessages.Count > 0)
+                    problems.Add((loaded.Framework, new("MSBuild reports", loaded.BuildMessages)));
             }
             catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
             {
@@ -74,7 +84,9 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         var path = BaselineFile.PathFor(project.Path);
         var trees = project.Compilation.SyntaxTrees.Where(tree => tree.FilePath == path).ToList();
         if (trees.Count == 0 && File.Exists(path))
-            _notes.Add($"'{project.Path}' does not compile its baseline. Add <Compile Include=\"{BaselineFile.Name}\" /> to it.");
+            _notes.Add(
+                $"'{project.Path}' does not compile its baseline. Add <Compile Include=\"{BaselineFile.Name}\" /> to it."
+            );
         return IgnoresBaseline ? project with { Compilation = project.Compilation.RemoveSyntaxTrees(trees) } : project;
     }
 }

@@ -9,7 +9,8 @@ namespace MemTrace.Tool.Checking;
 internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult> Projects, IReadOnlyList<string> Notes)
 {
     /// <summary>A check of nothing must not pass for a clean one.</summary>
-    public bool IsComplete => Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);
+    public bool IsComplete =>
+        Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);
 
     /// <summary>Each finding once, also that of a file which several projects compile. Includes suppressed findings.</summary>
     public List<Finding> Findings => Finding.Merge(Projects.SelectMany(project => project.Findings));
@@ -21,9 +22,13 @@ internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult
 
     public int ExitCodeFor(FailOn failOn)
     {
-        var fails = failOn != FailOn.Never
-            && Shown(listsUndecided: failOn == FailOn.Undecided).Exists(finding => finding.IsWarningOrError || finding.IsDoubt);
-        return !IsComplete ? ExitCode.NotChecked : fails ? ExitCode.Findings : ExitCode.Success;
+        var fails =
+            failOn != FailOn.Never
+            && Shown(listsUndecided: failOn == FailOn.Undecided)
+                .Exists(finding => finding.IsWarningOrError || finding.IsDoubt);
+        return !IsComplete ? ExitCode.NotChecked
+            : fails ? ExitCode.Findings
+            : ExitCode.Success;
     }
 }
 

@@ -22,15 +22,19 @@ internal sealed record SourceRange(string Path, LinePositionSpan Span, string So
 
         // A #line directive may name a file relative to the one that has it.
         var own = location.GetLineSpan();
-        var path = mapped.HasMappedPath ? System.IO.Path.Combine(System.IO.Path.GetDirectoryName(own.Path) ?? "", mapped.Path) : own.Path;
-        var line = location.SourceTree is { } tree && !mapped.HasMappedPath
-            ? tree.GetText().Lines[own.StartLinePosition.Line].ToString()
-            : ReadLine(path, mapped.StartLinePosition.Line);
+        var path = mapped.HasMappedPath
+            ? System.IO.Path.Combine(System.IO.Path.GetDirectoryName(own.Path) ?? "", mapped.Path)
+            : own.Path;
+        var line =
+            location.SourceTree is { } tree && !mapped.HasMappedPath
+                ? tree.GetText().Lines[own.StartLinePosition.Line].ToString()
+                : ReadLine(path, mapped.StartLinePosition.Line);
         return new(System.IO.Path.GetFullPath(path), mapped.Span, line);
     }
 
     /// <summary>With forward slashes on every system.</summary>
-    public string PathFrom(string folder) => System.IO.Path.GetRelativePath(folder, Path).Replace(System.IO.Path.DirectorySeparatorChar, '/');
+    public string PathFrom(string folder) =>
+        System.IO.Path.GetRelativePath(folder, Path).Replace(System.IO.Path.DirectorySeparatorChar, '/');
 
     /// <summary><c>path(line,column)</c>, as the compiler writes it.</summary>
     public string PositionFrom(string folder) => $"{PathFrom(folder)}({Line},{Column})";

@@ -39,7 +39,9 @@ internal sealed record TargetResult(
             logAnalyzerExecutionTime: false,
             reportSuppressedDiagnostics: true
         );
-        var all = await project.Compilation.WithAnalyzers([.. AnalyzerRules.Analyzers, observer], options).GetAllDiagnosticsAsync();
+        var all = await project
+            .Compilation.WithAnalyzers([.. AnalyzerRules.Analyzers, observer], options)
+            .GetAllDiagnosticsAsync();
         var compilation = observer.Compilation ?? project.Compilation;
 
         // A warning that the project treats as an error hides nothing.
@@ -48,12 +50,16 @@ internal sealed record TargetResult(
         List<Place> places = [.. coverage?.Copies ?? [], .. coverage?.Counters ?? []];
         var findings = all.Where(diagnostic => s_ruleIds.Contains(diagnostic.Id))
             .Select(diagnostic => Finding.Of(diagnostic, compilation))
-            .Concat(places.Where(place => place.Verdict == PlaceVerdict.Undecided).SelectMany(place => DoubtsOf(place, compilation)))
+            .Concat(
+                places
+                    .Where(place => place.Verdict == PlaceVerdict.Undecided)
+                    .SelectMany(place => DoubtsOf(place, compilation))
+            )
             .Where(finding => finding.Severity != DiagnosticSeverity.Hidden);
 
         List<ProjectProblem> problems = [];
         if (errors.Count > 0)
-            problems.Add(new("some code does not compile", [.. project.BuildMessages, .. Describe(errors)]));
+            problems.Add(new("some code does not compile", [.. Describe(errors)]));
         if (crashes.Count > 0)
             problems.Add(new("the analyzer has failed", [.. crashes.Distinct()]));
         return new(
@@ -66,7 +72,9 @@ internal sealed record TargetResult(
     }
 
     private static readonly HashSet<string> s_ruleIds =
-        [.. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Select(rule => rule.Id)];
+    [
+        .. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Select(rule => rule.Id),
+    ];
 
     /// <summary>
     /// A build shows no doubt for some undecided places, such as those in generated code. These never fail a build, so they stay
@@ -74,11 +82,20 @@ internal sealed record TargetResult(
     /// </summary>
     private static IEnumerable<Finding> DoubtsOf(Place place, Compilation compilation)
     {
-        var doubts = place.Findings.Count > 0 ? place.Findings : [Diagnostic.Create(AnalyzerRules.Undecided, place.Location)];
+        var doubts =
+            place.Findings.Count > 0 ? place.Findings : [Diagnostic.Create(AnalyzerRules.Undecided, place.Location)];
         return from doubt in CompilationWithAnalyzers.GetEffectiveDiagnostics(doubts, compilation)
             where doubt.Severity != DiagnosticSeverity.Hidden
-            let finding = Finding.Of(doubt, compilation) with { Severity = DiagnosticSeverity.Info }
-            select place.Findings.Count > 0 ? finding : finding with { Message = $"{place.Subject} was not checked: {place.Gap}." };
+            let finding = Finding.Of(doubt, compilation) with
+            {
+                Severity = DiagnosticSeverity.Info,
+            }
+            select place.Findings.Count > 0
+                ? finding
+                : finding with
+                {
+                    Message = $"{place.Subject} was not checked: {place.Gap}.",
+                };
     }
 
     private static IEnumerable<string> Describe(List<Diagnostic> errors) =>
@@ -98,7 +115,7 @@ internal sealed record TargetResult(
 
         /// <summary>An analyzer without an enabled rule does not run.</summary>
         public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-            [new("MTOBSERVER", "", "", "", DiagnosticSeverity.Hidden, isEnabledByDefault: true)];
+        [new("MTOBSERVER", "", "", "", DiagnosticSeverity.Hidden, isEnabledByDefault: true)];
 
         public override void Initialize(AnalysisContext context)
         {

@@ -12,14 +12,22 @@ internal sealed class CheckCommand : Command
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
     private readonly SettingsOptions _settings = new();
-    private readonly Option<string[]> _projects = new("--project") { Description = "Check only this project. May be repeated.", HelpName = "NAME" };
+    private readonly Option<string[]> _projects = new("--project")
+    {
+        Description = "Check only this project. May be repeated.",
+        HelpName = "NAME",
+    };
     private readonly Option<bool> _undecided = new("--undecided")
     {
         Description = "List the undecided copies. Otherwise they are only counted.",
         Arity = ArgumentArity.Zero,
     };
     private readonly Option<string> _format = Choice<Format>("--format", "The format of the report.");
-    private readonly Option<string> _output = new("--output") { Description = "Write the report to a file, and print it as text.", HelpName = "FILE" };
+    private readonly Option<string> _output = new("--output")
+    {
+        Description = "Write the report to a file, and print it as text.",
+        HelpName = "FILE",
+    };
     private readonly Option<string> _failOn = Choice<FailOn>("--fail-on", "What gives the exit code 1.");
     private readonly Option<bool> _writeBaseline = new("--write-baseline")
     {
@@ -31,7 +39,10 @@ internal sealed class CheckCommand : Command
         : base("check", "Prints the findings of a solution, and how many copies are clean, faulty and undecided.")
     {
         _terminal = terminal;
-        Array.ForEach<Option>([_settings.Pools, _settings.Annotations, _undecided, _format, _output, _failOn, _writeBaseline, _projects], Add);
+        Array.ForEach<Option>(
+            [_settings.Pools, _settings.Annotations, _undecided, _format, _output, _failOn, _writeBaseline, _projects],
+            Add
+        );
         _load = new(this);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
@@ -48,14 +59,22 @@ internal sealed class CheckCommand : Command
         where T : struct, Enum
     {
         string[] values = [.. Enum.GetNames<T>().Select(value => value.ToLowerInvariant())];
-        return new Option<string>(name) { Description = description, DefaultValueFactory = _ => values[0] }.AcceptOnlyFromAmong(values);
+        return new Option<string>(name)
+        {
+            Description = description,
+            DefaultValueFactory = _ => values[0],
+        }.AcceptOnlyFromAmong(values);
     }
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
         var format = Enum.Parse<Format>(parsed.GetRequiredValue(_format), ignoreCase: true);
         var failOn = Enum.Parse<FailOn>(parsed.GetRequiredValue(_failOn), ignoreCase: true);
-        var (file, writesBaseline, settings) = (parsed.GetValue(_output), parsed.GetValue(_writeBaseline), _settings.Read(parsed));
+        var (file, writesBaseline, settings) = (
+            parsed.GetValue(_output),
+            parsed.GetValue(_writeBaseline),
+            _settings.Read(parsed)
+        );
         var options = _load.OptionsOf(parsed, _terminal) with { Projects = parsed.GetValue(_projects) ?? [] };
 
         // A run that fails must show why.
@@ -64,7 +83,10 @@ internal sealed class CheckCommand : Command
             OutputFile.Prepare(file);
 
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
-        var text = format == Format.Text || file is not null ? new TextReport(_terminal.Output, solution.File.Folder, _terminal.HasColors) : null;
+        var text =
+            format == Format.Text || file is not null
+                ? new TextReport(_terminal.Output, solution.File.Folder, _terminal.HasColors)
+                : null;
         var result = await new SolutionCheck(settings, _terminal)
         {
             IgnoresBaseline = writesBaseline,

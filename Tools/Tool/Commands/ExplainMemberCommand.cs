@@ -10,8 +10,15 @@ internal sealed class ExplainMemberCommand : Command
     public ExplainMemberCommand(Terminal terminal)
         : base("explain", ExplainCommand.Description)
     {
-        var path = new Argument<string>("path") { Description = "A C# file, a project, a solution, or a folder that has one." };
-        var (member, stats, settings) = (ExplainCommand.MemberArgument(), ExplainCommand.StatsOption(), new SettingsOptions());
+        var path = new Argument<string>("path")
+        {
+            Description = "A C# file, a project, a solution, or a folder that has one.",
+        };
+        var (member, stats, settings) = (
+            ExplainCommand.MemberArgument(),
+            ExplainCommand.StatsOption(),
+            new SettingsOptions()
+        );
         Array.ForEach<Argument>([path, member], Add);
         Array.ForEach<Option>([settings.Pools, settings.Annotations, stats], Add);
         SetAction(

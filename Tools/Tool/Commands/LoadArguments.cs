@@ -11,13 +11,21 @@ internal sealed class LoadArguments
         Description = "A solution, a solution filter, a project, or a folder that has one.",
         DefaultValueFactory = _ => ".",
     };
-    private readonly Option<string> _framework = new("--framework") { Description = "Use only this target framework.", HelpName = "TFM" };
+    private readonly Option<string> _framework = new("--framework")
+    {
+        Description = "Use only this target framework.",
+        HelpName = "TFM",
+    };
     private readonly Option<string[]> _properties = new("--property")
     {
         Description = "Set an MSBuild property. May be repeated.",
         HelpName = "NAME=VALUE",
     };
-    private readonly Option<bool> _noRestore = new("--no-restore") { Description = "Do not restore packages.", Arity = ArgumentArity.Zero };
+    private readonly Option<bool> _noRestore = new("--no-restore")
+    {
+        Description = "Do not restore packages.",
+        Arity = ArgumentArity.Zero,
+    };
 
     public LoadArguments(Command command)
     {

@@ -16,7 +16,10 @@ internal sealed class TestCommand : Command
     /// <param name="terminal">Where to print.</param>
     /// <param name="testArguments">The arguments after <c>--</c>.</param>
     public TestCommand(Terminal terminal, string[] testArguments)
-        : base("test", "Runs the tests with the sanitizer, and shows what they did at each undecided Rent site. Arguments after -- go to 'dotnet test'.")
+        : base(
+            "test",
+            "Runs the tests with the sanitizer, and shows what they did at each undecided Rent site. Arguments after -- go to 'dotnet test'."
+        )
     {
         _terminal = terminal;
         Add(_settings.Annotations);
@@ -28,9 +31,11 @@ internal sealed class TestCommand : Command
     {
         var settings = new AddedSettings(checksPools: true, parsed.GetValue(_settings.Annotations) ?? []);
         var options = _load.OptionsOf(parsed, _terminal);
-        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
+
+        // The libraries under test may target another framework than the tests.
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options with { Framework = null });
         var result = await new SolutionCheck(settings, _terminal).RunAsync(solution);
-        var run = await SanitizedRun.StartAsync(solution, options, testArguments, _terminal.Error);
+        var run = await SanitizedRun.StartAsync(solution, options.Framework, testArguments, _terminal.Error);
 
         var text = new TextReport(_terminal.Output, result.Folder, _terminal.HasColors);
         text.PrintProblems(result);

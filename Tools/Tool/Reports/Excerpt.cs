@@ -21,6 +21,10 @@ internal readonly record struct Excerpt(string Text, int Start, int Length)
         var from = line.Length - indent > MaxLength ? Math.Max(indent, start - LengthBefore) : indent;
         var to = Math.Min(line.Length, from + MaxLength);
         var before = from > indent ? Cut : "";
-        return new(before + line[from..to] + (to < line.Length ? Cut : ""), before.Length + start - from, Math.Max(1, Math.Min(end, to) - start));
+        return new(
+            before + line[from..to] + (to < line.Length ? Cut : ""),
+            before.Length + start - from,
+            Math.Max(1, Math.Min(end, to) - start)
+        );
     }
 }

@@ -9,12 +9,14 @@ internal static partial class MarkdownReport
     public static void Write(SolutionResult result, bool listsUndecided, TextWriter output)
     {
         output.WriteLine($"# MemTrace\n\n{Words.Total(result)}\n");
-        foreach (var note in result.Notes)
+        foreach (var note in result.Notes.Prepend(Words.FaultyRemark(result)).OfType<string>())
             output.WriteLine($"{Escape(note)}\n");
 
         output.WriteLine("| Project | Clean | Faulty | Undecided | Remark |\n|---|--:|--:|--:|---|");
         foreach (var project in result.Projects)
-            output.WriteLine($"| {Escape(project.Name)} | {string.Join(" | ", Words.CountsOf(project))} | {Escape(project.Remark)} |");
+            output.WriteLine(
+                $"| {Escape(project.Name)} | {string.Join(" | ", Words.CountsOf(project))} | {Escape(project.Remark)} |"
+            );
         output.WriteLine($"| **Total** | {string.Join(" | ", Words.CountsOf(result))} | |");
 
         foreach (var section in result.Shown(listsUndecided).GroupBy(finding => finding.IsDoubt))
@@ -25,7 +27,7 @@ internal static partial class MarkdownReport
         }
 
         if (result.Projects.Any(project => project.Problems.Count > 0))
-            output.WriteLine("\n## Not checked");
+            output.WriteLine("\n## Projects with errors");
         foreach (var project in result.Projects)
         {
             foreach (var problem in project.Problems)
@@ -39,7 +41,9 @@ internal static partial class MarkdownReport
     private static void WriteFinding(Finding finding, string folder, TextWriter output)
     {
         var position = finding.Place is null ? "" : $" in {Escape(finding.Place.PositionFrom(folder))}";
-        output.WriteLine($"\n### {finding.Rule.Id} ({Words.SeverityOf(finding)}){position}\n\n{Escape(finding.Message)}");
+        output.WriteLine(
+            $"\n### {finding.Rule.Id} ({Words.SeverityOf(finding)}){position}\n\n{Escape(finding.Message)}"
+        );
         if (finding.Place is { SourceLine.Length: > 0 } place)
             WriteCode("csharp", [Excerpt.Of(place).Text], output);
         if (finding.Steps.Count > 0)

@@ -13,7 +13,8 @@ namespace MemTrace.Tool.Reports;
 /// <summary>Writes one SARIF 2.1.0 log for a solution. Suppressed findings are left out, because code scanning would show them.</summary>
 internal sealed class SarifReport(SolutionResult result)
 {
-    private const string Schema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
+    private const string Schema =
+        "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
     private const string Root = "%SRCROOT%";
 
     private static readonly JsonSerializerOptions s_format = new()
@@ -23,23 +24,49 @@ internal sealed class SarifReport(SolutionResult result)
     };
 
     private static readonly List<DiagnosticDescriptor> s_rules =
-        [.. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).DistinctBy(rule => rule.Id).OrderBy(rule => rule.Id, StringComparer.Ordinal)];
+    [
+        .. AnalyzerRules
+            .Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics)
+            .DistinctBy(rule => rule.Id)
+            .OrderBy(rule => rule.Id, StringComparer.Ordinal),
+    ];
 
     /// <summary>How often each fingerprint was given, since a member may have the same line twice.</summary>
     private readonly Dictionary<string, int> _occurrences = [];
 
     public void Write(bool listsUndecided, TextWriter output)
     {
-        var version = typeof(SarifReport).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+        var version = typeof(SarifReport)
+            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
+            .InformationalVersion;
         var run = new
         {
-            tool = new { driver = new { name = "MemTrace", semanticVersion = version.Split('+')[0], rules = s_rules.Select(RuleOf) } },
-            invocations = new[] { new { executionSuccessful = result.IsComplete, toolExecutionNotifications = Notifications() } },
-            originalUriBaseIds = new Dictionary<string, object> { [Root] = new { uri = UriOf(result.Folder).TrimEnd('/') + "/" } },
+            tool = new
+            {
+                driver = new
+                {
+                    name = "MemTrace",
+                    semanticVersion = version.Split('+')[0],
+                    rules = s_rules.Select(RuleOf),
+                },
+            },
+            invocations = new[]
+            {
+                new { executionSuccessful = result.IsComplete, toolExecutionNotifications = Notifications() },
+            },
+            originalUriBaseIds = new Dictionary<string, object>
+            {
+                [Root] = new { uri = UriOf(result.Folder).TrimEnd('/') + "/" },
+            },
             columnKind = "utf16CodeUnits",
             results = result.Shown(listsUndecided).ConvertAll(ResultOf),
         };
-        var log = new Dictionary<string, object> { ["$schema"] = Schema, ["version"] = "2.1.0", ["runs"] = new[] { run } };
+        var log = new Dictionary<string, object>
+        {
+            ["$schema"] = Schema,
+            ["version"] = "2.1.0",
+            ["runs"] = new[] { run },
+        };
         output.WriteLine(JsonSerializer.Serialize(log, s_format));
     }
 
@@ -59,7 +86,10 @@ internal sealed class SarifReport(SolutionResult result)
 
     private object ResultOf(Finding finding)
     {
-        var steps = finding.Steps.Select(step => new { location = new { physicalLocation = LocationOf(step.Place), message = MessageOf(step.Text) } });
+        var steps = finding.Steps.Select(step => new
+        {
+            location = new { physicalLocation = LocationOf(step.Place), message = MessageOf(step.Text) },
+        });
         return new
         {
             ruleId = finding.Rule.Id,
@@ -67,7 +97,9 @@ internal sealed class SarifReport(SolutionResult result)
             level = LevelOf(finding.Severity),
             message = MessageOf(finding.Message),
             locations = new[] { new { physicalLocation = LocationOf(finding.Place ?? ProjectWith(finding)) } },
-            codeFlows = finding.Steps.Count == 0 ? null : new[] { new { threadFlows = new[] { new { locations = steps } } } },
+            codeFlows = finding.Steps.Count == 0
+                ? null
+                : new[] { new { threadFlows = new[] { new { locations = steps } } } },
 
             // GitHub reads only this key.
             partialFingerprints = new { primaryLocationLineHash = FingerprintOf(finding) },
@@ -82,14 +114,25 @@ internal sealed class SarifReport(SolutionResult result)
             select new
             {
                 level = "error",
-                message = MessageOf(string.Join('\n', [$"{project.Name}: {problem.Summary}", .. Words.DetailsOf(problem, result.Folder)])),
+                message = MessageOf(
+                    string.Join(
+                        '\n',
+                        [$"{project.Name}: {problem.Summary}", .. Words.DetailsOf(problem, result.Folder)]
+                    )
+                ),
             };
         return [.. problems, .. result.Notes.Select(note => new { level = "note", message = MessageOf(note) })];
     }
 
     /// <summary>Code scanning refuses a result without a location.</summary>
     private SourceRange ProjectWith(Finding finding) =>
-        new(result.Projects.First(project => project.Findings.Exists(own => own.Identity.Equals(finding.Identity))).Path, default, "");
+        new(
+            result
+                .Projects.First(project => project.Findings.Exists(own => own.Identity.Equals(finding.Identity)))
+                .Path,
+            default,
+            ""
+        );
 
     private object LocationOf(SourceRange place)
     {
@@ -103,14 +146,22 @@ internal sealed class SarifReport(SolutionResult result)
                 uri = isRelative ? string.Join('/', path.Split('/').Select(Uri.EscapeDataString)) : UriOf(place.Path),
                 uriBaseId = isRelative ? Root : null,
             },
-            region = new { startLine = place.Line, startColumn = place.Column, endLine = place.Span.End.Line + 1, endColumn = place.Span.End.Character + 1 },
+            region = new
+            {
+                startLine = place.Line,
+                startColumn = place.Column,
+                endLine = place.Span.End.Line + 1,
+                endColumn = place.Span.End.Character + 1,
+            },
         };
     }
 
     /// <summary>It has no line number and no white space, so it stays the same when code moves or is indented.</summary>
     private string FingerprintOf(Finding finding)
     {
-        var code = string.Concat((finding.Place?.SourceLine ?? finding.Message).Where(letter => !char.IsWhiteSpace(letter)));
+        var code = string.Concat(
+            (finding.Place?.SourceLine ?? finding.Message).Where(letter => !char.IsWhiteSpace(letter))
+        );
         var key = string.Join('\n', finding.Rule.Id, finding.Place?.PathFrom(result.Folder), finding.Member, code);
         var occurrence = _occurrences[key] = _occurrences.GetValueOrDefault(key) + 1;
         return $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)))[..16]}:{occurrence}";
@@ -124,8 +175,16 @@ internal sealed class SarifReport(SolutionResult result)
         return new { text = text.Replace("{", "{{").Replace("}", "}}") };
     }
 
-    private static string UriOf(string path) => new UriBuilder(Uri.UriSchemeFile, "") { Path = path.Replace("%", "%25") }.Uri.AbsoluteUri;
+    private static string UriOf(string path) =>
+        new UriBuilder(Uri.UriSchemeFile, "") { Path = path.Replace("%", "%25") }
+            .Uri
+            .AbsoluteUri;
 
     private static string LevelOf(DiagnosticSeverity severity) =>
-        severity switch { DiagnosticSeverity.Error => "error", DiagnosticSeverity.Warning => "warning", _ => "note" };
+        severity switch
+        {
+            DiagnosticSeverity.Error => "error",
+            DiagnosticSeverity.Warning => "warning",
+            _ => "note",
+        };
 }

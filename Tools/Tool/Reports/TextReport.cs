@@ -9,12 +9,17 @@ namespace MemTrace.Tool.Reports;
 /// <param name="hasColors">Whether to use escape sequences.</param>
 internal sealed class TextReport(TextWriter output, string folder, bool hasColors)
 {
-    private const string Bold = "1", Faint = "2", Red = "1;31", Yellow = "1;33", Cyan = "1;36";
+    private const string Bold = "1",
+        Faint = "2",
+        Red = "1;31",
+        Yellow = "1;33",
+        Cyan = "1;36";
 
     private readonly HashSet<object> _printed = [];
 
     /// <summary>Prints the faults of a project that has just been checked.</summary>
-    public void Add(ProjectResult project) => Print(project.Findings.Where(finding => finding is { IsSuppressed: false, IsDoubt: false }));
+    public void Add(ProjectResult project) =>
+        Print(project.Findings.Where(finding => finding is { IsSuppressed: false, IsDoubt: false }));
 
     /// <summary>Prints the findings that are not printed yet, and the rest of the report.</summary>
     public void Finish(SolutionResult result, bool listsUndecided)
@@ -24,6 +29,8 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
         PrintCounts(result);
         output.WriteLine();
         output.WriteLine(Paint(Bold, Words.Total(result)));
+        if (Words.FaultyRemark(result) is { } remark)
+            output.WriteLine(remark);
         if (!listsUndecided && result.Shown(listsUndecided: true).Exists(finding => finding.IsDoubt))
             output.WriteLine("Add --undecided to list the undecided copies.");
         PrintNotes(result);
@@ -34,7 +41,7 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
         foreach (var project in result.Projects.Where(project => project.Problems.Count > 0))
         {
             var path = Words.Printable(Path.GetRelativePath(folder, project.Path));
-            output.WriteLine($"{Paint(Bold, path)}: {Paint(Red, project.IsChecked ? "checked in part" : "not checked")}");
+            output.WriteLine($"{Paint(Bold, path)}: {Paint(Red, project.Status)}");
             foreach (var problem in project.Problems)
             {
                 output.WriteLine($"  {problem.Summary}{(problem.Details.Count > 0 ? ":" : "")}");
@@ -56,21 +63,37 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
     {
         foreach (var finding in findings.Where(finding => _printed.Add(finding.Identity)))
         {
-            var color = finding.Severity switch { DiagnosticSeverity.Error => Red, DiagnosticSeverity.Warning => Yellow, _ => Cyan };
-            var position = finding.Place is null ? "" : $"{Paint(Bold, Words.Printable(finding.Place.PositionFrom(folder)))}: ";
-            output.WriteLine($"{position}{Paint(color, $"{Words.SeverityOf(finding)} {finding.Rule.Id}")}: {Words.Printable(finding.Message)}");
+            var color = finding.Severity switch
+            {
+                DiagnosticSeverity.Error => Red,
+                DiagnosticSeverity.Warning => Yellow,
+                _ => Cyan,
+            };
+            var position = finding.Place is null
+                ? ""
+                : $"{Paint(Bold, Words.Printable(finding.Place.PositionFrom(folder)))}: ";
+            output.WriteLine(
+                $"{position}{Paint(color, $"{Words.SeverityOf(finding)} {finding.Rule.Id}")}: {Words.Printable(finding.Message)}"
+            );
             if (finding.Place is { SourceLine.Length: > 0 } place)
             {
                 var (text, start, length) = Excerpt.Of(place);
-                var number = $"{place.Line,6}";
+                var number = $"{place.Line, 6}";
                 output.WriteLine($"{Paint(Faint, $"{number} |")} {text}");
-                output.WriteLine($"{Paint(Faint, $"{new string(' ', number.Length)} |")} {new string(' ', start)}{Paint(color, new string('^', length))}");
+                output.WriteLine(
+                    $"{Paint(Faint, $"{new string(' ', number.Length)} |")} {new string(' ', start)}{Paint(color, new string('^', length))}"
+                );
             }
 
             foreach (var (index, step) in finding.Steps.Index())
             {
-                var where = step.Place.Path == finding.Place?.Path ? $"line {step.Place.Line}" : step.Place.PositionFrom(folder);
-                output.WriteLine($"{Paint(Faint, $"{index + 1,6}. {Words.Printable(where)}:")} {Words.Printable(step.Text)}");
+                var where =
+                    step.Place.Path == finding.Place?.Path
+                        ? $"line {step.Place.Line}"
+                        : step.Place.PositionFrom(folder);
+                output.WriteLine(
+                    $"{Paint(Faint, $"{index + 1, 6}. {Words.Printable(where)}:")} {Words.Printable(step.Text)}"
+                );
             }
 
             output.WriteLine();
@@ -86,7 +109,7 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
         output.WriteLine(Paint(Bold, Row("Total", Words.CountsOf(result), "")));
 
         string Row(string name, string[] counts, string remark) =>
-            $"{name.PadRight(width)}  {counts[0],5}  {counts[1],6}  {counts[2],9}  {remark}".TrimEnd();
+            $"{name.PadRight(width)}  {counts[0], 5}  {counts[1], 6}  {counts[2], 9}  {remark}".TrimEnd();
     }
 
     private string Paint(string style, string text) => hasColors ? $"\e[{style}m{text}\e[0m" : text;

@@ -18,15 +18,20 @@ internal static class Words
     public static IEnumerable<string> DetailsOf(ProjectProblem problem, string folder)
     {
         var prefix = Path.TrimEndingDirectorySeparator(folder) + Path.DirectorySeparatorChar;
-        var first = problem.Details.Take(MaxDetails).Select(line => line.Replace(prefix, "", StringComparison.Ordinal).Trim());
-        return problem.Details.Count > MaxDetails ? first.Append($"and {problem.Details.Count - MaxDetails} more") : first;
+        var first = problem
+            .Details.Take(MaxDetails)
+            .Select(line => line.Replace(prefix, "", StringComparison.Ordinal).Trim());
+        return problem.Details.Count > MaxDetails
+            ? first.Append($"and {problem.Details.Count - MaxDetails} more")
+            : first;
     }
 
     /// <summary>The counts of clean, faulty and undecided copies. Empty cells for a project that was not checked.</summary>
     public static string[] CountsOf(ProjectResult project) =>
         [.. Enum.GetValues<PlaceVerdict>().Select(verdict => project.IsChecked ? $"{project.Count(verdict)}" : "-")];
 
-    public static string[] CountsOf(SolutionResult result) => [.. Enum.GetValues<PlaceVerdict>().Select(verdict => $"{result.Count(verdict)}")];
+    public static string[] CountsOf(SolutionResult result) =>
+        [.. Enum.GetValues<PlaceVerdict>().Select(verdict => $"{result.Count(verdict)}")];
 
     /// <summary>Such as <c>2 warnings, 1 suggestion. Checked 3 of 4 projects.</c></summary>
     public static string Total(SolutionResult result)
@@ -40,11 +45,17 @@ internal static class Words
             Count(shown[DiagnosticSeverity.Info].Count(), "suggestion"),
             suppressed > 0 ? $"{suppressed} suppressed" : null,
         ];
-        var inFull = result.Projects.Count(project => project is { IsChecked: true, Problems: [] });
+        var inFull = result.Projects.Count(project => project.IsAllCodeChecked);
         var inPart = result.Projects.Count(project => project.IsChecked) - inFull;
         return $"{string.Join(", ", findings.OfType<string>())}. Checked {inFull} of {Count(result.Projects.Count, "project")}"
             + (inPart > 0 ? $", and {inPart} in part." : ".");
     }
+
+    /// <summary>Explains a count of faulty copies that the findings do not add up to. Null if they do.</summary>
+    public static string? FaultyRemark(SolutionResult result) =>
+        result.Count(PlaceVerdict.Faulty) > result.Findings.Count(finding => !finding.IsDoubt)
+            ? "One finding can make several copies faulty. Rules that are turned off count too."
+            : null;
 
     /// <summary>One line, without characters that a terminal or a viewer would act on.</summary>
     public static string Printable(string text) =>

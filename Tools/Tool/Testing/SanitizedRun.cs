@@ -11,10 +11,21 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
     public bool HasFailed => ExitCode != 0 || Reports.Any(report => report.Failed);
 
     /// <summary>Tests the projects that have restored, since one that has not would stop the whole run.</summary>
-    public static async Task<SanitizedRun> StartAsync(LoadedSolution solution, LoadOptions options, string[] arguments, TextWriter log)
+    public static async Task<SanitizedRun> StartAsync(
+        LoadedSolution solution,
+        string? framework,
+        string[] arguments,
+        TextWriter log
+    )
     {
         var (sdk, path) = (solution.Sdk, solution.File.Path);
-        var usable = solution.Projects.Where(project => project is { Problems: [], SkipReason: null }).Select(project => project.Path).ToList();
+        var usable = solution
+            .Projects.Where(project => project is { Problems: [], SkipReason: null })
+            .Where(project =>
+                framework is null || project.Frameworks.Contains(framework, StringComparer.OrdinalIgnoreCase)
+            )
+            .Select(project => project.Path)
+            .ToList();
         if (usable.Count == 0)
             return new(null, [], "");
         if (usable.Count < solution.Projects.Count)
@@ -27,13 +38,18 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
         var folder = Directory.CreateTempSubdirectory("memtrace-reports-").FullName;
         List<string> all =
         [
-            .. sdk.UsesTestingPlatform ? [InputFile.IsProject(path) ? "--project" : "--solution"] : Array.Empty<string>(),
+            .. sdk.UsesTestingPlatform
+                ? [InputFile.IsProject(path) ? "--project" : "--solution"]
+                : Array.Empty<string>(),
             path,
             "--no-restore",
-            .. options.Framework is { } framework ? ["--framework", framework] : Array.Empty<string>(),
+            .. framework is not null ? ["--framework", framework] : Array.Empty<string>(),
             Sdk.PropertyArgument("MemTraceSanitize", "true"),
             Sdk.PropertyArgument("MemTraceSanitizeReports", folder),
-            Sdk.PropertyArgument("CustomAfterDirectoryBuildTargets", Path.Combine(AppContext.BaseDirectory, "sanitizer", "AddSanitizer.targets")),
+            Sdk.PropertyArgument(
+                "CustomAfterDirectoryBuildTargets",
+                Path.Combine(AppContext.BaseDirectory, "sanitizer", "AddSanitizer.targets")
+            ),
             .. arguments,
         ];
         log.WriteLine("Running the tests");
@@ -44,6 +60,10 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
             return new(exitCode, [], "");
         }
 
-        return new(exitCode, [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal).Select(SanitizerReport.Read)], folder);
+        return new(
+            exitCode,
+            [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal).Select(SanitizerReport.Read)],
+            folder
+        );
     }
 }

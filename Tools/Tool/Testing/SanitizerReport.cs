@@ -4,7 +4,12 @@ using MemTrace.Projects;
 namespace MemTrace.Tool.Testing;
 
 /// <summary>What the tool reads of the JSON report of one test process.</summary>
-internal sealed record SanitizerReport(int FormatVersion, bool Failed, IReadOnlyList<PoolFault> Faults, IReadOnlyList<PoolSite> Sites)
+internal sealed record SanitizerReport(
+    int FormatVersion,
+    bool Failed,
+    IReadOnlyList<PoolFault> Faults,
+    IReadOnlyList<PoolSite> Sites
+)
 {
     private const int KnownVersion = 1;
 
@@ -13,10 +18,13 @@ internal sealed record SanitizerReport(int FormatVersion, bool Failed, IReadOnly
     {
         try
         {
-            return JsonSerializer.Deserialize<SanitizerReport>(InputFile.Read(path), JsonSerializerOptions.Web)
-                is { FormatVersion: KnownVersion, Faults: not null, Sites: not null } report
+            return
+                JsonSerializer.Deserialize<SanitizerReport>(InputFile.Read(path), JsonSerializerOptions.Web)
+                    is { FormatVersion: KnownVersion, Faults: not null, Sites: not null } report
                 ? report
-                : throw new BadInputException($"'{path}' is not a sanitizer report of format {KnownVersion}. Update the tool.");
+                : throw new BadInputException(
+                    $"'{path}' is not a sanitizer report of format {KnownVersion}. Update the tool."
+                );
         }
         catch (JsonException failure)
         {

@@ -8,7 +8,9 @@ namespace MemTrace.Tool.Testing;
 internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWriter output)
 {
     private readonly List<PoolFault> _faults = [.. run.Reports.SelectMany(report => report.Faults)];
-    private readonly ILookup<(string?, int, int), PoolSite> _sites = run.Reports.SelectMany(report => report.Sites).ToLookup(KeyOf);
+    private readonly ILookup<(string?, int, int), PoolSite> _sites = run
+        .Reports.SelectMany(report => report.Sites)
+        .ToLookup(KeyOf);
 
     /// <summary>The worst comes first.</summary>
     private enum Outcome
@@ -27,9 +29,10 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             output.WriteLine(
                 run.ExitCode switch
                 {
-                    null => "No test ran, because no project could be loaded.",
+                    null => "No test ran, because no project restores and has the requested framework.",
                     0 => "The sanitizer wrote no report, because no test ran. Name a solution that has a test project.",
-                    _ => $"The sanitizer wrote no report. 'dotnet test' ended with the exit code {run.ExitCode}: see its output.",
+                    _ =>
+                        $"The sanitizer wrote no report. 'dotnet test' ended with the exit code {run.ExitCode}: see its output.",
                 }
             );
             return;
@@ -37,7 +40,10 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
 
         var undecided = Copy.Merge(result.Projects.SelectMany(project => project.Copies))
             .Where(copy => copy is { Verdict: PlaceVerdict.Undecided, RentName: not null })
-            .ToDictionary(copy => ((string?)copy.RentName!.Path, copy.RentName.Line, copy.RentName.Column), copy => copy.Place);
+            .ToDictionary(
+                copy => ((string?)copy.RentName!.Path, copy.RentName.Line, copy.RentName.Column),
+                copy => copy.Place
+            );
         var rows = undecided
             .Select(site => (Place: site.Value, Seen: Judge(site.Key)))
             .OrderBy(row => row.Seen.Outcome)
@@ -45,7 +51,10 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             .ThenBy(row => row.Place.Span.Start)
             .ToList();
         Section("Faults", _faults.Select(Describe).Distinct());
-        Section("Undecided Rent sites", rows.Select(row => $"{row.Place.PositionFrom(result.Folder)}: {row.Seen.Text}"));
+        Section(
+            "Undecided Rent sites",
+            rows.Select(row => $"{row.Place.PositionFrom(result.Folder)}: {row.Seen.Text}")
+        );
         Section(
             "Leaks at other sites",
             _sites
@@ -53,8 +62,12 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
                 .Select(same => $"{PositionOf(same.First())}: {DescribeLeak([.. same])}")
         );
 
-        var counts = rows.CountBy(row => row.Seen.Outcome).OrderBy(pair => pair.Key).Select(pair => $"{pair.Value} {WordsFor(pair.Key)}");
-        output.WriteLine($"{Words.Count(rows.Count, "undecided Rent site")}{(rows.Count > 0 ? ": " : "")}{string.Join(", ", counts)}.");
+        var counts = rows.CountBy(row => row.Seen.Outcome)
+            .OrderBy(pair => pair.Key)
+            .Select(pair => $"{pair.Value} {WordsFor(pair.Key)}");
+        output.WriteLine(
+            $"{Words.Count(rows.Count, "undecided Rent site")}{(rows.Count > 0 ? ": " : "")}{string.Join(", ", counts)}."
+        );
         output.WriteLine(run.HasFailed ? "The test run failed: see the output of 'dotnet test'." : "The tests passed.");
         output.WriteLine($"The sanitizer's reports, with stacks, are in {run.ReportFolder}");
     }
@@ -85,14 +98,22 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             return With(Outcome.Unsettled, "the sanitizer did not check its calls");
         return returned == rented
             ? With(Outcome.Returned, Words.Count(rented, "rental"))
-            : With(Outcome.Unsettled, $"{rented - returned} of {Words.Count(rented, "rental")} still in use at the end, or returned unseen");
+            : With(
+                Outcome.Unsettled,
+                $"{rented - returned} of {Words.Count(rented, "rental")} still in use at the end, or returned unseen"
+            );
 
         static (Outcome, string) With(Outcome outcome, string detail) => (outcome, $"{WordsFor(outcome)}: {detail}");
     }
 
     private static string DescribeLeak(List<PoolSite> sites) =>
         $"leaked: {sites.Sum(site => site.Leaked)} of {Words.Count(sites.Sum(site => site.Rented), "rental")} never returned"
-        + InTest(sites.SelectMany(site => site.Samples).Select(sample => sample.Test).FirstOrDefault(test => test is not null));
+        + InTest(
+            sites
+                .SelectMany(site => site.Samples)
+                .Select(sample => sample.Test)
+                .FirstOrDefault(test => test is not null)
+        );
 
     private string Describe(PoolFault fault) =>
         $"{PositionOf(fault.SecondReturn ?? fault.Return ?? fault.Rent)}: {KindOf(fault)}"
@@ -111,7 +132,9 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
     private static string InTest(string? test) => test is null ? "" : $", in {test}";
 
     private string PositionOf(PoolSite? site) =>
-        site is { File: [_, ..] file } ? $"{Path.GetRelativePath(result.Folder, file).Replace(Path.DirectorySeparatorChar, '/')}({site.Line},{site.Column})" : $"({site?.Method})";
+        site is { File: [_, ..] file }
+            ? $"{Path.GetRelativePath(result.Folder, file).Replace(Path.DirectorySeparatorChar, '/')}({site.Line},{site.Column})"
+            : $"({site?.Method})";
 
     private void Section(string title, IEnumerable<string> lines)
     {

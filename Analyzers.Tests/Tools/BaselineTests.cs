@@ -1,0 +1,142 @@
+using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Projects;
+using MemTrace.Tool.Baselines;
+using MemTrace.Tool.Checking;
+using MemTrace.Tour.Sdk;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using static MemTrace.Analyzers.Tests.Tools.CheckedSources;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+public sealed class BaselineTests : IDisposable
+{
+    private const string Leak = "System.Buffers.ArrayPool<byte>.Shared.Rent(1);";
+
+    private readonly TemporaryFolder _folder = new();
+
+    private string BaselinePath => Path.Combine(_folder.Path, BaselineFile.Name);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("public class C<T> { public void M<U>(ref T a, U[] b, (int, string?) c) { LEAK } }")]
+    [InlineData("public class C { public C() { LEAK } }")]
+    [InlineData("public class C { static C() { LEAK } }")]
+    [InlineData("public class C { public int P { get { LEAK return 0; } } }")]
+    [InlineData("public class C { public int this[int i] { set { LEAK } } }")]
+    [InlineData("public class C { public Action A = () => { LEAK }; }")]
+    [InlineData("public class C { public void M() { Local(); void Local() { LEAK } } }")]
+    [InlineData("public class C : IComparer<int> { int IComparer<int>.Compare(int a, int b) { LEAK return 0; } }")]
+    [InlineData("public class C { public static implicit operator int(C c) { LEAK return 0; } }")]
+    [InlineData("public partial class C { public partial void M(); public partial void M() { LEAK } }")]
+    [InlineData("public static class C { extension(string s) { public void M() { LEAK } } }")]
+    [InlineData("public unsafe class C { public void M(delegate*<int> f) { LEAK } }")]
+    [InlineData("file class C { public void M() { LEAK } }")]
+    [InlineData("LEAK")]
+    public async Task An_entry_hides_an_error_after_its_lines_have_moved(string pattern)
+    {
+        var source = pattern.Replace("LEAK", Leak);
+        var written = Write(await CheckAsync(Enforced(source)));
+
+        var baseline = CSharpSyntaxTree.ParseText(
+            File.ReadAllText(BaselinePath),
+            TestCompilation.ParseOptions,
+            BaselinePath,
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        var after = await CheckAsync(
+            Enforced($"\n\n{source}")
+                .AddSyntaxTrees(baseline, TestCompilation.Create(Leaking("New"), PathOf("New.cs")).Tree)
+        );
+
+        Assert.Equal(0, written.ExitCodeFor(FailOn.Warning));
+        Assert.Empty(after.Problems);
+        Assert.Equal(
+            [("M:New.M", false), (Entries().Single().Member, true)],
+            after.Findings.Select(finding => (finding.Member, finding.IsSuppressed))
+        );
+
+        CSharpCompilation Enforced(string text)
+        {
+            var compilation = Compile(text);
+            var kind = pattern is "LEAK" ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
+            return compilation.WithOptions(
+                compilation
+                    .Options.WithOutputKind(kind)
+                    .WithSpecificDiagnosticOptions([new("MT2001", ReportDiagnostic.Error)])
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Drops_fixed_entries_keeps_justifications_and_deletes_an_empty_file()
+    {
+        Write(await LeaksAsync("net10.0", "A", "B"));
+        File.WriteAllText(BaselinePath, File.ReadAllText(BaselinePath).Replace("\"Baseline\"", "\"Reviewed\""));
+
+        var result = Write(await LeaksAsync("net10.0", "B", "C"));
+
+        Assert.Equal(
+            [("M:B.M", true), ("M:C.M", false)],
+            Entries().Select(entry => (entry.Member, entry.Attribute.Contains("Reviewed")))
+        );
+        Assert.Equal("MemTrace.Baseline.cs: 2 suppressions, 1 added, 1 dropped.", Assert.Single(result.Notes));
+
+        Write(await LeaksAsync("net10.0"));
+        Assert.False(File.Exists(BaselinePath));
+    }
+
+    [Fact]
+    public async Task Keeps_the_entries_of_a_framework_until_it_is_checked_or_gone()
+    {
+        Write(await LeaksAsync("net8.0", "Both", "Old"), await LeaksAsync("net10.0", "Both", "New"));
+        var clean = await LeaksAsync("net10.0");
+
+        Write(App(clean) with { OmitsFrameworks = true });
+        Assert.Equal(["M:Both.M", "M:Old.M"], Entries().Select(entry => entry.Member));
+
+        Write(clean);
+        Assert.Empty(Entries());
+    }
+
+    [Fact]
+    public async Task Keeps_the_entries_of_a_project_that_was_not_checked_in_full()
+    {
+        File.WriteAllText(App().Path, "");
+        Write(await LeaksAsync("net10.0", "A"));
+        var (before, clean) = (File.ReadAllText(BaselinePath), await LeaksAsync("net10.0"));
+
+        Write(App(clean) with { Problems = [new("some code does not compile", [])] });
+        Write(App(clean with { IsAnnotated = false }));
+        Write(App(clean) with { Path = Path.Combine(_folder.Path, "SameFolder.csproj") });
+
+        Assert.Equal(before, File.ReadAllText(BaselinePath));
+    }
+
+    [Theory]
+    [InlineData("class Mine { }")]
+    [InlineData("[assembly: System.CLSCompliant(true)]")]
+    [InlineData("<<<<<<< HEAD")]
+    public async Task Leaves_a_file_with_other_content_alone(string content)
+    {
+        File.WriteAllText(BaselinePath, content);
+        var target = await LeaksAsync("net10.0", "A");
+
+        Assert.Contains("has more than SuppressMessage", Assert.Throws<BadInputException>(() => Write(target)).Message);
+        Assert.Equal(content, File.ReadAllText(BaselinePath));
+    }
+
+    private static string Leaking(string type) => $"public class {type} {{ public void M() {{ {Leak} }} }}";
+
+    private static Task<TargetResult> LeaksAsync(string framework, params string[] types) =>
+        CheckAsync(Compile(string.Join('\n', types.Select(Leaking))), framework);
+
+    private ProjectResult App(params TargetResult[] targets) => new(Path.Combine(_folder.Path, "App.csproj"), targets);
+
+    private SolutionResult Write(params TargetResult[] targets) => Write(App(targets));
+
+    private SolutionResult Write(ProjectResult project) => Baseline.Write(new(_folder.Path, [project], []));
+
+    private List<BaselineEntry> Entries() => BaselineFile.Read(BaselinePath);
+}

@@ -1,0 +1,81 @@
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Projects;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+/// <summary>The command lines of <c>memtrace</c> that need no SDK.</summary>
+public sealed class ToolArgumentTests : IDisposable
+{
+    private readonly UserFolder _folder = new();
+
+    public ToolArgumentTests()
+    {
+        _folder.Write(
+            "All.slnx",
+            """<Solution><Project Path="A/A.csproj" /><Project Path="B/B.csproj" /></Solution>"""
+        );
+        _folder.Write("filters/B.slnf", """{ "solution": { "path": "..\\All.slnx", "projects": ["B\\B.csproj"] } }""");
+        _folder.Write("Part.slnf", """{ "solution": { "path": "Gone.sln", "projects": [] } }""");
+        _folder.Write("bad/Empty.slnf", "{}");
+        _folder.Write("bad/Cut.slnx", "<Solution");
+        _folder.Write("bad/Text.sln", "text");
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("", "Usage: memtrace")]
+    [InlineData("check --pool", "'--pool' is not an option")]
+    [InlineData("check ~ --format xml", "'sarif'")]
+    [InlineData("check ~ --fail-on all", "'never'")]
+    [InlineData("check ~ --property Release", "needs NAME=VALUE")]
+    [InlineData("check ~ --project C", "has no project 'C'. Its projects: A, B.")]
+    [InlineData("check ~ --output ~/bad", "Cannot write")]
+    [InlineData("check ~/Part.slnf", "Gone.sln', which does not exist")]
+    [InlineData("check ~/bad/Empty.slnf", "Cannot read")]
+    [InlineData("check ~/bad/Cut.slnx", "Cannot read")]
+    [InlineData("check ~/bad/Text.sln", "Cannot read")]
+    [InlineData("test ~/Missing.sln -- --filter A", "Missing.sln' does not exist")]
+    [InlineData("explain ~/Missing.cs M", "Cannot read")]
+    public async Task Bad_input_gives_its_cause_and_the_exit_code_2(string line, string message) =>
+        Assert.Contains(message, await RunAsync(line, 2));
+
+    [Fact]
+    public async Task A_missing_project_is_listed()
+    {
+        using var output = new StringWriter();
+        var exitCode = await Tool.Program.RunAsync(
+            ["check", _folder.Path, "--project", "a"],
+            new(output, TextWriter.Null)
+        );
+
+        Assert.Equal(2, exitCode);
+        Assert.Matches("A .* not checked: there is no project file\r?\nTotal", output.ToString());
+    }
+
+    [Fact]
+    public async Task A_filter_names_projects_from_the_folder_of_its_solution()
+    {
+        var file = await SolutionFile.ReadAsync(Path.Combine(_folder.Path, "filters"));
+        Assert.Equal([Path.Combine(_folder.Path, "B", "B.csproj")], file.Projects);
+    }
+
+    [Fact]
+    public async Task Explain_prints_the_cost_only_on_request()
+    {
+        _folder.Write("Reader.cs", CheckedSources.Reader);
+
+        Assert.Matches(
+            @"Cost in Reader.cs(?s:.*)\n +[1-9]\d* +[1-9]\d* +0  \S*Faulty\n",
+            await RunAsync("explain ~/Reader.cs Faulty --pools --stats", 0)
+        );
+        Assert.DoesNotContain("Cost in", await RunAsync("explain ~/Reader.cs Faulty --pools", 0));
+    }
+
+    private Task<string> RunAsync(string line, int exitCode) =>
+        ToolRun.OutputAsync(
+            (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
+            [.. line.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Replace("~", _folder.Path))],
+            exitCode
+        );
+}
