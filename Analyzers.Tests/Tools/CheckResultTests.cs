@@ -47,13 +47,14 @@ public sealed class CheckResultTests
     [Fact]
     public void Each_error_of_a_restore_is_one_line() =>
         Assert.Equal(
-            ["error NU1102: Unable to find A", "error NU1101: Unable to find B"],
+            ["error NU1102: Unable to find A", "error NU1101: Unable to find B", "error NU1605: Package downgrade."],
             Sdk.ErrorsIn([
                 "/P.csproj : warning NU1603: C was resolved instead",
                 "/P.csproj : error NU1102: Unable to find A [/All.sln]",
                 "/P.csproj : error NU1102:   - Found 3 version(s) [/All.sln]",
                 "/P.csproj : error NU1101: Unable to find B",
                 "/Q.csproj : error NU1101: Unable to find B",
+                "/Q.csproj : error NU1605: Package downgrade. ",
             ])
         );
 

@@ -11,6 +11,14 @@ namespace MemTrace.Projects;
 /// <param name="Projects">In the order of their paths. They may be missing, or in another language.</param>
 public sealed record SolutionFile(string Path, string? Solution, IReadOnlyList<string> Projects)
 {
+    private static readonly JsonSerializerOptions s_filterFormat = new(JsonSerializerDefaults.Web)
+    {
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
     public string Folder => System.IO.Path.GetDirectoryName(Path)!;
 
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
@@ -51,14 +59,6 @@ public sealed record SolutionFile(string Path, string? Solution, IReadOnlyList<s
         );
         File.WriteAllText(filter, JsonSerializer.Serialize(new Filter(content), s_filterFormat));
     }
-
-    private static readonly JsonSerializerOptions s_filterFormat = new(JsonSerializerDefaults.Web)
-    {
-        AllowTrailingCommas = true,
-        ReadCommentHandling = JsonCommentHandling.Skip,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-    };
 
     private static SolutionFile ReadFilter(string file)
     {

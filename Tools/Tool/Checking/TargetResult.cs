@@ -23,6 +23,11 @@ internal sealed record TargetResult(
     IReadOnlyList<ProjectProblem> Problems
 )
 {
+    private static readonly HashSet<string> s_ruleIds =
+    [
+        .. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Select(rule => rule.Id),
+    ];
+
     /// <summary>The analyzers run as in a build, so that severities and suppressions have the same effect.</summary>
     public static async Task<TargetResult> CheckAsync(LoadedProject project)
     {
@@ -70,11 +75,6 @@ internal sealed record TargetResult(
             problems
         );
     }
-
-    private static readonly HashSet<string> s_ruleIds =
-    [
-        .. AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Select(rule => rule.Id),
-    ];
 
     /// <summary>
     /// A build shows no doubt for some undecided places, such as those in generated code. These never fail a build, so they stay
