@@ -40,7 +40,7 @@ public sealed class TestReportTests
         var other = s_site with { Column = 90, Calls = 1, Rented = 1, Leaked = 1, Samples = [new("Tests.Drops")] };
         var text = await PrintAsync(0, new SanitizerReport(1, false, [], [other]));
 
-        Assert.Contains("App/Reader.cs(6,22): not reached", text);
+        Assert.Contains("App/Reader.cs(6,22): not reached: no test loaded this code, or the sanitizer is off", text);
         Assert.Contains(
             "other sites:\n  App/Reader.cs(6,90): leaked: 1 of 1 rental never returned, in Tests.Drops",
             text

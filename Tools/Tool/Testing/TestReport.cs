@@ -92,6 +92,8 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             return With(Outcome.Misused, KindOf(fault));
         if (sites.Exists(site => site.Leaked > 0))
             return (Outcome.Leaked, DescribeLeak(sites));
+        if (sites.Count == 0)
+            return With(Outcome.NotReached, "no test loaded this code, or the sanitizer is off for its project");
         if (sites.TrueForAll(site => site.Calls == 0))
             return (Outcome.NotReached, WordsFor(Outcome.NotReached));
         if (rented == 0)
