@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Coverage;
 using MemTrace.Explain;
 
@@ -95,6 +96,21 @@ public sealed class CoverageCommandTests : IDisposable
         var text = await RunAsync(1, _folder.Path);
         Assert.StartsWith("'dotnet restore' fails for", text);
         Assert.Contains("MSB4025", text);
+    }
+
+    [Fact]
+    public async Task Gives_the_cause_if_the_generator_of_a_project_does_not_build()
+    {
+        LongTests.SkipUnlessEnabled();
+        var reference =
+            """<ProjectReference Include="../Gen/Gen.csproj" OutputItemType="Analyzer" ReferenceOutputAssembly="false" />""";
+        _folder.Write("App/App.csproj", Project.Replace("</Project>", $"<ItemGroup>{reference}</ItemGroup></Project>"));
+        _folder.Write("Gen/Gen.csproj", Project);
+        _folder.Write("Gen/Gen.cs", "class Gen : Missing;");
+        using var error = new StringWriter();
+
+        Assert.Equal(1, await CoverageCommand.RunAsync([PathOf("App")], TextWriter.Null, error));
+        Assert.Matches(@"^'dotnet build' fails for .*App.csproj':\nerror CS0246", error.ToString());
     }
 
     [Theory]

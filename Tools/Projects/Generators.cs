@@ -25,6 +25,23 @@ internal static class Generators
         ];
     }
 
+    /// <summary>The project files that load the generator of this project file.</summary>
+    public static HashSet<string?> UsersOf(string generator, Solution solution)
+    {
+        var outputs = solution
+            .Projects.Where(project => project.FilePath == generator)
+            .Select(project => Path.GetFileName(project.OutputFilePath))
+            .ToHashSet();
+        return
+        [
+            .. solution
+                .Projects.Where(project =>
+                    project.AnalyzerReferences.Any(reference => outputs.Contains(Path.GetFileName(reference.FullPath)))
+                )
+                .Select(project => project.FilePath),
+        ];
+    }
+
     /// <summary>Replaces an installed MemTrace with this one, which needs no build and has the attributes that this analysis reads.</summary>
     public static Solution WithOwnAttributes(Solution solution)
     {

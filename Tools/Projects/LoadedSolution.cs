@@ -96,7 +96,7 @@ public sealed class LoadedSolution : IDisposable
             {
                 _options.OnStep($"Building {Path.GetFileName(generator)}");
                 if (await Sdk.BuildAsync(generator) is { } problem)
-                    present.Find(project => project.Path == generator)?.Problems.Add(problem);
+                    AffectedBy(generator, present).ForEach(project => project.Problems.Add(problem));
             }
 
             await OpenProjectsAsync(present);
@@ -118,6 +118,15 @@ public sealed class LoadedSolution : IDisposable
                 $"No project targets '{_options.Framework}'. The frameworks: {string.Join(", ", known)}."
             );
         }
+    }
+
+    /// <summary>The project of a generator, or its users if that project is not selected.</summary>
+    private List<SolutionProject> AffectedBy(string generator, List<SolutionProject> projects)
+    {
+        var users = Generators.UsersOf(generator, _workspace.CurrentSolution);
+        return projects.Find(project => project.Path == generator) is { } own
+            ? [own]
+            : projects.FindAll(project => users.Contains(project.Path));
     }
 
     /// <summary>One restore is faster. But one project can stop it for all, and its errors do not say which projects are affected.</summary>
