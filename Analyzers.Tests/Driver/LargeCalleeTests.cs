@@ -9,9 +9,9 @@ public class LargeCalleeTests
     private static readonly string s_filler = string.Concat(Enumerable.Repeat("Console.WriteLine(1);", 1_000));
 
     [Fact]
-    public void A_copy_that_it_only_borrows_stays_checked() =>
+    public void The_copies_that_it_borrows_and_releases_stay_checked() =>
         Assert.Equal(
-            [FindingKind.NotReleasedOnEveryPath, FindingKind.Undecided],
+            [FindingKind.NotReleasedOnEveryPath],
             KindsIn(
                 $$"""
                 class C(Cache cache)

@@ -31,6 +31,45 @@ public class InvarianceTests
     public Task A_helper_may_be_private_or_internal() =>
         AssertSameVerdictsAsync((root, _) => ProgramVariants.WithInternalHelpers(root));
 
+    [Fact]
+    public Task A_new_caller_takes_no_warning_away() => AssertKeepsWarningsAsync(UnrelatedCode.WithCallers);
+
+    [Fact]
+    public Task A_borrowing_implementation_takes_no_warning_away() =>
+        AssertKeepsWarningsAsync(UnrelatedCode.WithBorrowingImplementations);
+
+    [Fact]
+    public Task A_long_unrelated_helper_takes_no_warning_away() =>
+        AssertKeepsWarningsAsync(UnrelatedCode.WithLongHelpers);
+
+    /// <summary>MT3001 and MT3005 only ask for an attribute, which a member needs no more once its callers are in sight.</summary>
+    private static async Task AssertKeepsWarningsAsync(Func<SyntaxNode, SyntaxNode[]> extend)
+    {
+        var random = new Random(Seed);
+        var extended = StoredProgram
+            .All.Where(program => program is { IsFaulty: true, Annotations: [] })
+            .OrderBy(_ => random.Next())
+            .Select(program => (Program: program, Root: WithPositions(program.Source)))
+            .Select(original => (original.Program, original.Root, Files: extend(original.Root)))
+            .Where(pair => pair.Files[0].ToFullString() != pair.Root.ToFullString())
+            .Take(LongTests.AreEnabled ? ProgramsPerRewrite : ProgramsPerRewrite / 4)
+            .ToList();
+        Assert.NotEmpty(extended);
+
+        var lost = new List<string>();
+        foreach (var (program, root, files) in extended)
+        {
+            var (before, after) = (await VerdictsAsync(program, [root]), await VerdictsAsync(program, files));
+            lost.AddRange(
+                from verdict in before.Split(", ", StringSplitOptions.RemoveEmptyEntries).Except(after.Split(", "))
+                where verdict[..6] is not ("MT3001" or "MT3005" or "MT5001")
+                select $"{program.Name}: {verdict} is not in [{after}]"
+            );
+        }
+
+        Assert.True(lost.Count == 0, string.Join('\n', lost));
+    }
+
     private static async Task AssertSameVerdictsAsync(Func<SyntaxNode, Random, SyntaxNode[]> rewrite)
     {
         var random = new Random(Seed);
@@ -95,7 +134,7 @@ public class InvarianceTests
             files[trees.IndexOf(location.SourceTree!)]
                 .FindToken(location.SourceSpan.End - 1)
                 .GetAnnotations(Position)
-                .Single()
-                .Data;
+                .SingleOrDefault()
+                ?.Data;
     }
 }

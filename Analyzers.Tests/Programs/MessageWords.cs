@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -11,6 +12,12 @@ internal static partial class MessageWords
     public static void AssertKnownToTheReader(Diagnostic finding, StoredProgram program)
     {
         string message = finding.GetMessage(CultureInfo.InvariantCulture);
+        if (finding.Id == "MT5001")
+            Assert.True(
+                Remedies.Find(message[..message.LastIndexOf(". ", StringComparison.Ordinal)]) is not null,
+                $"No remedy fits: {message}"
+            );
+
         // The origin is a member of the cache, which the program may call through other syntax, such as 'foreach'.
         string rest = Origin().Replace(message, "");
 

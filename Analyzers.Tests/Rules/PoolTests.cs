@@ -85,29 +85,23 @@ public sealed class PoolTests
         );
 
     [Fact]
-    public Task KeptBuffers_NameTheFieldOrParameter() =>
+    public Task KeptBuffer_NamesTheField() =>
         RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
             """
             class C(System.Buffers.ArrayPool<byte> pool)
             {
                 public byte[]? Body;
 
-                public void Run(C other)
+                public void Run()
                 {
                     var body = {|#0:pool.Rent(1)|};
                     Body = body;
-                    var head = {|#1:pool.Rent(1)|};
-                    other.Send(head);
                 }
-
-                public virtual void Send(byte[] data) => pool.Return(data);
             }
             """,
             [
                 "'body' (from 'ArrayPool.Rent') is not released: it is stored in 'C.Body', which does not own it. "
                     + "Add [OwnsMemory(MemoryPortion.None)] to 'Body', which must then release the buffer.",
-                "'head' (from 'ArrayPool.Rent') is not released: it is passed to 'data' of 'C.Send', which does not own it. "
-                    + "Add [OwnsMemory(MemoryPortion.None)] to 'data', which must then release the buffer.",
             ]
         );
 

@@ -39,6 +39,34 @@ public sealed class ExplainCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Prints_how_calls_are_treated_and_which_rule_has_withdrawn_a_verdict()
+    {
+        const string Helper = """
+            public abstract class Reader
+            {
+                public void Read() => Read(skip: false);
+
+                private void Read(bool skip)
+                {
+                    var copy = Take();
+                    if (!skip)
+                        Count(copy);
+                }
+
+                private void Count(byte[] copy) => Report(copy);
+                [TracksMemory] public abstract byte[] Take();
+                public abstract void Report([ReportsMemory] byte[] copy);
+            }
+            """;
+
+        var text = await Explain(Helper, "Read", exitCode: 0);
+
+        Assert.Contains("Explorations:\n  slices, summaries", text);
+        Assert.Contains("Reader.Count (line 9) runs", text);
+        Assert.Contains("at line 7 is withdrawn: the callers decide a latent fault", text);
+    }
+
+    [Fact]
     public async Task Prints_each_overload_and_no_findings_of_other_methods()
     {
         var text = await Explain(Source, "Count", exitCode: 0);

@@ -95,13 +95,13 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             : verdict;
     }
 
-    /// <summary>Whatever gets the content of the field may release it.</summary>
+    /// <summary>Whatever gets the content of the field may release it. A plain record is followed as a whole, like a tuple.</summary>
     private Verdict InFieldThatIsPassedOn(Verdict verdict, MemberCheck? check) =>
         verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath }
         && Keepers
             .StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field => !Context.Inferred.HasFollowed((ISymbol)field.Member!))
+            .FirstOrDefault(field => !field.IsInPlainRecord && !Context.Inferred.HasFollowed((ISymbol)field.Member!))
             is { } keeper
             ? verdict.Doubted($"it is stored in {keeper.Words}, whose content goes to code that is not followed")
             : verdict;

@@ -143,7 +143,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT5001CouldNotBeChecked = Create(
         "MT5001", RuleCategory.Undecided, "Copy could not be checked",
-        "{0} could not be checked{1}. Simplify the code, or review it and suppress this message.",
+        "{0} could not be checked{1}. {2}.",
         "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing report or release would not be found.",
         DiagnosticSeverity.Info);
 

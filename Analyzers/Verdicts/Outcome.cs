@@ -10,6 +10,9 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <param name="Runs">The explorations that they come from. There are several if each source of copies was followed alone.</param>
 internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 {
+    /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
+    public List<(ExecutionOptions Options, Effort Effort)> Attempts { get; } = [];
+
     public bool RanOutOfBudget => Verdicts.Exists(verdict => verdict.Doubt?.Kind == DoubtKind.OutOfBudget);
 
     public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);

@@ -30,6 +30,7 @@ internal sealed class Refinement
     /// <summary>Some copy is no rented buffer, so nothing else will check it.</summary>
     private readonly bool _isPatient;
     private readonly Func<Verdict, bool> _isWanted;
+    private readonly List<(ExecutionOptions, Effort)> _attempts = [];
 
     /// <summary>The options that gave <see cref="_outcome"/>.</summary>
     private ExecutionOptions _options;
@@ -50,7 +51,7 @@ internal sealed class Refinement
             StatesPerJoin = isRough ? 0 : options.StatesPerJoin,
             Steps = FirstSteps,
         };
-        _outcome = Outcome.Of(entry, member, _options);
+        _outcome = Run(_options);
         _isPatient = !Last.Copies.AreAllRented || !options.ChecksPools;
         _budget = _isPatient ? options.Steps : RentedSteps;
     }
@@ -82,8 +83,17 @@ internal sealed class Refinement
         Func<Verdict, bool>? isWanted = null
     )
     {
-        var outcome = new Refinement(entry, member, options, isWanted).Refine();
+        var refinement = new Refinement(entry, member, options, isWanted);
+        var outcome = refinement.Refine();
+        outcome.Attempts.AddRange(refinement._attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
+        return outcome;
+    }
+
+    private Outcome Run(ExecutionOptions options)
+    {
+        var outcome = Outcome.Of(_entry, _member, options);
+        _attempts.Add((options, outcome.Runs[0].Effort));
         return outcome;
     }
 
@@ -175,9 +185,7 @@ internal sealed class Refinement
             return null;
 
         // A retry that finishes at all seldom takes more than a few times as long as the exploration before it.
-        var next = Outcome.Of(
-            _entry,
-            _member,
+        var next = Run(
             options with
             {
                 Steps = _isPatient ? _budget : Math.Min(_budget, CheapSteps + 3 * Effort.Steps),

@@ -54,6 +54,30 @@ internal static class Explanation
             .ToList();
         if (outcomes.Count > 0)
         {
+            Section(
+                "Explorations",
+                outcomes
+                    .SelectMany(outcome => outcome.Attempts)
+                    .Select(attempt => Describe(attempt.Options, attempt.Effort))
+            );
+            Section(
+                "Calls",
+                outcomes
+                    .SelectMany(outcome => outcome.Runs)
+                    .SelectMany(run => run.Coverage.Treatments)
+                    .OrderBy(call => call.Call.Position)
+                    .Select(call => $"{call.Callee} ({call.Call}) {Describe(call.Treatment)}")
+            );
+            Section(
+                "Owned fields",
+                outcomes
+                    .SelectMany(outcome => outcome.Runs)
+                    .SelectMany(run => run.Coverage.Entered.Keys)
+                    .SelectMany(function => function.Code)
+                    .Select(instruction => (instruction.Data as Field)?.Owned)
+                    .OfType<Acquisition>()
+                    .Select(DescribeField)
+            );
             Section("Paths", outcomes.SelectMany(outcome => outcome.Ends).Select(Describe));
             Section("Violations", outcomes.SelectMany(outcome => outcome.Violations).Select(Describe));
             Section("Verdicts", outcomes.SelectMany(outcome => outcome.Verdicts).Select(Describe));
@@ -62,6 +86,21 @@ internal static class Explanation
         {
             output.WriteLine("The method has no copies, so it is not explored.\n");
         }
+
+        Section(
+            "Rules that have changed a verdict, in order",
+            group
+                .Verdicts.Select(found => found.Verdict)
+                .Where(IsChangedHere)
+                .Select(verdict => $"{Describe(verdict)}: {string.Join("; ", verdict.ChangedBy)}")
+                .Concat(
+                    group
+                        .Rules.Withdrawn.Where(IsChangedHere)
+                        .Select(verdict =>
+                            $"{verdict.Kind} at {verdict.Site} is withdrawn: {string.Join("; ", verdict.ChangedBy)}"
+                        )
+                )
+        );
 
         var findings = GroupFindings.Of(group).Findings;
         Section(
@@ -74,9 +113,35 @@ internal static class Explanation
                 .Select(Describe)
         );
 
+        bool IsChangedHere(Verdict verdict) =>
+            !verdict.ChangedBy.IsEmpty && SourceSite.Of(declaration).Contains(verdict.Site);
+
         void Section(string title, IEnumerable<string> lines) =>
             output.WriteLine($"{title}:\n  {string.Join("\n  ", lines.Distinct().DefaultIfEmpty("none"))}\n");
     }
+
+    private static string Describe(ExecutionOptions options, Effort effort) =>
+        $"{(options.IsSliced ? "slices" : "all values")}, {(options.PrefersSummaries ? "summaries" : "callees in place")}, "
+        + $"{options.StatesPerJoin} states apart at a join: {effort.Steps} steps, shortcuts: {effort.Shortcuts}";
+
+    private static string Describe(Treatment treatment) =>
+        treatment switch
+        {
+            Treatment.Run => "runs, because it may change what happens to a copy",
+            Treatment.TooLarge => "is too large to run, and has no summary that fits",
+            Treatment.Summarize => "is replaced by its summary",
+            Treatment.RunForResult => "runs only for its result",
+            Treatment.Borrow => "only borrows",
+            _ => "is left to its attributes, its implementations or its own check",
+        };
+
+    private static string DescribeField(Acquisition field) =>
+        $"{field.Name} ({field.Site}) "
+        + (
+            !field.IsInferred ? "has [OwnsMemory]"
+            : field.HoldsOwner ? "gets an owner that its class creates and disposes"
+            : "gets a copy, and the project reports or releases its content"
+        );
 
     private static string Describe(CopyEnd end) =>
         $"{Describe(end.Copy)} ends {(end.IsClean ? "clean" : "open")}: {Describe(end.Trail)}";

@@ -1,0 +1,218 @@
+namespace PrivateWorkerSkipsARelease.Correct
+{
+    public sealed class Writer(Func<byte[], Task> store)
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Lease> _queue = Channel.CreateUnbounded<Lease>();
+
+        public Task Start(CancellationToken token) => Task.WhenAll(RunAsync(token), store([]));
+
+        private async Task RunAsync(CancellationToken token)
+        {
+            await foreach (var lease in _queue.Reader.ReadAllAsync(token))
+            {
+                if (lease.Count > 9)
+                {
+                    lease.Dispose();
+                    continue;
+                }
+                lease.Dispose();
+            }
+        }
+    }
+}
+
+namespace PrivateWorkerSkipsARelease.Faulty
+{
+    public sealed class Writer(Func<byte[], Task> store)
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Lease> _queue = Channel.CreateUnbounded<Lease>();
+
+        public Task Start(CancellationToken token) => Task.WhenAll(RunAsync(token), store([]));
+
+        private async Task RunAsync(CancellationToken token)
+        {
+            await foreach (var lease in _queue.Reader.ReadAllAsync(token)) // MT2001
+            {
+                if (lease.Count > 9)
+                {
+                    continue;
+                }
+                lease.Dispose();
+            }
+        }
+    }
+}
+
+namespace ShutdownDropsRequests.Correct
+{
+    public sealed class Writer(MemoryTrace trace)
+    {
+        private readonly Channel<Request> _queue = Channel.CreateUnbounded<Request>();
+
+        public async Task PostAsync(int size)
+        {
+            var room = await trace.ReserveAsync(size);
+            if (!_queue.Writer.TryWrite(new(size, room)))
+                room.Dispose();
+        }
+
+        public async Task RunAsync(CancellationToken token)
+        {
+            await foreach (var request in _queue.Reader.ReadAllAsync(token))
+                request.Room.Dispose();
+        }
+
+        public void Stop()
+        {
+            while (_queue.Reader.TryRead(out var left))
+                left.Room.Dispose();
+        }
+
+        private sealed record Request(int Size, MemoryReservation Room);
+    }
+}
+
+namespace ShutdownDropsRequests.Faulty
+{
+    public sealed class Writer(MemoryTrace trace)
+    {
+        private readonly Channel<Request> _queue = Channel.CreateUnbounded<Request>();
+
+        public async Task PostAsync(int size)
+        {
+            var room = await trace.ReserveAsync(size);
+            if (!_queue.Writer.TryWrite(new(size, room)))
+                room.Dispose();
+        }
+
+        public async Task RunAsync(CancellationToken token)
+        {
+            await foreach (var request in _queue.Reader.ReadAllAsync(token))
+                request.Room.Dispose();
+        }
+
+        public void Stop()
+        {
+            while (_queue.Reader.TryRead(out var left)) // MT2001
+                Console.WriteLine(left.Size);
+        }
+
+        private sealed record Request(int Size, MemoryReservation Room);
+    }
+}
+
+namespace ElementHasACopyAndAReservation.Correct
+{
+    public sealed class Window(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Queue<(MemoryReservation Room, CachedEntries Batch)> _open = [];
+
+        public async Task SendAsync(long first)
+        {
+            var room = await trace.ReserveAsync(100);
+            var batch = cache.CopyRange(first, first + 1);
+            trace.Report(batch);
+            _open.Enqueue((room, batch));
+        }
+
+        public void Confirm()
+        {
+            var (room, batch) = _open.Dequeue();
+            batch.Dispose();
+            room.Dispose();
+        }
+    }
+}
+
+namespace ElementHasACopyAndAReservation.Faulty
+{
+    public sealed class Window(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Queue<(MemoryReservation Room, CachedEntries Batch)> _open = [];
+
+        public async Task SendAsync(long first)
+        {
+            var room = await trace.ReserveAsync(100);
+            var batch = cache.CopyRange(first, first + 1);
+            trace.Report(batch);
+            _open.Enqueue((room, batch));
+        }
+
+        public void Confirm()
+        {
+            var (room, batch) = _open.Dequeue(); // MT2001
+            batch.Dispose();
+        }
+    }
+}
+
+namespace ProducerNeverReturns.Correct
+{
+    public sealed class Feed(Cache cache) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Lease> _queue = Channel.CreateUnbounded<Lease>();
+
+        public async Task RunAsync(CancellationToken token)
+        {
+            while (true)
+            {
+                await Task.Delay(1, token);
+                var lease = cache.RentReported();
+                if (!_queue.Writer.TryWrite(lease))
+                    lease.Dispose();
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_queue.Reader.TryRead(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace CountedTextInAField.Correct
+{
+    public interface ITexts
+    {
+        [TracksMemory]
+        string Copy(string key);
+    }
+
+    public sealed class Last(ITexts texts, MemoryTrace trace)
+    {
+        private string _text = "";
+
+        public void Load(string key)
+        {
+            var copy = texts.Copy(key);
+            trace.Subtract(2L * _text.Length);
+            _text = copy;
+            trace.Add(2L * copy.Length);
+        }
+    }
+}
+
+namespace CountedTextInAField.Faulty
+{
+    public interface ITexts
+    {
+        [TracksMemory]
+        string Copy(string key);
+    }
+
+    public sealed class Last(ITexts texts, MemoryTrace trace)
+    {
+        private string _text = "";
+
+        public void Load(string key)
+        {
+            var copy = texts.Copy(key); // MT1001
+            trace.Subtract(2L * _text.Length);
+            _text = copy;
+        }
+    }
+}
