@@ -34,16 +34,17 @@ public class InvarianceTests
     [Fact]
     public Task A_new_caller_takes_no_warning_away() => AssertKeepsWarningsAsync(UnrelatedCode.WithCallers);
 
+    /// <summary>A second release is no longer certain if only some implementations make the first one.</summary>
     [Fact]
     public Task A_borrowing_implementation_takes_no_warning_away() =>
-        AssertKeepsWarningsAsync(UnrelatedCode.WithBorrowingImplementations);
+        AssertKeepsWarningsAsync(UnrelatedCode.WithBorrowingImplementations, mayBecomeDoubt: "MT2003");
 
     [Fact]
     public Task A_long_unrelated_helper_takes_no_warning_away() =>
         AssertKeepsWarningsAsync(UnrelatedCode.WithLongHelpers);
 
     /// <summary>MT3001 and MT3005 only ask for an attribute, which a member needs no more once its callers are in sight.</summary>
-    private static async Task AssertKeepsWarningsAsync(Func<SyntaxNode, SyntaxNode[]> extend)
+    private static async Task AssertKeepsWarningsAsync(Func<SyntaxNode, SyntaxNode[]> extend, string? mayBecomeDoubt = null)
     {
         var random = new Random(Seed);
         var extended = StoredProgram
@@ -63,6 +64,7 @@ public class InvarianceTests
             lost.AddRange(
                 from verdict in before.Split(", ", StringSplitOptions.RemoveEmptyEntries).Except(after.Split(", "))
                 where verdict[..6] is not ("MT3001" or "MT3005" or "MT5001")
+                where verdict[..6] != mayBecomeDoubt || !after.Contains("MT5001", StringComparison.Ordinal)
                 select $"{program.Name}: {verdict} is not in [{after}]"
             );
         }

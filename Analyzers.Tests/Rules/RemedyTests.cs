@@ -38,9 +38,9 @@ public sealed partial class RemedyTests
     public void TheUsersNames_ChooseNoRemedy() =>
         Assert.Equal(Remedies.For("'Find' has no model"), Remedies.For("'subtract' has no model"));
 
-    /// <summary>The string that a doubt is made from, in C# or in a model.</summary>
+    /// <summary>The string that a doubt is made from, in C# or in a model. The argument of <c>Fail</c> describes a fault.</summary>
     [GeneratedRegex(
-        @"(?:\b(?:DoubtHere|Doubted|Doubt|Undecided|Unknown|Abandon)\(|OpCode\.(?:Doubt|Unknown|Abandon),|\bnew\([\w.?]*(?:[sS]ite|null),)[^""();]*""([^""]* [^""]* [^""]*)""\s*[,)]"
+        @"(?:\b(?:DoubtHere|Doubted|Doubt|Undecided|Unknown|Abandon)\(|OpCode\.(?:Doubt|Unknown|Abandon),|(?<!Fail\(.*)\bnew\([\w.?]*(?:[sS]ite|null),)[^""();]*""([^""]* [^""]* [^""]*)""\s*[,)]"
     )]
     private static partial Regex Reason();
 }

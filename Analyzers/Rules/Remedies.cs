@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace MemTrace.Analyzers.Rules;
 
 /// <summary>What lets a check succeed, for each reason of MT5001. The page of that rule has the same table.</summary>
@@ -164,7 +166,7 @@ internal static class Remedies
     /// <summary>Null if no row has a phrase of the reason. The user's names, which are in quotes, do not count.</summary>
     public static string? Find(string reason)
     {
-        var words = string.Concat(reason.Split('\'').Where((_, part) => part % 2 == 0));
+        var words = Regex.Replace(reason, @"(?<!\w)'[^']*'", "");
         return Array.Find(Rows, row => row.Phrases.Any(words.Contains)).Advice;
     }
 }
