@@ -5,11 +5,10 @@ using MemTrace.Analyzers.Tests.Package;
 namespace MemTrace.Analyzers.Tests.Meta;
 
 /// <summary>
-/// The page of a rule: its head and its last section are made from the rule, what stands between them is written by hand.
+/// The page of a rule: its head is made from the rule, and the rest is written by hand.
 /// </summary>
 internal static class RulePage
 {
-    private const string LastSection = "## Suppress";
     private const string FirstSection = "## Cause";
 
     public static string Folder { get; } = Path.Combine(Repository.Folder, "docs", "rules");
@@ -24,14 +23,8 @@ internal static class RulePage
     {
         var page = new StringBuilder();
         page.Append("# ").Append(rule.Id).Append(": ").Append(rule.Title).Append("\n\n");
-        page.Append("| Id | Category | Default severity |\n|---|---|---|\n");
-        page.Append("| ").Append(rule.Id).Append(" | ").Append(rule.Category).Append(" | ").Append(SeverityOf(rule)).Append(" |\n\n");
+        page.Append(rule.Category).Append(", ").Append(SeverityOf(rule)).Append(". [Suppress it](../ci.md#suppress-a-finding).\n\n");
         page.Append(Written(stored));
-        page.Append(LastSection).Append("\n\n");
-        page.Append(rule.Category == "MemTrace.Configuration"
-            ? $"The finding is not in a source file, so set `dotnet_diagnostic.{rule.Id}.severity = none` in a `.globalconfig` file.\n"
-            : $"Use `#pragma warning disable {rule.Id}` with a reason, or set `dotnet_diagnostic.{rule.Id}.severity = none` in `.editorconfig`.\n");
-        page.Append("See [Suppress a finding](../ci.md#suppress-a-finding) and [all rules](README.md).\n");
         return page.ToString();
     }
 
@@ -54,9 +47,6 @@ internal static class RulePage
     private static string Written(string stored)
     {
         var start = stored.IndexOf(FirstSection, StringComparison.Ordinal);
-        var end = stored.IndexOf(LastSection, StringComparison.Ordinal);
-        if (start < 0)
-            return FirstSection + "\n\n";
-        return end < 0 ? stored[start..].TrimEnd() + "\n\n" : stored[start..end];
+        return start < 0 ? FirstSection + "\n" : stored[start..].TrimEnd() + "\n";
     }
 }

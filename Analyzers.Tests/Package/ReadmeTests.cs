@@ -8,7 +8,9 @@ namespace MemTrace.Analyzers.Tests.Package;
 [Collection(PackageCollection.Name)]
 public sealed partial class ReadmeTests(Consumers consumers)
 {
-    private static readonly string s_readme = File.ReadAllText(Path.Combine(Repository.Folder, "README.md"));
+    /// <summary>The README and the runtime's page, which each show an example with its message.</summary>
+    private static readonly string s_readme =
+        File.ReadAllText(Path.Combine(Repository.Folder, "README.md")) + File.ReadAllText(Path.Combine(Repository.Folder, "docs", "runtime.md"));
 
     [Theory]
     [InlineData("Sender.cs")]

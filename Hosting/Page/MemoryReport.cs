@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace MemTrace.Hosting;
 
-/// <summary>The JSON behind the page. docs/hosting.md describes its properties.</summary>
+/// <summary>The JSON behind the page. docs/contributing/hosting.md describes its properties.</summary>
 internal sealed record MemoryReport(
     string Name,
     MemoryPressureLevel Level,

@@ -12,7 +12,7 @@ namespace MemTrace;
 /// writer uses <see cref="TryCopyRange"/>. Payload is
 /// shared by reference, or copied (<see cref="EntryCacheOptions.PayloadPolicy"/>): each buffer is charged once, as a whole, whichever
 /// and however many entries slice it. A call that throws, also for lack of memory, leaves the entries and the indexes as they were.
-/// See docs/accounting.md for the formulas.
+/// See docs/contributing/accounting.md for the formulas.
 /// </remarks>
 public sealed class EntryCache : IDisposable
 {

@@ -1,6 +1,6 @@
 namespace MemTrace.Sanitizer.Reporting;
 
-/// <summary>The report file, as docs/leak-checks.md describes it.</summary>
+/// <summary>The report file, as docs/contributing/sanitizer.md describes it.</summary>
 internal static class ReportFormat
 {
     // Raise it when a member is removed or changes its meaning. A new member needs no new version.
