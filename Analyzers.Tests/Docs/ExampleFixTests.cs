@@ -12,7 +12,11 @@ public sealed class ExampleFixTests
                     block
                         is {
                             Language: "csharp",
-                            Page: "README.md" or "docs/runtime.md" or "docs/getting-started.md" or "docs/counters.md" or "docs/pools.md"
+                            Page: "README.md"
+                                or "docs/runtime.md"
+                                or "docs/getting-started.md"
+                                or "docs/counters.md"
+                                or "docs/pools.md"
                         }
                 )
                 .Where(block => ExpectedFindings.In(block.Text).Length > 0)

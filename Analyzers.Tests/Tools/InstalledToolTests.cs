@@ -73,10 +73,9 @@ public sealed class InstalledToolTests : IDisposable
         await MemTraceAsync(0, [.. filtered, "--write-baseline"]);
         Assert.Contains("0 warnings, 0 suggestions, 1 suppressed.", await MemTraceAsync(0, filtered));
 
-        Assert.Contains(
-            "NotReleasedOnEveryPath at line 24",
-            await MemTraceAsync(0, "explain", "Shop/Wire", "Frames.Faulty", "--pools")
-        );
+        var explanation = await MemTraceAsync(0, "explain", "Shop/Wire", "Frames.Faulty", "--pools");
+        Assert.Contains("NotReleasedOnEveryPath at line 24", explanation);
+        Assert.Contains("Restoring Wire.csproj", explanation);
 
         var test = await MemTraceAsync(2, "test", "Shop");
         Assert.Contains("Wire/Frames.cs(8,22): reached and returned: 1 rental", test);

@@ -13,7 +13,7 @@ public static class CoverageCommand
         ).RunAsync(args, output, error, async (path, settings, _) =>
         {
             var report = new CoverageReport(output);
-            await foreach (var project in ProjectLoader.LoadAsync(path, settings))
+            await foreach (var project in ProjectLoader.LoadAsync(path, settings, new()))
                 await report.AddAsync(project);
         });
 

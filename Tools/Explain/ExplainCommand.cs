@@ -21,7 +21,7 @@ public static class ExplainCommand
             output,
             error,
             (path, settings, parsed) =>
-                ExplainAsync(path, settings, parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
+                ExplainAsync(path, settings, new(), parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
         );
     }
 
@@ -38,6 +38,7 @@ public static class ExplainCommand
     public static async Task ExplainAsync(
         string path,
         AddedSettings settings,
+        LoadOptions options,
         string name,
         bool showsCost,
         TextWriter output
@@ -47,7 +48,7 @@ public static class ExplainCommand
 
         // A member is explained for the first target framework that has it.
         var explained = new HashSet<(string Project, string File, int Position)>();
-        await foreach (var project in LoadAsync(path, settings))
+        await foreach (var project in LoadAsync(path, settings, options))
         {
             var before = explained.Count;
             foreach (var (declaration, method) in NamedMembers.In(project.Compilation))
@@ -68,9 +69,13 @@ public static class ExplainCommand
 
     private static Task<int> Main(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
-    private static IAsyncEnumerable<LoadedProject> LoadAsync(string path, AddedSettings settings) =>
+    private static IAsyncEnumerable<LoadedProject> LoadAsync(
+        string path,
+        AddedSettings settings,
+        LoadOptions options
+    ) =>
         Directory.Exists(path) || InputFile.IsProject(path) || InputFile.IsSolution(path)
-            ? ProjectLoader.LoadAsync(path, settings)
+            ? ProjectLoader.LoadAsync(path, settings, options)
             : new[] { SingleFile.Load(path, settings) }.ToAsyncEnumerable();
 
     /// <summary>All methods if they are few. Otherwise those with a similar name, or those of the named type.</summary>

@@ -12,9 +12,13 @@ public static class InputFile
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInputException($"Cannot read '{path}'. {failure.Message}");
+            throw new BadInputException($"Cannot read '{path}'. {CauseOf(failure, path)}");
         }
     }
+
+    /// <summary>Why a file could not be opened. For a folder, .NET says only that access is denied.</summary>
+    public static string CauseOf(Exception failure, string path) =>
+        Directory.Exists(path) ? "It is a folder. Name a file." : failure.Message;
 
     public static bool IsProject(string path) => Path.GetExtension(path).ToLowerInvariant() is ".csproj";
 

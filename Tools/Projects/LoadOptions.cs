@@ -16,4 +16,7 @@ public sealed record LoadOptions
 
     /// <summary>Gets the name of each step when it starts.</summary>
     public Action<string> OnStep { get; init; } = _ => { };
+
+    /// <summary>Runs after the last step, also if that fails.</summary>
+    public Action OnEnd { get; init; } = () => { };
 }

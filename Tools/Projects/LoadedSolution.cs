@@ -44,6 +44,10 @@ public sealed class LoadedSolution : IDisposable
             solution.Dispose();
             throw;
         }
+        finally
+        {
+            options.OnEnd();
+        }
     }
 
     public void Dispose()

@@ -27,7 +27,7 @@ internal static class OutputFile
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInputException($"Cannot write '{path}'. {failure.Message}");
+            throw new BadInputException($"Cannot write '{path}'. {InputFile.CauseOf(failure, path)}");
         }
     }
 }

@@ -26,6 +26,7 @@ internal sealed class ExplainMemberCommand : Command
                 ExplainCommand.ExplainAsync(
                     parsed.GetRequiredValue(path),
                     settings.Read(parsed),
+                    new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
                     parsed.GetRequiredValue(member),
                     parsed.GetValue(stats),
                     terminal.Output

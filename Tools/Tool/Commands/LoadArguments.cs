@@ -35,11 +35,7 @@ internal sealed class LoadArguments
         command.Add(_noRestore);
     }
 
-    /// <exception cref="BadInputException">The parser has taken an unknown option for the path.</exception>
-    public string PathOf(ParseResult parsed) =>
-        parsed.GetRequiredValue(_path) is var path && path.StartsWith('-') && !Path.Exists(path)
-            ? throw new BadInputException($"'{path}' is not an option. Add --help to list the options.")
-            : path;
+    public string PathOf(ParseResult parsed) => parsed.GetRequiredValue(_path);
 
     /// <exception cref="BadInputException">A property has no name or no value.</exception>
     public LoadOptions OptionsOf(ParseResult parsed, Terminal terminal)
