@@ -19,11 +19,10 @@ internal sealed class BackgroundUseCheck : Check
         {
             var depth = state[copy].Obligation!.Origin.Depth;
             if (state.Frame.Stack.LastOrDefault(frame => frame.HasSuspended && frame.Depth > depth) is { } started)
-                Start(
-                    state,
-                    copy,
-                    started.Caller!.Stack.First(frame => frame.Instruction.Site is not null).Instruction.Site!
-                );
+            {
+                var caller = started.Caller!.Stack.First(frame => frame.Instruction.Site is not null);
+                Start(state, copy, caller.Instruction.Site!, IsResultDropped(caller));
+            }
         }
     }
 
@@ -39,13 +38,14 @@ internal sealed class BackgroundUseCheck : Check
                 if (call.Callee.IsLibrary && !call.Callee.Has(CalleeTraits.Pure))
                     captured.ForEach(copy => Start(state, copy, path.Site));
             }
-            else if (
-                call.ResultType?.Has(TypeTraits.Task) == true
-                && state.Unwrap(argument) is Symbol { Copy: { } copy } passed
-            )
+            else if (call.ResultType?.Has(TypeTraits.Task) == true)
             {
-                if (passed == copy || passed.Has(TypeTraits.View))
+                if (state.Unwrap(argument) is Symbol { Copy: { } copy } passed && (passed == copy || passed.Has(TypeTraits.View)))
                     Start(state, copy, path.Site);
+
+                var lenders = argument == call.Receiver ? [] : Borrows.LendersIn(state, argument);
+                if (lenders.Count > 0 && MayRunOn(call.Callee))
+                    lenders.ForEach(lender => Start(state, lender, path.Site, IsResultDropped(state.Frame)));
             }
         }
     }
@@ -57,28 +57,48 @@ internal sealed class BackgroundUseCheck : Check
         foreach (var copy in state.Copies)
         {
             if (state[copy].Obligation!.LaterUse is { } call && !IsInside(state, call))
-                state.Update(copy, obligation => obligation with { LaterUse = null });
+                state.Update(copy, obligation => obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = null });
         }
     }
 
-    /// <summary>A task that is returned surely outlives the release. Other work may be over by then.</summary>
     public override void OnRelease(PathRun path, Symbol part, Accounting how)
     {
-        if (path.State.ObligationOf(part) is not { LaterUse: { } call } obligation)
-            return;
-        if (IsInside(path.State, call) || path.Trail?.Step == TrailStep.Exception)
+        if (path.State.ObligationOf(part) is not { } obligation || PendingUse(path, obligation) is not { } call)
             return;
 
-        if (path.LastJump is { } exit && exit != call && exit.Contains(call))
+        if (SurelyRunsOn(path, obligation))
             path.Record(path.Violation(ViolationKind.UsedAfterRelease, obligation, call));
         else
             path.Abandon([part], new(call, Reason));
     }
 
-    private static void Start(State state, Symbol copy, Site call) =>
+    /// <summary>A task that is returned or dropped outlives the current instruction. Other work may be over by then.</summary>
+    public static bool SurelyRunsOn(PathRun path, Obligation copy) =>
+        PendingUse(path, copy) is { } call
+        && (copy.Has(CopyFlags.InDroppedTask) || (path.LastJump is { } exit && exit != call && exit.Contains(call)));
+
+    private static Site? PendingUse(PathRun path, Obligation copy) =>
+        copy.LaterUse is { } call && !IsInside(path.State, call) && path.Trail?.Step != TrailStep.Exception
+            ? call
+            : null;
+
+    /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
+    private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
+
+    private static bool IsResultDropped(Frame caller) =>
+        caller.Function.Registers.Readers[caller.Instruction.Result]
+            .Select(reader => caller.Function.Code[reader.Position])
+            .All(read => read.Op == OpCode.Move && !caller.Function.Registers.Readers[read.Result].Any());
+
+    /// <summary>Code that drops a task with a rented buffer may know that the task completes at once, so that stays undecided.</summary>
+    private static void Start(State state, Symbol copy, Site call, bool isDropped = false) =>
         state.Update(copy, obligation =>
-            obligation.Layout.NeedsRelease ? obligation with { LaterUse = call } : obligation
-        );
+        {
+            if (!obligation.Layout.NeedsRelease && !obligation.Layout.IsPlain)
+                return obligation;
+            var started = obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = call };
+            return isDropped && !obligation.Origin.Source.IsRented ? started.With(CopyFlags.InDroppedTask) : started;
+        });
 
     private static bool IsInside(State state, Site call) =>
         state.Frame.Stack.Any(frame =>

@@ -34,6 +34,28 @@ internal sealed class BorrowCheck : Check
             if (path.State[lender].Obligation is { IsPayload: false } lent)
                 path.Copies.Abandoned.Add((lent.Origin, call.Doubt));
         }
+
+        var sent = call.Arguments.Where(argument => IsSent(path.State, argument, call));
+        foreach (var lender in sent.SelectMany(message => Borrows.LendersIn(path.State, message)))
+        {
+            if (path.State.HasReleasedLender(lender))
+                ReleaseCheck.UsedAfterRelease(path, lender);
+        }
+    }
+
+    /// <summary>
+    /// Whether the callee is presumed to read a new message, even as a generic argument. A collection or an older object may only be
+    /// on its way back to a pool, unless a task gets it.
+    /// </summary>
+    private static bool IsSent(State state, Value argument, UnknownCall call)
+    {
+        var mayRead =
+            call.Callee.Kind != CalleeKind.Helper && !call.Callee.Has(CalleeTraits.Pure | CalleeTraits.Annotated);
+        var isMessage = state[argument].Items is null || call.ResultType?.Has(TypeTraits.Task) == true;
+        return mayRead
+            && isMessage
+            && argument != call.Receiver
+            && argument is Symbol { Source: SymbolSource.Created, Type: not null };
     }
 
     /// <summary>A wait that blocks is presumed to be for the tasks that were started before.</summary>
@@ -76,7 +98,9 @@ internal sealed class BorrowCheck : Check
             && frame.Registers.TryGetValue(enumerator, out var awaited)
             && awaited == held;
         if (!isYield && !isAwaitedEnumerator)
-            Hold(path, Borrows.LendersKeptBy(path.State, held));
+            Hold(path, Borrows.LendersKeptBy(path.State, held).FindAll(IsStillNeeded));
+
+        bool IsStillNeeded(Symbol lender) => !path.State[lender].Obligation!.Has(CopyFlags.CopiedOn);
     }
 
     /// <summary>
@@ -129,8 +153,7 @@ internal sealed class BorrowCheck : Check
         var unreported = state
             .Copies.Where(copy => state[copy].Obligation!.IsPayload && state.Unreported(copy) != Portion.None)
             .ToList();
-        var inputs = terms.SelectMany(term => term.Symbol.Inputs).SelectMany(number => number.Holders);
-        foreach (var part in inputs.Select(state.Unwrap).OfType<Symbol>().Distinct().ToList())
+        foreach (var part in PayloadCopies.SourcesOf(state, terms))
         {
             // A report of a copy's own size is for that copy. A reservation is for further bytes.
             var isSource =
@@ -138,19 +161,11 @@ internal sealed class BorrowCheck : Check
                 || state[part].Obligation is { } lender && (lender.IsBorrow || (isReservation && !lender.IsPayload));
             if (isSource)
                 state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
-            foreach (var copy in unreported.Where(copy => isSource || IsPlaceOf(state, copy, part)))
+            foreach (var copy in unreported.Where(copy => isSource || PayloadCopies.IsPlaceOf(state, copy, part)))
                 state.Flag(copy, CopyFlags.Exempt);
             PayloadCopies.NoteCounted(state, part);
         }
     }
-
-    /// <summary>Whether a value is the copy, its destination, or the length of that.</summary>
-    private static bool IsPlaceOf(State state, Symbol copy, Symbol value) =>
-        value == copy
-        || (
-            state[copy].Obligation!.Destination is { } destination
-            && (value == destination || value == state[destination][Field.Count])
-        );
 
     /// <summary>A task holds the value from now on. Where a copy has lent it, the task matters only at the release of that copy.</summary>
     private static void Start(PathRun path, Value value)
@@ -211,8 +226,15 @@ internal sealed class BorrowCheck : Check
                 Fail(path, lender, kept);
             else if (path.State[lender].Obligation!.IsPayload)
                 path.State.Update(lender, obligation => obligation with { Kept = obligation.Kept ?? kept });
+            if (MayBeInAllowance(path.State, lender))
+                path.State.Flag(lender, CopyFlags.MayBeCounted);
         }
     }
+
+    /// <summary>The size of a growing buffer is not known in advance, so code may reserve an upper limit for it.</summary>
+    private static bool MayBeInAllowance(State state, Symbol copy) =>
+        state[copy].Obligation!.Destination?.Has(TypeTraits.Growing) == true
+        && state.Copies.Any(room => state[room].Obligation!.Has(CopyFlags.Allowance) && !state.IsReleased(room));
 
     /// <summary>A borrow may be returned only while its lender is counted.</summary>
     private static void Return(PathRun path, Value result, bool mayLend)

@@ -25,6 +25,7 @@ internal sealed class CheckSet
             KeptCopies,
             new ForeignValueCheck(),
             new PlainNumberCheck(),
+            new UncountedCopyCheck(),
             new BorrowCheck(),
             new ViewCheck(),
             new ResizeCheck(),

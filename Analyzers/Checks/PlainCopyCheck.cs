@@ -130,8 +130,11 @@ internal sealed class PlainCopyCheck : Check
     private static bool OwesSubtraction(State state, Symbol copy) =>
         state[copy].Obligation!.Layout.IsPlain && state.OwesOnlyNumber(copy);
 
-    /// <summary>Whether an implementation in the project keeps or counts an argument of a virtual call.</summary>
-    private static bool MayTakeOver(PathRun path, Callee callee, int argument) =>
+    /// <summary>Whether code that is not followed may keep or count an argument. A library may give it to a callback later.</summary>
+    public static bool MayTakeOver(PathRun path, Callee callee, int argument) =>
+        callee.Has(CalleeTraits.Stores) || HasKeepingImplementation(path, callee, argument);
+
+    private static bool HasKeepingImplementation(PathRun path, Callee callee, int argument) =>
         callee.Has(CalleeTraits.Virtual)
         && !callee.IsLibrary
         && path.Explorer.Options.Flows is { } flows

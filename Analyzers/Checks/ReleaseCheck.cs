@@ -86,6 +86,7 @@ internal sealed class ReleaseCheck : Check
                 Reason =
                     isReleased && obligation.Has(CopyFlags.NeedsNumber)
                         ? "its bytes were reported as a number, and must be released as a number"
+                    : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and has no callback for that"
                     : obligation.Has(CopyFlags.PartlySubtracted) ? "less is subtracted than was added"
                     : null,
                 IsSelfContained = obligation.IsSingleContent && obligation.Has(CopyFlags.Used),
@@ -94,10 +95,20 @@ internal sealed class ReleaseCheck : Check
     }
 
     /// <summary>An exception would leave the member at once, and lose the copies that only its variables hold.</summary>
-    public override void OnUnguardedWait(PathRun path)
+    public override void OnUnguardedWait(PathRun path) =>
+        MayEndHere(path, path.Instruction.Op == OpCode.Await ? path.State.CopiesIn(path.Argument(0)) : []);
+
+    /// <summary>A consumer that is out of sight may throw, or stop for another reason. Only <c>finally</c> blocks run then.</summary>
+    public override void OnYield(PathRun path, Value element)
+    {
+        var frames = path.State.Frame.Stack;
+        if (frames.LastOrDefault(frame => frame.Function.Kind != FunctionKind.Synthetic) == path.State.Frame)
+            MayEndHere(path, path.State.CopiesIn(element));
+    }
+
+    private static void MayEndHere(PathRun path, List<Symbol> pending)
     {
         var state = path.State;
-        var pending = path.Instruction.Op == OpCode.Await ? state.CopiesIn(path.Argument(0)) : [];
         var held = state.Copies.Except(pending).Where(copy => IsHeldOnlyHere(state, copy)).ToList();
         foreach (var copy in held.Count == 0 ? [] : held.Except(state.CopiesBehind(SeenAfterException(state))))
         {

@@ -108,6 +108,9 @@ internal enum RetainedBy
     Object,
     Suspension,
     Task,
+
+    /// <summary>An awaited call gets a copy that is not counted any more.</summary>
+    LateCall,
 }
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>
@@ -186,6 +189,27 @@ internal enum CopyFlags
 
     /// <summary>It is plain, and less was subtracted for it than was added.</summary>
     PartlySubtracted = 524288,
+
+    /// <summary>It is plain, and only a reservation counts it.</summary>
+    Reserved = 1 << 22,
+
+    /// <summary>It is a reservation.</summary>
+    Reservation = 1 << 23,
+
+    /// <summary>It is a reservation whose amount comes from no length or count, such as an upper limit.</summary>
+    Allowance = 1 << 24,
+
+    /// <summary>It is plain, and its size was subtracted, or its reservation was released or refused.</summary>
+    Uncounted = 1 << 25,
+
+    /// <summary>It is payload in a buffer, and another copy was made of that buffer's content.</summary>
+    CopiedOn = 1 << 26,
+
+    /// <summary>Nothing has the task of its <see cref="Obligation.LaterUse"/>.</summary>
+    InDroppedTask = 1 << 27,
+
+    /// <summary>A full channel has dropped it.</summary>
+    Overflowed = 1 << 28,
 }
 
 /// <summary>What has happened to some bytes.</summary>

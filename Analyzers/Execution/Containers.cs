@@ -10,7 +10,10 @@ internal static class Containers
     public static bool MayMoveCopies(State state, UnknownCall call)
     {
         var (callee, receiver) = (call.Callee, call.Receiver);
-        var isLibraryWithCopies = callee.IsLibrary && call.Copies.Count > 0;
+
+        // Payload that was written to a buffer is no element, and stays there whatever is done with the buffer.
+        var isLibraryWithCopies =
+            callee.IsLibrary && call.Copies.Exists(copy => state[copy].Obligation!.Destination is null);
         if (isLibraryWithCopies && receiver is not null && state[receiver].Escape is not null)
             return true;
         if (callee.Has(CalleeTraits.Pure | CalleeTraits.Annotated))
@@ -18,6 +21,13 @@ internal static class Containers
 
         return (receiver is not null && IsContainer(state, receiver, callee))
             || (isLibraryWithCopies && call.Arguments.Any(argument => MayBeMoved(state, argument, call)));
+    }
+
+    /// <summary>Notes why the copies in an element that a full channel drops are lost.</summary>
+    public static void Overflow(State state, Value element)
+    {
+        foreach (var copy in state.CopiesIn(element).Union(state.CarriedBy(element)))
+            state.Flag(copy, CopyFlags.Overflowed);
     }
 
     /// <summary>Whether the receiver holds copies, or is meant to.</summary>

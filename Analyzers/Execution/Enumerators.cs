@@ -121,12 +121,26 @@ internal static class Enumerators
                 Frame: { Instruction: { Op: OpCode.Yield, Target: { } cleanup } } saved
             }
         )
+        {
+            NoteEarlyStop(path);
             Enter(path.State, (Symbol)enumerator, saved, cleanup.Position);
+        }
         else
         {
             if (enumerator is Symbol finished && path.State[finished] is { Behavior: CopySource or ListCursor } content)
                 path.State.Heap[finished] = content with { Items = null, Behavior = new Iterator(null, null) };
             path.Advance();
+        }
+    }
+
+    /// <summary>If the iterator of another type loses a copy now, the finding can be shown at the consumer that has stopped it.</summary>
+    private static void NoteEarlyStop(PathRun path)
+    {
+        var state = path.State;
+        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Origin.Depth > state.Frame.Depth))
+        {
+            if (state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy))
+                state.Update(copy, held => held with { LastEvent = path.Site });
         }
     }
 

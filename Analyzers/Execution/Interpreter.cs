@@ -115,6 +115,7 @@ internal static class Interpreter
             OpCode.Lend => Borrows.Lend(path, first),
             OpCode.Point => Views.Point(path, first),
             OpCode.CopyPayload => PayloadCopies.Copy(path, first, path.Arguments(1)),
+            OpCode.Attach => PayloadCopies.Attach(path, first, second),
             OpCode.Adopt => Owners.Adopt(path, first, path.Arguments(1)),
             OpCode.Tally => CountedCollections.Run(path, instruction.Get<string>(), path.Arguments()),
             OpCode.Recount => Sizes.Recount(path, first, second),
@@ -144,6 +145,9 @@ internal static class Interpreter
                 break;
             case OpCode.WritePayload:
                 PayloadCopies.Write(path, first, path.Arguments(1));
+                break;
+            case OpCode.Overflow:
+                Containers.Overflow(path.State, first);
                 break;
             case OpCode.Reserve:
                 Ledger.Reserve(path, first);

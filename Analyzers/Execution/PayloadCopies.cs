@@ -11,6 +11,9 @@ internal static class PayloadCopies
 
     private static readonly Field s_bounded = new("<bounded>") { Kind = FieldKind.ReadOnly };
 
+    /// <summary>The stream or buffer that a writer writes to.</summary>
+    private static readonly Field s_output = new("<output>") { Kind = FieldKind.ReadOnly };
+
     /// <summary>The value of <see cref="s_payload"/> once the code has reported an amount of the destination.</summary>
     private static readonly Value s_counted = Value.Of(1);
 
@@ -43,6 +46,47 @@ internal static class PayloadCopies
         }
     }
 
+    /// <summary>Lets a new writer stand for its destination. A writer may dispose a stream, which matters unless that is a plain buffer.</summary>
+    public static Value Attach(PathRun path, Value destination, Value writer)
+    {
+        var state = path.State;
+        var isPlainBuffer = DestinationOf(state, destination) is { Copy: null } end && end.Has(TypeTraits.Growing);
+        if (!isPlainBuffer && destination.Has(TypeTraits.Disposable))
+            Escapes.Escape(path, [destination], path.DoubtHere($"'{path.Instruction.Type}' may dispose it"));
+        if (writer is Symbol made && destination is Symbol { Copy: null })
+            state.Set(made, s_output, destination);
+        return writer;
+    }
+
+    /// <summary>A property such as <c>WrittenMemory</c> of a buffer that holds copied payload. Null for any other read.</summary>
+    public static Value? ViewOf(State state, Symbol? buffer, Field property)
+    {
+        if (buffer is null || state[buffer][s_payload] is not Symbol || property.Type?.Has(TypeTraits.View) != true)
+            return null;
+        var view = new Symbol(SymbolSource.Created, property.Type);
+        state.Heap[view] = HeapObject.Empty.With(HeapObject.Target, buffer) with { Unread = Unread.Input };
+        return view;
+    }
+
+    /// <summary>The objects that the numbers in an amount were read from. A view or a writer stands for its buffer.</summary>
+    public static List<Symbol> SourcesOf(State state, IEnumerable<(Symbol Symbol, double Factor)> terms) =>
+        [
+            .. terms
+                .SelectMany(term => term.Symbol.Inputs)
+                .SelectMany(number => number.Holders)
+                .Select(holder => state[holder][s_output] is null ? state.Unwrap(holder) : DestinationOf(state, holder))
+                .OfType<Symbol>()
+                .Distinct(),
+        ];
+
+    /// <summary>Whether a value is the copy, its destination, or the length of that.</summary>
+    public static bool IsPlaceOf(State state, Symbol copy, Symbol value) =>
+        value == copy
+        || (
+            state[copy].Obligation!.Destination is { } destination
+            && (value == destination || value == state[destination][Field.Count])
+        );
+
     /// <summary>Marks a slice of a borrow whose end or length is a constant, such as a header. Its copy does not grow with the payload.</summary>
     public static void NoteSlice(State state, Symbol slice, Value[] operands)
     {
@@ -69,8 +113,17 @@ internal static class PayloadCopies
         if (made is not Symbol { Source: SymbolSource.Copy } copy)
             return null;
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
+        foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][s_payload]).OfType<Symbol>())
+            state.Update(buffered, AfterCopy);
         return copy;
     }
+
+    /// <summary>The new copy answers for the bytes. The buffer in which they were put together matters only if it is stored.</summary>
+    private static Obligation AfterCopy(Obligation buffered) =>
+        buffered.With(CopyFlags.CopiedOn) with
+        {
+            Kept = buffered.Kept is { By: RetainedBy.Object } stored ? stored : null,
+        };
 
     private static bool HasUncountedBytes(State state, Value[] sources) =>
         sources
@@ -88,11 +141,12 @@ internal static class PayloadCopies
             state.Set(destination, field, null);
     }
 
-    /// <summary>The object behind a slice, or behind the writer of a pipe.</summary>
+    /// <summary>The object behind a slice, or behind a writer.</summary>
     private static Symbol? DestinationOf(State state, Value target) =>
         state.Unwrap(target) switch
         {
             Symbol { Formula: { Function: Fields.Slice, Operands: [var whole, ..] } } => DestinationOf(state, whole),
+            var writer when state[writer][s_output] is { } output => DestinationOf(state, output),
             Symbol { Field.Member: null, Field: not null, Parent: { } holder } when holder.Has(TypeTraits.Growing) =>
                 holder,
             var other => other as Symbol,

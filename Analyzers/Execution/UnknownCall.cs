@@ -77,7 +77,8 @@ internal sealed class UnknownCall
         var givesElements = Callee.IsLibrary && property.Type?.Element?.Has(TypeTraits.Scalar) == false;
         if (givesElements && Receiver is not null && path.State[Receiver] is { Items: not null, Obligation: null })
             Escapes.Escape(path, [Receiver], path.DoubtHere($"{Callee.Words} has no model"));
-        return Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
+        return PayloadCopies.ViewOf(path.State, Receiver, property)
+            ?? Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
     }
 
     private Value Invoke(PathRun path, Action<State>? beforeThrow = null)

@@ -95,7 +95,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             var sources = function
                 .Registers.Writers[registers[i]]
                 .Select(position => function.Code[position])
-                .Where(source => source.Op is OpCode.Move or OpCode.Share);
+                .Where(source => source.Op is OpCode.Move or OpCode.Share or OpCode.Attach);
             registers.AddRange([.. sources.Select(source => source.Args[0]).Except(registers)]);
         }
     }
@@ -185,7 +185,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                     ? instruction.Get<Accounting>().Portion
                     : Portion.None;
                 break;
-            case OpCode.Reserve:
+            case OpCode.Reserve when argument == 0:
                 Note(Effect.TakesBytes, Relation.Part);
                 break;
             case var _ when relation != Relation.Length:
@@ -328,7 +328,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         {
             if (source is { Op: OpCode.Load, Data: Field field })
                 Store(source.Args[0], field, relation);
-            else if (source.Op is OpCode.Move or OpCode.Item or OpCode.Await or OpCode.Share)
+            else if (source.Op is OpCode.Move or OpCode.Item or OpCode.Await or OpCode.Share or OpCode.Attach)
                 Hold(source.Args[0], relation);
             else if (source.Op is not (OpCode.Const or OpCode.Statics))
                 HoldInNewValue(source, relation);

@@ -72,12 +72,15 @@ internal sealed class ProjectInference
         if (method.IsDisposal() && member.Fields.Any(Fields.IsOwned))
             Add(_context.Index.Mentioning(method, onlyOwnType: true));
 
+        Add(SelfCountingObjects.UsersOf(method, _context));
+
         // The callers of an annotated member go by its attributes.
         if (_context.Contracts.For(method) != MemberContract.None || method.IsDisposal())
             return;
 
         var made = flows.Of(member.Body, FlowStart.NewCopies);
-        var givesCopy = GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made));
+        var givesCopy =
+            GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made)) || MayBeAbandoned(member);
         var isConsumer = SettlesArgument(member, ofArguments);
         var needsCaller = !method.IsVisibleOutside() && MayNeedCaller(made, member);
         if (isConsumer)
@@ -116,6 +119,12 @@ internal sealed class ProjectInference
             .Append((made.Whole & Effect.Returns) != 0 ? ResultTypes.Of(method) : null)
             .Any(type => type is not null && !(mayBeKept && IsSpanOrMemory(type)));
     }
+
+    /// <summary>An iterator with a release outside <c>finally</c> skips it if a caller stops early.</summary>
+    private static bool MayBeAbandoned(MemberCode member) =>
+        member.Body.IsIterator
+        && member.Has(OpCode.Acquire)
+        && member.Body.Code.Any(instruction => instruction is { Op: OpCode.Release or OpCode.Dispose, Site: not null, Region.Finally: null });
 
     /// <summary>Whether the result may be an object that has a new copy in a field, and does not own it.</summary>
     private bool ReturnsHolder(Flow made) =>

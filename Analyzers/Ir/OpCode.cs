@@ -133,7 +133,13 @@ internal enum OpCode
     /// <summary>(destination, sources...) Puts a new copy into the destination if a source has borrowed payload.</summary>
     WritePayload,
 
-    /// <summary>(amount) A trace reserves so many bytes.</summary>
+    /// <summary>(destination, writer) Gives the writer, whose output goes to the destination from now on.</summary>
+    Attach,
+
+    /// <summary>(element) A full channel drops it.</summary>
+    Overflow,
+
+    /// <summary>(amount, reservation) A trace reserves so many bytes. The reservation is null if the trace refuses.</summary>
     Reserve,
 
     /// <summary>(new owner, values). Gives the owner as a copy if it takes over one of the values. Data: <see cref="Acquisition"/>.</summary>

@@ -121,7 +121,7 @@ internal sealed class CallLowering(BodyBuilder code)
             return call.Operands[0];
         if (contract.ChangesReceiver && call.Operands is [var changed, ..])
             code.Do(OpCode.Change, [changed]);
-        return payload.LowerEnd(result);
+        return payload.LowerEnd(SelfCountingObjects.Acquire(code, call) ?? result);
     }
 
     /// <summary>It does nothing. As an unknown call, it could change the fields that the initializers have just set.</summary>
@@ -133,6 +133,8 @@ internal sealed class CallLowering(BodyBuilder code)
         var (method, context) = (call.Method, code.Context);
         if (method is { Name: "Child", ContainingType.Name: "MemoryTrace" } && !method.IsInSource())
             return code.Emit(OpCode.Apply, call.Operands, Domain.TraceId.Child, code.TypeOf(method.ReturnType));
+        if (DroppingChannels.Lower(code, call) is { } written)
+            return written;
         if (
             (contract.ChangesReceiver || !context.Contracts.IsAnnotated(method.OriginalDefinition))
             && LibraryCalls.Lower(code, call) is { } modeled
@@ -225,6 +227,7 @@ internal sealed class CallLowering(BodyBuilder code)
         code.Emit(OpCode.Call, [created, .. call.Operands], callee);
         if (
             !isAnnotated
+            && !new PayloadLowering(code, call).MakesWriter
             && !code.Context.Contracts.TakesPart(method.ContainingAssembly)
             && code.TypeOf(method.ContainingType)!.Has(TypeTraits.Disposable)
         )

@@ -13,7 +13,7 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context, bool isAnnotated)
 {
     /// <summary>The rows that say what a member does with the bytes that it gets.</summary>
-    private static readonly string[] s_payloadRows = ["copies", "writes", "parses", "wraps", "reads", "borrows"];
+    private static readonly string[] s_payloadRows = ["copies", "encodes", "feeds", "writes", "parses", "wraps", "reads", "borrows"];
 
     private readonly bool _isLibrary = method.IsLibrary();
 

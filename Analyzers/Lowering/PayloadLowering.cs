@@ -38,6 +38,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         && HasRow("writes")
         && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
 
+    /// <summary>Whether the call makes a writer or stream around its first argument.</summary>
+    public bool MakesWriter =>
+        code.Context.Contracts.HasLenders && call.IsCreation && call.Operands.Length > 0 && HasRow("feeds");
+
     private bool MayResizeReceiver =>
         code.Context.Contracts.HasReports
         && (HasRow("writes") || HasRow("resizes"))
@@ -59,15 +63,22 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     public int LowerEnd(int result)
     {
         if (IsReservation())
-            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0])]);
+        {
+            var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), given.Append(result).First()]);
+        }
+
         if (MayResizeReceiver)
             code.Do(OpCode.Resize, [call.Operands[0]]);
         if (!code.Context.Contracts.HasLenders)
             return result;
+        if (MakesWriter)
+            return code.Emit(OpCode.Attach, [call.Operands[0], result], type: code.TypeOf(ResultType));
+        var encodes = HasRow("encodes");
         var objects = Operands
-            .FindAll(operand => IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
+            .FindAll(operand => encodes || IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
             .ConvertAll(operand => operand.Value);
-        if (HasRow("copies") && IsBytesOrText(ResultType))
+        if ((encodes || HasRow("copies")) && IsBytesOrText(ResultType))
             return objects.Count == 0
                 ? result
                 : code.Emit(OpCode.CopyPayload, [result, .. objects], Source(Loan.Payload));
@@ -75,7 +86,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             code.Do(OpCode.WritePayload, [result, .. objects], Source(Loan.Parsed));
         else if (HasRow("copies") && objects is [_, .., var last])
             code.Do(OpCode.WritePayload, [last, .. objects.Take(objects.Count - 1)], Source(Loan.Payload));
-        else if (WritesBytes)
+        else if (encodes || WritesBytes)
             code.Do(OpCode.WritePayload, [.. objects], Source(Loan.Payload));
 
         return result;

@@ -113,6 +113,7 @@ internal sealed class ModelTable
             or "closes"
             or "readonly":
             case "copies" or "writes" or "parses" or "grows" or "holds" or "resizes" or "wraps" or "reads":
+            case "encodes" or "feeds":
             case "moves" or "counts" or "views":
                 _tags.UnionWith(Members(words.Skip(1)).Select(member => $"{words[0]} {member}"));
                 break;

@@ -1,0 +1,253 @@
+namespace StoredAfterSubtraction.Faulty
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        private readonly Dictionary<int, byte[]> _recent = [];
+
+        public void Send()
+        {
+            byte[] body = blobs.Copy(1);
+            trace.Add(body.Length);
+            _recent[1] = body;
+            trace.Subtract(body.Length); // MT1007
+        }
+    }
+}
+
+namespace StoredAfterSubtraction.Correct
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        private readonly Dictionary<int, byte[]> _recent = [];
+
+        public void Send()
+        {
+            byte[] body = blobs.Copy(1);
+            trace.Add(body.Length);
+            _recent[1] = body;
+            _recent.Remove(1);
+            trace.Subtract(body.Length);
+        }
+    }
+}
+
+namespace SentAfterSubtraction.Faulty
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            byte[] body = blobs.Copy(1);
+            trace.Add(body.Length);
+            trace.Subtract(body.Length);
+            await peer.WriteAsync(body); // MT1007
+        }
+    }
+}
+
+namespace SentAfterSubtraction.Correct
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            byte[] body = blobs.Copy(1);
+            trace.Add(body.Length);
+            peer.Write(body);
+            trace.Subtract(body.Length);
+            await peer.FlushAsync();
+            Console.WriteLine(body.Length);
+        }
+    }
+}
+
+namespace MovesToReservation.Correct
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            byte[] body = blobs.Copy(1);
+            trace.Add(body.Length);
+            trace.Subtract(body.Length);
+            using var room = await trace.ReserveAsync(body.Length);
+            await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace SentAfterReservation.Faulty
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            using (await trace.ReserveAsync(body.Length))
+                await peer.FlushAsync();
+            await peer.WriteAsync(body); // MT1007
+        }
+    }
+}
+
+namespace SentAfterReservation.Correct
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            using var room = await trace.ReserveAsync(body.Length);
+            using (await trace.ReserveAsync(64))
+                await peer.FlushAsync();
+            await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace StoredAfterReservation.Faulty
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Dictionary<int, byte[]> _recent = [];
+
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            using var room = await trace.ReserveAsync(body.Length);
+            await peer.WriteAsync(body);
+            _recent[1] = body; // MT1007
+        }
+    }
+}
+
+namespace StoredAfterReservation.Correct
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _recent = [];
+
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            using var room = await trace.ReserveAsync(body.Length);
+            await peer.WriteAsync(body);
+            _recent.Enqueue(body);
+            trace.Add(body.Length);
+        }
+
+        public void Drop() => trace.Subtract(_recent.Dequeue().Length);
+    }
+}
+
+namespace RefusalIsIgnored.Faulty
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            trace.TryReserve(body.Length, out var room);
+            using (room)
+                await peer.WriteAsync(body); // MT1007
+        }
+    }
+}
+
+namespace RefusalIsIgnored.Correct
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            if (!trace.TryReserve(body.Length, out var room))
+                room = await trace.ReserveAsync(body.Length);
+            using (room)
+                await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace TaskOutlivesReservation.Faulty
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        public Task SendAsync(Stream peer)
+        {
+            byte[] body = blobs.Copy(1);
+            if (!trace.TryReserve(body.Length, out var room))
+                return Task.CompletedTask;
+            using (room)
+                return peer.WriteAsync(body, 0, body.Length); // MT1007
+        }
+    }
+}
+
+namespace ReturnedAfterReservation.Correct
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Copy(int id);
+    }
+
+    public sealed class Sender(IBlobs blobs, MemoryTrace trace)
+    {
+        public async Task<byte[]> SendAsync(Stream peer)
+        {
+            byte[] body = blobs.Copy(1);
+            using var room = await trace.ReserveAsync(body.Length);
+            await peer.WriteAsync(body);
+            return body;
+        }
+    }
+}

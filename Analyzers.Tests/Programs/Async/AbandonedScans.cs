@@ -1,0 +1,109 @@
+namespace Take.Faulty
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task<List<long>> HeadAsync() => await ScanAsync().Take(1).ToListAsync();
+
+        private async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            var page = cache.CopyRange(1, 9); // MT2001
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+            page.Dispose();
+        }
+    }
+}
+
+namespace Take.Correct
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task<List<long>> HeadAsync() => await ScanAsync().Take(1).ToListAsync();
+
+        private async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+        }
+    }
+}
+
+namespace First.Faulty
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task<long> HeadAsync() => await ScanAsync().FirstAsync();
+
+        private async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            var page = cache.CopyRange(1, 9); // MT2001
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+            page.Dispose();
+        }
+    }
+}
+
+namespace Break.Faulty
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task<long> FindAsync(long wanted)
+        {
+            await foreach (long index in ScanAsync())
+            {
+                if (index > wanted)
+                    return index;
+            }
+            return 0;
+        }
+
+        public async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            var page = cache.CopyRange(1, 9); // MT2001
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+            page.Dispose();
+        }
+    }
+}
+
+namespace UnknownConsumer.Suggested
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            var page = cache.CopyRange(1, 9); // MT2002
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+            page.Dispose();
+        }
+    }
+}
+
+namespace UnknownConsumer.Correct
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+        }
+    }
+}

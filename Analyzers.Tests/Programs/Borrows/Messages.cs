@@ -1,0 +1,143 @@
+namespace SentAfterRelease.Faulty
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(IWriter<Message> peer)
+        {
+            var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            var message = new Message(page[0].Data);
+            page.Dispose();
+            await peer.WriteAsync(message); // MT2005
+        }
+    }
+}
+
+namespace SentAfterRelease.Correct
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(IWriter<Message> peer)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            await peer.WriteAsync(new Message(page[0].Data));
+        }
+    }
+}
+
+namespace ListReturnsToItsPool.Correct
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public void Send(Action<List<LogEntry>> recycle)
+        {
+            var parts = new List<LogEntry>();
+            using (var page = cache.CopyRange(1, 9))
+            {
+                trace.Report(page);
+                parts.Add(page[0]);
+            }
+            recycle(parts);
+        }
+    }
+}
+
+namespace DroppedWrite.Faulty
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public void Send(IWriter<Message> peer)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            foreach (var entry in page)
+                _ = peer.WriteAsync(new Message(entry.Data)); // MT2005
+        }
+    }
+}
+
+namespace DroppedWrite.Correct
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(IWriter<Message> peer, Task flushed)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            _ = peer.WriteAsync(new Message(page[0].Data));
+            await flushed;
+        }
+    }
+}
+
+namespace ReturnedWrite.Faulty
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public Task SendAsync(IWriter<Message> peer)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            return peer.WriteAsync(new Message(page[0].Data)); // MT2005
+        }
+    }
+}
+
+namespace CollectedWrites.Correct
+{
+    public sealed record Message(ReadOnlyMemory<byte> Value);
+
+    public interface IWriter<T>
+    {
+        Task WriteAsync(T message);
+    }
+
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(IWriter<Message> peer)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            var writes = new List<Task>();
+            foreach (var entry in page)
+                writes.Add(peer.WriteAsync(new Message(entry.Data)));
+            await Task.WhenAll(writes);
+        }
+    }
+}

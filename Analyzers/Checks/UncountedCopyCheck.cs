@@ -1,0 +1,165 @@
+using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
+
+namespace MemTrace.Analyzers.Checks;
+
+/// <summary>A plain copy is not kept once its size is subtracted, or its reservation is released or refused (MT1007).</summary>
+/// <remarks>
+/// It is kept if a field still has it at the end, or if a task gets it. A variable that merely has it is not enough. Which
+/// reservation is for which copy is not tracked: a copy is uncounted when the path has released all of them.
+/// </remarks>
+internal sealed class UncountedCopyCheck : Check
+{
+    private const CopyFlags Watched = CopyFlags.Reserved | CopyFlags.Uncounted;
+
+    public override void OnReserve(PathRun path, Value amount)
+    {
+        var state = path.State;
+        var sources = PayloadCopies.SourcesOf(state, amount.Terms);
+        var isMeasured = sources.Exists(source => source.Copy is not null || source.Field == Field.Count);
+        foreach (var room in state.CopiesIn(path.Argument(1)))
+            state.Flag(room, CopyFlags.Reservation | (isMeasured ? CopyFlags.None : CopyFlags.Allowance));
+
+        var isRefused = state.IsNull(state.Referent(path.Argument(1)));
+        foreach (var copy in state.Copies.Where(copy => IsOwnPlainCopy(state[copy].Obligation!)))
+        {
+            var needsRoom = state.Unreported(copy) != Portion.None || state[copy].Obligation!.Has(CopyFlags.Uncounted);
+            if (!needsRoom || !sources.Exists(source => PayloadCopies.IsPlaceOf(state, copy, source)))
+                continue;
+            if (isRefused)
+                Uncount(path, copy);
+            else
+                state.Update(copy, plain => plain.Without(Watched).With(CopyFlags.Reserved));
+        }
+    }
+
+    /// <summary>Any amount that is added may count the copies in another way.</summary>
+    public override void OnCount(PathRun path, Value amount, Accounting how)
+    {
+        if (amount.Terms.Any(term => path.Instruction.Op == OpCode.Release == term.Factor < 0))
+            StopWatching(path.State, path.State.Copies);
+    }
+
+    public override void OnSubtract(PathRun path, Symbol part, Portion portion)
+    {
+        // An element that is taken out of a collection is commonly subtracted at once, and then used.
+        if (path.State.ObligationOf(part) is { IsKept: false, RemovedAt: null } or { StoredIn: not null })
+            Uncount(path, part);
+    }
+
+    public override void OnRelease(PathRun path, Symbol part, Accounting how)
+    {
+        var state = path.State;
+        var open = state.Copies.Where(room => IsOpenReservation(state, room));
+        if (!IsOpenReservation(state, part) || open.Any(room => room != part))
+            return;
+        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Has(CopyFlags.Reserved)))
+            Uncount(path, copy);
+    }
+
+    /// <summary>A callee that keeps the copy, or deals with its size, may count it.</summary>
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        var state = path.State;
+        var isWatching = state.Copies.Any(copy => state[copy].Obligation!.Has(Watched));
+        for (var i = 0; isWatching && i < call.Arguments.Length; i++)
+        {
+            if (call.Callee.Has(CalleeTraits.Annotated) || PlainCopyCheck.MayTakeOver(path, call.Callee, i))
+                StopWatching(state, state.CopiesIn(call.Arguments[i]));
+        }
+    }
+
+    public override void OnExit(PathRun path, Boundary boundary, Value[] values)
+    {
+        var state = path.State;
+        foreach (var copy in boundary == Boundary.Awaited ? values.SelectMany(state.CopiesIn) : [])
+        {
+            if (state[copy].Obligation is { Kept.By: not RetainedBy.LateCall } or { Kept: null } && IsUncounted(state, copy))
+                state.Update(copy, plain =>
+                    plain with { Kept = new(path.SiteFor(plain), "held across an await", RetainedBy.LateCall) }
+                );
+        }
+    }
+
+    public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
+    {
+        var state = path.State;
+
+        // A reservation that is not released here has an owner, and may go on counting the copies.
+        if (IsOpenReservation(state, copy))
+            StopWatching(state, state.Copies.Where(other => !IsUncounted(state, other)));
+        if (!IsUncounted(state, copy) || exception is { IsExplicit: false })
+            return;
+
+        var plain = state[copy].Obligation!;
+        if (plain.KeptPortion is not null || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored))
+            return;
+        if (plain.Kept is { By: RetainedBy.LateCall } late)
+            Fail(path, copy, late.Site, late.How);
+        else if (KeeperOf(state, copy) is { } field && !IsLeftToBorrowCheck(state, copy))
+            Fail(path, copy, plain.Origin.Site, "still in " + field.Words);
+    }
+
+    /// <summary>Whether the path has made the copy. Other members may count the content of a field, and an argument, in other ways.</summary>
+    private static bool IsOwnPlainCopy(Obligation copy) =>
+        copy is { Layout: { IsPlain: true, NeedsRelease: false }, Origin.Source.Kind: AcquisitionKind.Call }
+        && !copy.Has(CopyFlags.Abandoned);
+
+    private static bool IsOpenReservation(State state, Symbol copy) =>
+        state[copy].Obligation?.Has(CopyFlags.Reservation) == true && !state.IsReleased(copy);
+
+    private static bool IsUncounted(State state, Symbol copy) => state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
+
+    /// <summary>That check follows payload into fields, and knows where it was stored.</summary>
+    private static bool IsLeftToBorrowCheck(State state, Symbol copy) =>
+        state[copy].Obligation!.IsPayload && state[copy].Progress.HasFlag(Progress.Counted);
+
+    /// <summary>A static field, or one of the analyzed object, that leads to the copy and does not own it.</summary>
+    private static Field? KeeperOf(State state, Symbol copy) =>
+        state
+            .Heap.Where(holder => holder.Key.Role == InputRole.This || holder.Key == state.Statics)
+            .SelectMany(holder => holder.Value.Fields)
+            .FirstOrDefault(entry => entry.Field.Owned is null && state.Contents(entry.Value).Contains(copy))
+            .Field;
+
+    private static void StopWatching(State state, IEnumerable<Symbol> copies)
+    {
+        foreach (var copy in copies.Where(copy => state[copy].Obligation!.Has(Watched)))
+        {
+            // Payload is exempt while a reservation counts it, and only this check has ended that.
+            var wasExempt = state[copy].Obligation!.IsPayload && !state[copy].Progress.HasFlag(Progress.Counted);
+            state.Update(copy, plain => plain.Without(Watched).With(wasExempt ? CopyFlags.Exempt : CopyFlags.None));
+        }
+    }
+
+    /// <summary>The copy counts as reported from now on, so that it is a fault only to keep it.</summary>
+    private static void Uncount(PathRun path, Symbol copy)
+    {
+        var state = path.State;
+        if (state[copy].Obligation is not { } plain || !IsOwnPlainCopy(plain))
+            return;
+
+        state.Heap[copy] = state[copy] with
+        {
+            Progress = state[copy].Progress | Progress.Reported,
+            Obligation = plain.Without(CopyFlags.Reserved | CopyFlags.Exempt).With(CopyFlags.Uncounted),
+        };
+        if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
+            Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
+    }
+
+    /// <summary>The finding is the one for copied payload, whatever has made the copy.</summary>
+    private static void Fail(PathRun path, Symbol copy, Site site, string how)
+    {
+        var plain = path.State[copy].Obligation!;
+        var origin = plain.Origin with { Source = plain.Origin.Source with { Loan = Loan.Payload } };
+        path.Record(
+            path.Violation(ViolationKind.BorrowKept, plain with { Origin = origin }, site) with
+            {
+                Reason = $"it is {how} when nothing counts it any more",
+            }
+        );
+        path.State.Update(copy, obligation => obligation.Without(Watched) with { Kept = null });
+    }
+}

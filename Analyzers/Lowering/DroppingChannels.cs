@@ -1,0 +1,84 @@
+using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Lowering;
+
+/// <summary>Lowers a write to a channel that drops an element when it is full, and has no callback for that.</summary>
+/// <remarks>
+/// A path seldom sees the creation of a channel, so that is looked up in the source. The new element stands for the one that is
+/// dropped, because every element was new once.
+/// </remarks>
+internal static class DroppingChannels
+{
+    private const int MaxAssignments = 4;
+
+    /// <summary>Null for any other call.</summary>
+    public static int? Lower(BodyBuilder code, CallSite call)
+    {
+        var isWrite = call.Method is { Name: "TryWrite" or "WriteAsync", ContainingType.Name: "ChannelWriter" };
+        if (!isWrite || !call.Method.IsLibrary() || call.Instance is not { } writer || !Drops(code.Context, writer))
+            return null;
+
+        var isFull = MayMakeRoom(writer)
+            ? code.Emit(OpCode.Unknown, [], "it is not known whether the channel is full, and drops an element")
+            : code.Emit(OpCode.Input, []);
+        return code.Choose(isFull, Drop, () => LibraryCalls.Lower(code, call)!.Value);
+
+        int Drop()
+        {
+            code.Do(OpCode.Overflow, [call.Operands[1]]);
+            return call.Method.ReturnType.IsTask() ? code.Box(Field.Result, code.Null()) : code.Const(1);
+        }
+    }
+
+    private static bool Drops(LoweringContext context, IOperation writer) =>
+        CreationOf(context, writer) is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var only] }
+        && CreationOf(context, only.Value) is IObjectCreationOperation { Initializer: { } options }
+        && options.Initializers.Any(option =>
+            // The value zero is 'Wait'.
+            option
+                is ISimpleAssignmentOperation
+                {
+                    Target: IPropertyReferenceOperation { Property.Name: "FullMode" },
+                    Value.ConstantValue: { HasValue: true, Value: not 0 },
+                }
+        );
+
+    /// <summary>A member that also looks at the reader may write only while there is room.</summary>
+    private static bool MayMakeRoom(IOperation write) =>
+        write.Parent is { } outer
+            ? MayMakeRoom(outer)
+            : write.Descendants().Any(operation => operation.Type?.Name == "ChannelReader");
+
+    /// <summary>The expression that a value comes from, through variables that are assigned once. A writer stands for its channel.</summary>
+    private static IOperation? CreationOf(LoweringContext context, IOperation? value)
+    {
+        for (var i = 0; i < MaxAssignments; i++)
+        {
+            value = value?.WithoutConversions();
+            if (value is IPropertyReferenceOperation { Property.ContainingType.Name: "Channel" } writer)
+                value = writer.Instance;
+            if (((value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local) is not { } variable)
+                return value;
+            value = OnlyValueOf(context, variable);
+        }
+
+        return null;
+    }
+
+    private static IOperation? OnlyValueOf(LoweringContext context, ISymbol variable)
+    {
+        if (
+            variable.DeclaringSyntaxReferences is not [var declaration]
+            || !context.Compilation.ContainsSyntaxTree(declaration.SyntaxTree)
+        )
+            return null;
+        var initial = declaration.GetSyntax(context.Cancellation).ChildNodes().OfType<EqualsValueClauseSyntax>();
+        return initial.Select(clause => clause.Value).Concat(context.Fields.AssignedValues(variable)).ToList() is [var only]
+            ? context.ModelOf(only.SyntaxTree).GetOperation(only, context.Cancellation)
+            : null;
+    }
+}
