@@ -23,6 +23,7 @@ internal static class TestCompilation
         "System.Net.Sockets.",
         "System.Security.Cryptography.",
         "System.Text.Json.",
+        "System.IO.Compression.",
         "System.Threading.",
         "System.Console.",
         "System.Memory.",

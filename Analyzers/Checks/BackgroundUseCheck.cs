@@ -40,7 +40,10 @@ internal sealed class BackgroundUseCheck : Check
             }
             else if (call.ResultType?.Has(TypeTraits.Task) == true)
             {
-                if (state.Unwrap(argument) is Symbol { Copy: { } copy } passed && (passed == copy || passed.Has(TypeTraits.View)))
+                if (
+                    state.Unwrap(argument) is Symbol { Copy: { } copy } passed
+                    && (passed == copy || passed.Has(TypeTraits.View))
+                )
                     Start(state, copy, path.Site);
 
                 var lenders = argument == call.Receiver ? [] : Borrows.LendersIn(state, argument);
@@ -85,10 +88,21 @@ internal sealed class BackgroundUseCheck : Check
     /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
     private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
 
-    private static bool IsResultDropped(Frame caller) =>
-        caller.Function.Registers.Readers[caller.Instruction.Result]
-            .Select(reader => caller.Function.Code[reader.Position])
-            .All(read => read.Op == OpCode.Move && !caller.Function.Registers.Readers[read.Result].Any());
+    private static bool IsResultDropped(Frame caller) => IsDroppedTask(caller.Function, caller.Instruction);
+
+    /// <summary>A model such as <c>AsTask</c> only passes the task on.</summary>
+    private static bool IsDroppedTask(Function function, Instruction call) =>
+        call.Type?.Has(TypeTraits.Task) == true
+        && function
+            .Registers.Readers[call.Result]
+            .Select(reader => function.Code[reader.Position])
+            .Where(read => read.Op != OpCode.Use)
+            .All(read =>
+                read.Op == OpCode.Move
+                    ? !function.Registers.Readers[read.Result].Any()
+                    : read.Data is Callee { Kind: CalleeKind.Inline, Body.Kind: FunctionKind.Synthetic }
+                        && IsDroppedTask(function, read)
+            );
 
     /// <summary>Code that drops a task with a rented buffer may know that the task completes at once, so that stays undecided.</summary>
     private static void Start(State state, Symbol copy, Site call, bool isDropped = false) =>

@@ -35,6 +35,11 @@ internal sealed class BorrowCheck : Check
                 path.Copies.Abandoned.Add((lent.Origin, call.Doubt));
         }
 
+        // A cache of another library keeps the bytes, and may be one that counts them.
+        var isForeignCache = call.Callee.Has(CalleeTraits.Stores) && !call.Callee.IsLibrary;
+        if (isForeignCache)
+            path.Abandon(call.Arguments.SelectMany(argument => Borrows.LendersIn(path.State, argument)), call.Doubt);
+
         var sent = call.Arguments.Where(argument => IsSent(path.State, argument, call));
         foreach (var lender in sent.SelectMany(message => Borrows.LendersIn(path.State, message)))
         {

@@ -21,16 +21,21 @@ internal sealed class UncountedCopyCheck : Check
         foreach (var room in state.CopiesIn(path.Argument(1)))
             state.Flag(room, CopyFlags.Reservation | (isMeasured ? CopyFlags.None : CopyFlags.Allowance));
 
-        var isRefused = state.IsNull(state.Referent(path.Argument(1)));
+        // Code that tests for a refusal may get rid of the copy in any way, such as by writing it to a file.
+        var outcome =
+            !state.IsNull(state.Referent(path.Argument(1))) ? CopyFlags.Reserved
+            : path.Instruction.Data is true ? CopyFlags.Uncounted
+            : CopyFlags.None;
         foreach (var copy in state.Copies.Where(copy => IsOwnPlainCopy(state[copy].Obligation!)))
         {
             var needsRoom = state.Unreported(copy) != Portion.None || state[copy].Obligation!.Has(CopyFlags.Uncounted);
             if (!needsRoom || !sources.Exists(source => PayloadCopies.IsPlaceOf(state, copy, source)))
                 continue;
-            if (isRefused)
-                Uncount(path, copy);
-            else
-                state.Update(copy, plain => plain.Without(Watched).With(CopyFlags.Reserved));
+
+            // From now on it is a fault only to keep the copy without the reservation.
+            if (state.Unreported(copy) != Portion.None)
+                Ledger.Report(path, copy, Portion.All, isNumber: false);
+            state.Update(copy, plain => plain.Without(Watched).With(outcome));
         }
     }
 
@@ -44,7 +49,8 @@ internal sealed class UncountedCopyCheck : Check
     public override void OnSubtract(PathRun path, Symbol part, Portion portion)
     {
         // An element that is taken out of a collection is commonly subtracted at once, and then used.
-        if (path.State.ObligationOf(part) is { IsKept: false, RemovedAt: null } or { StoredIn: not null })
+        var isFresh = path.State.ObligationOf(part) is { IsKept: false, RemovedAt: null } or { StoredIn: not null };
+        if (isFresh && path.State.Unreported(part) == Portion.None)
             Uncount(path, part);
     }
 
@@ -75,9 +81,15 @@ internal sealed class UncountedCopyCheck : Check
         var state = path.State;
         foreach (var copy in boundary == Boundary.Awaited ? values.SelectMany(state.CopiesIn) : [])
         {
-            if (state[copy].Obligation is { Kept.By: not RetainedBy.LateCall } or { Kept: null } && IsUncounted(state, copy))
+            if (
+                state[copy].Obligation is { Kept.By: not RetainedBy.LateCall } or { Kept: null }
+                && IsUncounted(state, copy)
+            )
                 state.Update(copy, plain =>
-                    plain with { Kept = new(path.SiteFor(plain), "held across an await", RetainedBy.LateCall) }
+                    plain with
+                    {
+                        Kept = new(path.SiteFor(plain), "held across an await", RetainedBy.LateCall),
+                    }
                 );
         }
     }
@@ -104,12 +116,13 @@ internal sealed class UncountedCopyCheck : Check
     /// <summary>Whether the path has made the copy. Other members may count the content of a field, and an argument, in other ways.</summary>
     private static bool IsOwnPlainCopy(Obligation copy) =>
         copy is { Layout: { IsPlain: true, NeedsRelease: false }, Origin.Source.Kind: AcquisitionKind.Call }
-        && !copy.Has(CopyFlags.Abandoned);
+        && !copy.Has(CopyFlags.Exempt);
 
     private static bool IsOpenReservation(State state, Symbol copy) =>
         state[copy].Obligation?.Has(CopyFlags.Reservation) == true && !state.IsReleased(copy);
 
-    private static bool IsUncounted(State state, Symbol copy) => state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
+    private static bool IsUncounted(State state, Symbol copy) =>
+        state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
 
     /// <summary>That check follows payload into fields, and knows where it was stored.</summary>
     private static bool IsLeftToBorrowCheck(State state, Symbol copy) =>
@@ -127,24 +140,22 @@ internal sealed class UncountedCopyCheck : Check
     {
         foreach (var copy in copies.Where(copy => state[copy].Obligation!.Has(Watched)))
         {
-            // Payload is exempt while a reservation counts it, and only this check has ended that.
-            var wasExempt = state[copy].Obligation!.IsPayload && !state[copy].Progress.HasFlag(Progress.Counted);
-            state.Update(copy, plain => plain.Without(Watched).With(wasExempt ? CopyFlags.Exempt : CopyFlags.None));
+            // Reserved payload may be counted by its source or its destination too, so further amounts prove nothing.
+            var isReservedPayload =
+                state[copy].Obligation!.IsPayload && !state[copy].Progress.HasFlag(Progress.Counted);
+            state.Update(copy, plain =>
+                plain.Without(Watched).With(isReservedPayload ? CopyFlags.Exempt : CopyFlags.None)
+            );
         }
     }
 
-    /// <summary>The copy counts as reported from now on, so that it is a fault only to keep it.</summary>
     private static void Uncount(PathRun path, Symbol copy)
     {
         var state = path.State;
         if (state[copy].Obligation is not { } plain || !IsOwnPlainCopy(plain))
             return;
 
-        state.Heap[copy] = state[copy] with
-        {
-            Progress = state[copy].Progress | Progress.Reported,
-            Obligation = plain.Without(CopyFlags.Reserved | CopyFlags.Exempt).With(CopyFlags.Uncounted),
-        };
+        state.Update(copy, counted => counted.Without(Watched).With(CopyFlags.Uncounted));
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
     }

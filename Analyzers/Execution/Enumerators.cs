@@ -115,16 +115,15 @@ internal static class Enumerators
 
     public static void Close(PathRun path, Value enumerator)
     {
+        if (path.State[enumerator].Behavior is Iterator { Frame: { } stopped })
+            NoteEarlyStop(path, stopped);
         if (
             path.State[enumerator].Behavior is Iterator
             {
                 Frame: { Instruction: { Op: OpCode.Yield, Target: { } cleanup } } saved
             }
         )
-        {
-            NoteEarlyStop(path);
             Enter(path.State, (Symbol)enumerator, saved, cleanup.Position);
-        }
         else
         {
             if (enumerator is Symbol finished && path.State[finished] is { Behavior: CopySource or ListCursor } content)
@@ -134,12 +133,13 @@ internal static class Enumerators
     }
 
     /// <summary>If the iterator of another type loses a copy now, the finding can be shown at the consumer that has stopped it.</summary>
-    private static void NoteEarlyStop(PathRun path)
+    private static void NoteEarlyStop(PathRun path, Frame iterator)
     {
         var state = path.State;
-        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Origin.Depth > state.Frame.Depth))
+        foreach (var copy in Borrows.ReadLaterBy(iterator).SelectMany(state.CopiesIn))
         {
-            if (state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy))
+            var isOwn = iterator.Function.Code.Any(made => made.Site == state[copy].Obligation!.Origin.Site);
+            if (isOwn && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy))
                 state.Update(copy, held => held with { LastEvent = path.Site });
         }
     }

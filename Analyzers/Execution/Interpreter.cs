@@ -77,6 +77,7 @@ internal static class Interpreter
             OpCode.Move => Acquiring.Name(path, first, instruction.Data as string),
             OpCode.Input => Fields.Input(state, instruction.Data as InputRole? ?? InputRole.Plain, instruction),
             OpCode.IsLazy => Value.Of(state[first].IsLazy),
+            OpCode.HasCopy => Value.Of(state.CopiesBehind([first]).Count > 0),
             OpCode.IsExplicit => Value.Of(state[first].Behavior is Thrown { IsExplicit: true }),
             OpCode.DefaultResult => Fields.Default(state, path.SourceFrame.Instruction.Type),
             OpCode.DefaultItem => Fields.Default(state, (first as Symbol)?.Type?.Element),

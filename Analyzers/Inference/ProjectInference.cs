@@ -124,7 +124,9 @@ internal sealed class ProjectInference
     private static bool MayBeAbandoned(MemberCode member) =>
         member.Body.IsIterator
         && member.Has(OpCode.Acquire)
-        && member.Body.Code.Any(instruction => instruction is { Op: OpCode.Release or OpCode.Dispose, Site: not null, Region.Finally: null });
+        && member.Body.Code.Any(instruction =>
+            instruction is { Op: OpCode.Release or OpCode.Dispose, Site: not null, Region.Finally: null }
+        );
 
     /// <summary>Whether the result may be an object that has a new copy in a field, and does not own it.</summary>
     private bool ReturnsHolder(Flow made) =>

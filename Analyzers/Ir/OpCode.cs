@@ -34,6 +34,9 @@ internal enum OpCode
     /// <summary>(sequence). Whether it computes its elements as it is enumerated.</summary>
     IsLazy,
 
+    /// <summary>(value). Whether it leads to a copy, or to the size of one.</summary>
+    HasCopy,
+
     /// <summary>(exception). Whether the source throws it.</summary>
     IsExplicit,
 
@@ -139,7 +142,7 @@ internal enum OpCode
     /// <summary>(element) A full channel drops it.</summary>
     Overflow,
 
-    /// <summary>(amount, reservation) A trace reserves so many bytes. The reservation is null if the trace refuses.</summary>
+    /// <summary>(amount, reservation) A trace reserves so many bytes. The reservation is null if the trace refuses. Data: true if the code ignores that.</summary>
     Reserve,
 
     /// <summary>(new owner, values). Gives the owner as a copy if it takes over one of the values. Data: <see cref="Acquisition"/>.</summary>

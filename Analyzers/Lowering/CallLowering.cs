@@ -121,7 +121,7 @@ internal sealed class CallLowering(BodyBuilder code)
             return call.Operands[0];
         if (contract.ChangesReceiver && call.Operands is [var changed, ..])
             code.Do(OpCode.Change, [changed]);
-        return payload.LowerEnd(SelfCountingObjects.Acquire(code, call) ?? result);
+        return payload.LowerEnd(SelfCountingObjects.Acquire(code, call, result));
     }
 
     /// <summary>It does nothing. As an unknown call, it could change the fields that the initializers have just set.</summary>

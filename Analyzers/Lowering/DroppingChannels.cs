@@ -35,7 +35,8 @@ internal static class DroppingChannels
     }
 
     private static bool Drops(LoweringContext context, IOperation writer) =>
-        CreationOf(context, writer) is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var only] }
+        CreationOf(context, writer)
+            is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var only] }
         && CreationOf(context, only.Value) is IObjectCreationOperation { Initializer: { } options }
         && options.Initializers.Any(option =>
             // The value zero is 'Wait'.
@@ -61,7 +62,10 @@ internal static class DroppingChannels
             value = value?.WithoutConversions();
             if (value is IPropertyReferenceOperation { Property.ContainingType.Name: "Channel" } writer)
                 value = writer.Instance;
-            if (((value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local) is not { } variable)
+            if (
+                ((value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local)
+                is not { } variable
+            )
                 return value;
             value = OnlyValueOf(context, variable);
         }
@@ -77,7 +81,9 @@ internal static class DroppingChannels
         )
             return null;
         var initial = declaration.GetSyntax(context.Cancellation).ChildNodes().OfType<EqualsValueClauseSyntax>();
-        return initial.Select(clause => clause.Value).Concat(context.Fields.AssignedValues(variable)).ToList() is [var only]
+        return
+            initial.Select(clause => clause.Value).Concat(context.Fields.AssignedValues(variable)).ToList()
+                is [var only]
             ? context.ModelOf(only.SyntaxTree).GetOperation(only, context.Cancellation)
             : null;
     }

@@ -13,7 +13,17 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context, bool isAnnotated)
 {
     /// <summary>The rows that say what a member does with the bytes that it gets.</summary>
-    private static readonly string[] s_payloadRows = ["copies", "encodes", "feeds", "writes", "parses", "wraps", "reads", "borrows"];
+    private static readonly string[] s_payloadRows =
+    [
+        "copies",
+        "encodes",
+        "feeds",
+        "writes",
+        "parses",
+        "wraps",
+        "reads",
+        "borrows",
+    ];
 
     private readonly bool _isLibrary = method.IsLibrary();
 
@@ -103,7 +113,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(method.MethodKind == MethodKind.PropertySet, CalleeTraits.Setter)
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
-            | If(MayStore, CalleeTraits.Stores)
+            | If(MayStore || (isExternal && HasRow("stores")), CalleeTraits.Stores)
             | If(context.Contracts.HasReports && ByteHolders.IsMeasuredBy(method), CalleeTraits.MayMeasure)
             | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
             | If(isExternal && HasRow("wraps"), CalleeTraits.Wraps)

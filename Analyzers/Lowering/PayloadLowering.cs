@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -64,8 +65,9 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     {
         if (IsReservation())
         {
+            var isUntested = call.Arguments is [{ Parent.Parent: IExpressionStatementOperation }, ..];
             var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
-            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), given.Append(result).First()]);
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), given.Append(result).First()], isUntested);
         }
 
         if (MayResizeReceiver)

@@ -11,21 +11,25 @@ namespace MemTrace.Analyzers.Lowering;
 /// <remarks>It is followed where a local variable gets it from that constructor or from a factory, and does not pass it on.</remarks>
 internal static class SelfCountingObjects
 {
-    /// <summary>The new owner that a call gives. Null for any other call.</summary>
-    public static int? Acquire(BodyBuilder code, CallSite call)
+    /// <summary>The new owner that a call gives, or else its result. An object that counts a copy is judged with that copy.</summary>
+    public static int Acquire(BodyBuilder code, CallSite call, int result)
     {
         var (context, method) = (code.Context, call.Method);
         if (context.IsForCounter || code.Site is not SourceSite site || MadeBy(method, context) is not { } type)
-            return null;
+            return result;
         var operation = context.ModelOf(site.Tree).GetOperation(site.Node, context.Cancellation);
         if (context.Fields.OwnedBy(type).Count > 0 || !StaysLocal(operation))
-            return null;
+            return result;
 
         Layout layout = new CopyLayout(code.TypeOf(type)!, NeedsRelease: true, Disposal.Completes, IsWrapper: false);
         if (method.ReturnType.IsTask())
             layout = new ObjectLayout(code.TypeOf(method.ReturnType), [(Field.Result, layout)]);
         var source = new Acquisition(AcquisitionKind.Call, site, MemberWords.Of(method), Portion.None, layout);
-        return code.Emit(OpCode.Acquire, [], source with { IsNewOwner = true });
+        return code.Choose(
+            code.Emit(OpCode.HasCopy, [result]),
+            () => result,
+            () => code.Emit(OpCode.Acquire, [], source with { IsNewOwner = true })
+        );
     }
 
     /// <summary>The members that may get such an object from a constructor or factory. Inference starts at its disposal.</summary>
@@ -76,12 +80,15 @@ internal static class SelfCountingObjects
 
     /// <summary>Any other member that subtracts may end the object's life in place of the disposal.</summary>
     private static bool SubtractsOnlyInDisposal(INamedTypeSymbol type, LoweringContext context) =>
-        type.GetMembers().OfType<IMethodSymbol>().Where(member => Subtracts(member, context)).ToList() is [_, ..] members
+        type.GetMembers().OfType<IMethodSymbol>().Where(member => Subtracts(member, context)).ToList()
+            is [_, ..] members
         && members.TrueForAll(member => member.IsDisposal());
 
     private static bool Subtracts(IMethodSymbol member, LoweringContext context) =>
         MentionsAmount(member, context)
-        && OperationsOf(member, context).OfType<IArgumentOperation>().Any(amount => ContractOf(amount, context).Releases);
+        && OperationsOf(member, context)
+            .OfType<IArgumentOperation>()
+            .Any(amount => ContractOf(amount, context).Releases);
 
     /// <summary>Whether the result is dropped, or goes to a variable that is only tested, disposed, or used to reach its members.</summary>
     private static bool StaysLocal(IOperation? result) =>
@@ -91,11 +98,11 @@ internal static class SelfCountingObjects
             IExpressionStatementOperation => true,
             IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } =>
                 !local.Type.IsTask()
-                && RootOf(result)
-                    .Descendants()
-                    .OfType<ILocalReferenceOperation>()
-                    .Where(use => SymbolFacts.Same(use.Local, local))
-                    .All(IsOnlyUsed),
+                    && RootOf(result)
+                        .Descendants()
+                        .OfType<ILocalReferenceOperation>()
+                        .Where(use => SymbolFacts.Same(use.Local, local))
+                        .All(IsOnlyUsed),
             IPropertyReferenceOperation or IFieldReferenceOperation => true,
             _ => false,
         };
@@ -115,7 +122,8 @@ internal static class SelfCountingObjects
     private static IOperation RootOf(IOperation operation) => operation.Parent is { } outer ? RootOf(outer) : operation;
 
     private static ParameterContract ContractOf(IArgumentOperation argument, LoweringContext context) =>
-        argument is { Parent: IInvocationOperation call, Parameter: { } parameter } && NumericTypes.IsNumeric(parameter.Type)
+        argument is { Parent: IInvocationOperation call, Parameter: { } parameter }
+        && NumericTypes.IsNumeric(parameter.Type)
             ? context.Contracts.For(call.TargetMethod).Parameter(parameter.Ordinal)
             : ParameterContract.None;
 

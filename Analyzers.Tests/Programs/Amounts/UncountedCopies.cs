@@ -12,10 +12,10 @@ namespace StoredAfterSubtraction.Faulty
 
         public void Send()
         {
-            byte[] body = blobs.Copy(1);
+            byte[] body = blobs.Copy(1); // MT1007
             trace.Add(body.Length);
             _recent[1] = body;
-            trace.Subtract(body.Length); // MT1007
+            trace.Subtract(body.Length);
         }
     }
 }
@@ -149,10 +149,10 @@ namespace StoredAfterReservation.Faulty
         {
             if (!cache.TryGetEntry(1, out var entry))
                 return;
-            byte[] body = entry.Data.ToArray();
+            byte[] body = entry.Data.ToArray(); // MT1007
             using var room = await trace.ReserveAsync(body.Length);
             await peer.WriteAsync(body);
-            _recent[1] = body; // MT1007
+            _recent[1] = body;
         }
     }
 }
@@ -207,6 +207,37 @@ namespace RefusalIsIgnored.Correct
                 room = await trace.ReserveAsync(body.Length);
             using (room)
                 await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace SpilledAfterRefusal.Correct
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            if (!trace.TryReserve(body.Length, out var room))
+                await File.WriteAllBytesAsync("spill", body);
+            room?.Dispose();
+        }
+    }
+}
+
+namespace LeftToCallback.Undecided
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public void Send(CancellationToken loop)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            byte[] body = entry.Data.ToArray();
+            trace.Add(body.Length);
+            loop.Register(state => trace.Subtract(((byte[])state!).Length), body); // MT5001
         }
     }
 }

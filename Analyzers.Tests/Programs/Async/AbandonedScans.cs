@@ -77,7 +77,28 @@ namespace Break.Faulty
     }
 }
 
-namespace UnknownConsumer.Suggested
+namespace ConsumerOfAnotherType.Faulty
+{
+    public sealed class Scanner(EntryCache cache, MemoryTrace trace)
+    {
+        public async IAsyncEnumerable<long> ScanAsync()
+        {
+            await Task.Yield();
+            var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            foreach (var entry in page)
+                yield return entry.Index;
+            page.Dispose();
+        }
+    }
+
+    public sealed class Client(Scanner scanner)
+    {
+        public async Task<List<long>> HeadAsync() => await scanner.ScanAsync().Take(1).ToListAsync(); // MT2001
+    }
+}
+
+namespace UnknownConsumer.Faulty
 {
     public sealed class Scanner(EntryCache cache, MemoryTrace trace)
     {

@@ -1,7 +1,5 @@
 namespace DropOldest.Faulty
 {
-    using System.Threading.Channels;
-
     public sealed class Shipper(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -27,8 +25,6 @@ namespace DropOldest.Faulty
 
 namespace Wait.Correct
 {
-    using System.Threading.Channels;
-
     public sealed class Shipper(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -54,8 +50,6 @@ namespace Wait.Correct
 
 namespace Callback.Correct
 {
-    using System.Threading.Channels;
-
     public sealed class Shipper(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -82,8 +76,6 @@ namespace Callback.Correct
 
 namespace WriterMakesRoom.Undecided
 {
-    using System.Threading.Channels;
-
     public sealed class Shipper(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -95,9 +87,9 @@ namespace WriterMakesRoom.Undecided
         {
             if (_ready.Reader.TryRead(out var oldest))
                 oldest.Dispose();
-            var batch = cache.CopyRange(1, 9); // MT5001
+            var batch = cache.CopyRange(1, 9);
             trace.Report(batch);
-            if (!_ready.Writer.TryWrite(batch))
+            if (!_ready.Writer.TryWrite(batch)) // MT5001
                 batch.Dispose();
         }
 

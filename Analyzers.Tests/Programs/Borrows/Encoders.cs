@@ -71,7 +71,7 @@ namespace Compressed.Faulty
     }
 }
 
-namespace Compressed.Suggested
+namespace CompressedAndReserved.Faulty
 {
     using System.IO.Compression;
 

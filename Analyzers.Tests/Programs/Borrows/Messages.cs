@@ -99,6 +99,19 @@ namespace DroppedWrite.Correct
     }
 }
 
+namespace DroppedValueTask.Faulty
+{
+    public sealed class Sender(EntryCache cache, MemoryTrace trace)
+    {
+        public void Send(Stream peer)
+        {
+            using var page = cache.CopyRange(1, 9);
+            trace.Report(page);
+            _ = peer.WriteAsync(page[0].Data).AsTask(); // MT2005
+        }
+    }
+}
+
 namespace ReturnedWrite.Faulty
 {
     public sealed record Message(ReadOnlyMemory<byte> Value);
