@@ -74,6 +74,15 @@ internal static class PlainCopies
             path.Abandon([copy], path.DoubtHere("its length changes while it is counted"));
     }
 
+    /// <summary>An object that counts the size of a copy is judged with that copy, and is no owner of its own.</summary>
+    public static Value Substitute(State state, Value counting, Value owner)
+    {
+        if (state.CopiesBehind([counting]).Count == 0)
+            return owner;
+        state.CopiesIn(owner).ForEach(copy => state.Flag(copy, CopyFlags.Exempt));
+        return counting;
+    }
+
     /// <summary>Copied payload is left out, because <see cref="PayloadCopies"/> also counts it by its source and destination.</summary>
     private static bool IsTracked(State state, Symbol copy) =>
         state.ObligationOf(copy) is { Layout.IsPlain: true, IsPayload: false };

@@ -159,6 +159,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         {
             case OpCode.Move
             or OpCode.Clone
+            or OpCode.Substitute
             or OpCode.NewList
             or OpCode.Add
             or OpCode.Subtract

@@ -34,9 +34,6 @@ internal enum OpCode
     /// <summary>(sequence). Whether it computes its elements as it is enumerated.</summary>
     IsLazy,
 
-    /// <summary>(value). Whether it leads to a copy, or to the size of one.</summary>
-    HasCopy,
-
     /// <summary>(exception). Whether the source throws it.</summary>
     IsExplicit,
 
@@ -138,6 +135,9 @@ internal enum OpCode
 
     /// <summary>(destination, writer) Gives the writer, whose output goes to the destination from now on.</summary>
     Attach,
+
+    /// <summary>(object, new copy) Gives the copy in place of the object, unless that leads to another copy or to its size.</summary>
+    Substitute,
 
     /// <summary>(element) A full channel drops it.</summary>
     Overflow,

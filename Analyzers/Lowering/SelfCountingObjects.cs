@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Lowering;
 /// <remarks>It is followed where a local variable gets it from that constructor or from a factory, and does not pass it on.</remarks>
 internal static class SelfCountingObjects
 {
-    /// <summary>The new owner that a call gives, or else its result. An object that counts a copy is judged with that copy.</summary>
+    /// <summary>The new owner that a call gives, or else its result.</summary>
     public static int Acquire(BodyBuilder code, CallSite call, int result)
     {
         var (context, method) = (code.Context, call.Method);
@@ -25,11 +25,8 @@ internal static class SelfCountingObjects
         if (method.ReturnType.IsTask())
             layout = new ObjectLayout(code.TypeOf(method.ReturnType), [(Field.Result, layout)]);
         var source = new Acquisition(AcquisitionKind.Call, site, MemberWords.Of(method), Portion.None, layout);
-        return code.Choose(
-            code.Emit(OpCode.HasCopy, [result]),
-            () => result,
-            () => code.Emit(OpCode.Acquire, [], source with { IsNewOwner = true })
-        );
+        var owner = code.Emit(OpCode.Acquire, [], source with { IsNewOwner = true });
+        return code.Emit(OpCode.Substitute, [result, owner], type: layout.Type);
     }
 
     /// <summary>The members that may get such an object from a constructor or factory. Inference starts at its disposal.</summary>

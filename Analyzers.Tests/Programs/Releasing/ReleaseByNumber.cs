@@ -347,7 +347,7 @@ namespace Held_PerSessionDictionary.Correct
         {
             var n = cache.Take(id, id + 1).TotalBytes;
             trace.Add(n);
-            _held[id] = _held.GetValueOrDefault(id) + n; // MT5001
+            _held[id] = _held.GetValueOrDefault(id) + n;
         }
 
         public void Drop(int id)
