@@ -115,6 +115,8 @@ internal static class Enumerators
 
     public static void Close(PathRun path, Value enumerator)
     {
+        if (path.State[enumerator].Behavior is Iterator { Frame: { } stopped })
+            NoteEarlyStop(path, stopped);
         if (
             path.State[enumerator].Behavior is Iterator
             {
@@ -127,6 +129,18 @@ internal static class Enumerators
             if (enumerator is Symbol finished && path.State[finished] is { Behavior: CopySource or ListCursor } content)
                 path.State.Heap[finished] = content with { Items = null, Behavior = new Iterator(null, null) };
             path.Advance();
+        }
+    }
+
+    /// <summary>If the iterator of another type loses a copy now, the finding can be shown at the consumer that has stopped it.</summary>
+    private static void NoteEarlyStop(PathRun path, Frame iterator)
+    {
+        var state = path.State;
+        foreach (var copy in Borrows.ReadLaterBy(iterator).SelectMany(state.CopiesIn))
+        {
+            var isOwn = iterator.Function.Code.Any(made => made.Site == state[copy].Obligation!.Origin.Site);
+            if (isOwn && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy))
+                state.Update(copy, held => held with { LastEvent = path.Site });
         }
     }
 
