@@ -25,10 +25,20 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>The changes that some path has made up for, or may have.</summary>
     private readonly HashSet<(Site Site, ChangeKind Kind)> _counted = [];
 
+    /// <summary>The updates that some path has matched with an insertion (1) or a removal (-1).</summary>
+    private readonly HashSet<(Site Update, int Sign)> _matched = [];
+
+    private readonly WrongSizes _wrongSizes = new();
+
     /// <summary>Some path calls code that may remove elements, or computes a new value for the counter.</summary>
     private bool _mayExplainZero;
 
-    public List<Mismatch> Mismatches => [.. _mismatches.Select(ConfirmReset).OfType<Mismatch>()];
+    public List<Mismatch> Mismatches =>
+        [.. _mismatches.Select(ConfirmUnmatched).Select(ConfirmReset).OfType<Mismatch>()];
+
+    /// <summary>Whether elements are left at such a reset shows only on paths that are not merged.</summary>
+    public bool ResetsAfterRemovals =>
+        _mismatches.Exists(mismatch => mismatch.EmptyAtReset is not null) && Shrunk.Count > 0;
 
     /// <summary>The nodes at which each site has changed a collection or the counter.</summary>
     public List<(Site Site, PathNode Node)> Events { get; } = [];
@@ -36,6 +46,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>Whether the code inserts or removes an element, and no path counts it. It then does not matter which paths are possible.</summary>
     public bool IsNeverCounted(Mismatch fault) =>
         fault is { IsReplacement: false, Change: { } kind and (ChangeKind.Inserted or ChangeKind.Removed) }
+        && !fault.DependsOnCallers
         && !_counted.Contains((fault.Site, kind));
 
     public override void OnElement(PathRun path, ElementChange change)
@@ -52,12 +63,20 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             Events.Add((change.Site, path.Node));
             var isSubtracted = state.Tally.Update is not null && MayBeTotal(path, state.Tally.Counted);
             state.Tally = isSubtracted ? Balance(state.Tally) : state.Tally with { Clearing = change };
+            state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
             return;
         }
+
+        // The path empties the list that it has taken away, and is checked for each element.
+        var taken = state.Tally.Clearing is { Entry: not null } clearing ? clearing.Collection : null;
+        if (change.Kind == ChangeKind.Removed && change.Collection == taken)
+            state.Tally = state.Tally with { Clearing = null };
 
         // The sizes are read even for a lookup, so that a later store into the element has an old value.
         var sizes = SizesOf(path, change.Collection, change.Entry!);
         var sign = change.Kind == ChangeKind.Inserted ? -1 : 1;
+        if (change.Kind == ChangeKind.Inserted)
+            _wrongSizes.NoteInsertion(sizes);
         if (change.Kind != ChangeKind.Found)
             Apply(path, change, sizes.ConvertAll(size => size.Times(sign)));
     }
@@ -66,6 +85,10 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     {
         var scope = path.Explorer.Options.Counter!;
         _mayExplainZero |= scope.IsInvolved(call.Callee);
+        if (call.ResultType?.Has(TypeTraits.ByteHolder) == true && scope.Recodes(call))
+            _wrongSizes.NoteRecoding(call);
+        if (!call.Callee.Has(CalleeTraits.Pure) && call.Arguments.Any(argument => IsChangeable(path, argument)))
+            path.State.Tally = path.State.Tally.With(TallyFlags.HasUnseenChange);
         if (
             !call.Callee.Has(CalleeTraits.MovesElements)
             || call.Arguments is not [var first, ..]
@@ -76,34 +99,60 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         path.End();
     }
 
+    /// <summary>Another call may insert a key that was missing.</summary>
+    public override void OnInterleave(PathRun path)
+    {
+        var (tally, isShared) = (path.State.Tally, path.Explorer.Options.Counter!.IsShared);
+        var keys = tally.Keys.RemoveAll(known => known.Entry is null && isShared(known.Collection));
+        if (
+            keys.Length < tally.Keys.Length
+            && path.Instruction.Op == OpCode.Suspend
+            && path.State.Frame.Function.IsAsync
+        )
+            path.State.Tally = tally with { Keys = keys };
+    }
+
+    public override void OnUnguardedWait(PathRun path) => NoteLossOnException(path);
+
     public override void OnJoin(PathRun path)
     {
         Simplify(path);
-        if (!IsAtLoopHead(path))
-            return;
+        if (IsAtLoopHead(path))
+            EndIteration(path);
+        SettleTakenList(path);
+    }
+
+    private void EndIteration(PathRun path)
+    {
+        var wasBookedBefore = path.State.Tally.Earlier is { Changes: [] };
         EndStep(path);
 
         // A loop that adds up sizes for later changes only one side. Other loops have shown their fault after one iteration.
         var tally = path.State.Tally;
         var isOneSided = tally.Update is null || tally.Changes.All(change => change.Kind == ChangeKind.Refused);
-        if (tally.OpenSteps > (isOneSided ? MaxOpenSteps : 1))
+        if (tally.OpenSteps > (isOneSided || wasBookedBefore ? MaxOpenSteps : 1))
             path.Cut();
     }
 
     public override void OnFinish(PathRun path, Thrown? exception)
     {
+        SettleTakenList(path);
         Simplify(path);
+        var isInLoop = path.State.Tally.Earlier is not null;
         EndStep(path);
+        if (exception is { IsExplicit: false, IsFromOtherCode: true })
+            NoteLossOnException(path);
         var getsNewValue = path.State.Tally is { Reset: null } or { Update: not null, Changes: [] };
         _mayExplainZero |= getsNewValue && path.State.Tally.Has(TallyFlags.Recounted);
         var isUnexpected = exception is { IsExplicit: false };
         var isJudged = !path.IsOver && !isUnexpected && !path.State.Totals.HasFlag(TotalFlags.SwitchedOff);
-        if (isJudged && new Reckoning(path, measures, role).Mismatch() is { } mismatch)
+        if (isJudged && new Reckoning(path, measures, role, _wrongSizes).Mismatch(isInLoop) is { } mismatch)
             AddUnlessSwitchedOff(mismatch, new(path));
     }
 
     protected override void Count(PathRun path, Value amount)
     {
+        SettleTakenList(path);
         if (path.State.Tally.Clearing is not null && MayBeTotal(path, amount))
         {
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
@@ -119,6 +168,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     protected override void OnOtherStore(PathRun path, Store store)
     {
         var state = path.State;
+        if (IsChangeable(path, store.Holder))
+            state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
         foreach (
             var (collection, _, entry) in state
                 .Tally.Keys.Where(known => known.Entry is not null && store.Old is not null)
@@ -133,6 +184,47 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
                 Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), shrinkage);
         }
     }
+
+    /// <summary>Whether code that gets a value could remove elements with it, or change the size of one.</summary>
+    private static bool IsChangeable(PathRun path, Value value)
+    {
+        var scope = path.Explorer.Options.Counter!;
+        if (value is not Symbol symbol || symbol.Has(TypeTraits.Scalar | TypeTraits.View | TypeTraits.Array))
+            return false;
+        var isPartOfElement = symbol.Field != Field.Count && scope.EntryAround(path.State, symbol) is not null;
+        return isPartOfElement || scope.CollectionOf(path.State, symbol) is not null;
+    }
+
+    /// <summary>Once the path has looked into a list that it has taken away, it is known which elements have left.</summary>
+    private static void SettleTakenList(PathRun path)
+    {
+        if (path.State.Tally.Clearing is not { Entry: { } list } clearing)
+            return;
+        var isDropped = !path.Explorer.Options.Counter!.Movable.Contains(clearing.Collection);
+        if (
+            (isDropped && path.State[list].IsList)
+            || (path.State[list][Field.Count] is { } length && path.Facts.Is(length, 0))
+        )
+            CountedCollections.MoveWhole(path, clearing with { Kind = ChangeKind.Removed });
+    }
+
+    /// <summary>An exception here leaves the counter too high by every measure.</summary>
+    private void NoteLossOnException(PathRun path)
+    {
+        var tally = path.State.Tally;
+        var isTooHigh = tally.Drifts is [_, ..] && tally.Drifts.All(drift => Reckoning.SignOf(drift.Terms) > 0);
+        var site = tally.Changes.FirstOrDefault(change => change.Kind == ChangeKind.Removed)?.Site ?? tally.Update;
+        if (isTooHigh && role == MemberRole.Ordinary && !tally.Has(TallyFlags.Recounted) && site is not null)
+            _mismatches.Add(
+                new(MismatchKind.OnException, site, path.Node, "an element stays counted outside its collection")
+            );
+    }
+
+    /// <summary>An update without a change to a collection is a fault if it has such a change on another path.</summary>
+    private Mismatch ConfirmUnmatched(Mismatch mismatch) =>
+        mismatch is { DependsOnCallers: true, Sign: not 0 } && _matched.Contains((mismatch.Site, mismatch.Sign))
+            ? mismatch.AsStray()
+            : mismatch;
 
     /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
     private bool MayBeTotal(PathRun path, Value amount) =>
@@ -155,7 +247,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (mismatch.EmptyAtReset is not { } empty)
             return mismatch;
         var kept = measures.ConvertAll<Field?>(measure =>
-            measure.Collections.Except(empty).Except(Shrunk).FirstOrDefault()
+            measure.Collections.Except(empty.Concat(Shrunk).Except(mismatch.FilledAtReset)).FirstOrDefault()
         );
         var reason = $"{mismatch.Reason}, and {kept[0]?.Words} keeps its elements";
         return _mayExplainZero || kept.Contains(null) ? null : mismatch with { Reason = reason };
@@ -197,6 +289,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
                 earlier with
                 {
                     Keys = tally.Keys,
+                    Moved = tally.Moved,
                     Flags = tally.Flags,
                     Clearing = tally.Clearing,
                 }
@@ -213,6 +306,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private Tally Balance(Tally tally)
     {
         NoteCounted(tally.Changes);
+        if (tally is { Update: { } update, Changes: [_, ..] })
+            _matched.Add((update, Reckoning.SignOf(tally.Counted.Terms)));
         return tally.Balanced();
     }
 
@@ -236,6 +331,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private void Shift(PathRun path, List<Value> amounts)
     {
         var tally = path.State.Tally;
+        if (tally.Drifts.IsEmpty && !path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry))
+            tally = tally with { LagsSinceBeforeTry = true };
         ImmutableArray<Value> drifts =
         [
             .. amounts.Select((amount, i) => tally.Drifts.IsEmpty ? amount : tally.Drifts[i].Plus(amount)),

@@ -26,7 +26,9 @@ internal abstract class CounterWatch : Check
             && scope.Collections.TryGetValue(store.Field, out var collection)
             && collection == store.Field
         )
-            ReplaceCollection(path, store);
+            ReplaceCollection(path, store, scope.Innermost(collection));
+        else if (scope.NestingIn(path.State, store.Holder) is { } nesting && store.Field?.Id == nesting.Part!.Id)
+            ReplaceCollection(path, store, [nesting.Inner]);
         else if (store.Field is not null)
             OnOtherStore(path, store);
     }
@@ -73,14 +75,21 @@ internal abstract class CounterWatch : Check
         );
     }
 
-    private void ReplaceCollection(PathRun path, Store store)
+    private void ReplaceCollection(PathRun path, Store store, IEnumerable<Field> emptied)
     {
         var state = path.State;
         var wasEmpty = store.Old is null
             ? state[store.Holder].Unread == Unread.Default
             : state.IsNull(store.Old) || state.Facts.Is(state[store.Old][Field.Count], 0);
         state.Tally = state.Tally.With(TallyFlags.HasOverhead) with { Keys = [] };
-        if (!wasEmpty)
-            OnElement(path, new(store.Field!, null, ChangeKind.Cleared, path.Site));
+        foreach (var collection in emptied)
+        {
+            // Otherwise the field has had the collection only inside its value.
+            var isInField = collection.Type == store.Field!.Type;
+            if (!wasEmpty)
+                OnElement(path, new(collection, isInField ? store.Old as Symbol : null, ChangeKind.Cleared, path.Site));
+            if (collection != store.Field && isInField && store.New is Symbol list)
+                CountedCollections.MoveWhole(path, new(collection, list, ChangeKind.Inserted, path.Site));
+        }
     }
 }

@@ -67,6 +67,18 @@ internal static class Measures
             counted.Where(IsSameCollection).Any(other => other.IsInsertion || counted.TrueForAll(IsSameCollection));
     }
 
+    /// <summary>The counted removals that are always from a list alone, although each element enters it together with an index.</summary>
+    public static IEnumerable<SampledChange> RemovalsWithout(Field index, List<SizeSample> samples)
+    {
+        var changes = samples.ToLookup(sample => sample.Changes.Exists(change => change.Collection == index));
+        var (paired, alone) = (SizedChanges([.. changes[true]]), SizedChanges([.. changes[false]]));
+        return alone.Where(removal =>
+            paired.Exists(other => other.IsInsertion && other.Collection == removal.Collection)
+            && !alone.Exists(other => other.IsInsertion)
+            && !paired.Exists(other => other.Site == removal.Site)
+        );
+    }
+
     private static bool HasOwnSize(SampledChange change) => change.Sizes.Exists(size => size.DependsOnEntry);
 
     private static bool GoesBothWays(IEnumerable<SampledChange> changes) =>

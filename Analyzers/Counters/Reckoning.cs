@@ -5,25 +5,25 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Counters;
 
 /// <summary>Judges the tally at the end of a path.</summary>
-internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole role)
+internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole role, WrongSizes wrongSizes)
 {
+    private const string InFlight = "it counts bytes in flight, which are subtracted apart from their removal";
+
     private readonly Tally _tally = path.State.Tally;
+    private readonly CounterScope _scope = path.Explorer.Options.Counter!;
 
     private List<ElementChange> Changes =>
         field ??= [.. _tally.Changes.Where(change => change.Kind != ChangeKind.Refused)];
 
     /// <summary>Null if the counter matches its collections.</summary>
-    public Mismatch? Mismatch()
+    public Mismatch? Mismatch(bool isInLoop)
     {
         if (role == MemberRole.Disposal)
             return null;
         if (_tally.Has(TallyFlags.Recounted))
             return _tally.Reset is { } reset && role == MemberRole.Ordinary ? OfReset(reset) : null;
         if (_tally.Clearing is { } clearing)
-            return Fault(clearing.Site, $"{clearing.Collection.Words} is emptied, and nothing is subtracted") with
-            {
-                Change = ChangeKind.Cleared,
-            };
+            return OfClearing(clearing);
 
         var drifts = _tally.Drifts.ToList();
         if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
@@ -31,7 +31,21 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
 
         // The measure that comes closest shows best what was meant.
         var best = drifts.IndexOf(drifts.OrderBy(drift => drift.Terms.Length).First());
-        return OfDrift(drifts[best], measures[best]);
+        return OfDrift(drifts[best], measures[best], isInLoop);
+    }
+
+    private Mismatch OfClearing(ElementChange clearing)
+    {
+        var (collection, isNested) = (clearing.Collection, _scope.IsNested(clearing.Collection));
+        var verb = isNested && clearing.Entry is not null ? "dropped with its elements" : "emptied";
+        var fault = Fault(clearing.Site, $"{collection.Words} is {verb}, and nothing is subtracted") with
+        {
+            Change = isNested ? null : ChangeKind.Cleared,
+            DependsOnCallers = isNested && clearing.Entry is not null,
+        };
+        return clearing.Entry is not null && _scope.Movable.Contains(collection)
+            ? fault.Undecided($"the elements of {collection.Words} may stay counted in another field")
+            : fault;
     }
 
     private Mismatch OfReset(Site reset)
@@ -40,11 +54,20 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             from pair in path.State.Heap
             let length = pair.Value[Field.Count]
             where length is not null && (length is not Symbol { Doubt: null } || path.Facts.RangeOf(length).Max < 1)
-            select pair.Key.Field;
-        return Fault(reset, "it is set to zero") with { EmptyAtReset = [.. mayBeEmpty.OfType<Field>()] };
+            select _scope.CollectionOf(path.State, pair.Key);
+        var filled =
+            from pair in path.State.Heap
+            where pair.Value is { Items.Length: > 0, Doubt: null } && !_tally.Has(TallyFlags.HasUnseenChange)
+            select _scope.CollectionOf(path.State, pair.Key);
+        return Fault(reset, "it is set to zero") with
+        {
+            EmptyAtReset = [.. mayBeEmpty.OfType<Field>().SelectMany(_scope.Innermost)],
+            FilledAtReset = [.. filled.OfType<Field>()],
+            DependsOnCallers = true,
+        };
     }
 
-    private Mismatch OfDrift(Value drift, Measure measure)
+    private Mismatch OfDrift(Value drift, Measure measure, bool isInLoop)
     {
         var variable = EntryReader.WithoutSettings(path.State, drift).Terms;
         var measured = _tally.Changes.Where(change => measure.SizeIn(change.Collection) is not null).ToList();
@@ -59,6 +82,8 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             return Fault(culprit ?? first!, measure);
         if (culprit is null && first is null)
             return WithoutChange(variable, update);
+        if (wrongSizes.Find(path, measure, drift, isInLoop) is { } miscounted)
+            return Fault(miscounted, measure, "another amount is counted for it") with { DependsOnCallers = true };
 
         // Unknown values on both sides may be equal. So may two functions that are not run.
         var hasBothSigns = variable.Any(term => term.Factor < 0) && variable.Any(term => term.Factor > 0);
@@ -68,12 +93,10 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         var isFromElements = variable.All(term => measured.Exists(change => ReaderOf(change).Explains(term.Symbol)));
         culprit ??= isFromElements && !hasBothSigns ? first : null;
         if (culprit is null || mayCancel)
-            return new(
-                MismatchKind.Unclear,
-                update,
-                path.Node,
-                "it is not known whether this amount is the size of the element"
-            );
+            return Unclear(update, "it is not known whether this amount is the size of the element") with
+            {
+                HasUpdate = true,
+            };
         var isOnlyInsertion = measured is [{ Kind: ChangeKind.Inserted }] && Changes.Count == 1;
         var addsOtherSize = variable.Length > 0 && _tally.Counted.Terms.All(term => term.Factor > 0);
         return isOnlyInsertion && addsOtherSize
@@ -82,20 +105,29 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
     }
 
     /// <summary>The counter changes, and no collection does.</summary>
-    private Mismatch WithoutChange((Symbol Symbol, double Factor)[] amount, Site update) =>
-        amount.Length > 0 && amount.All(term => term.Factor < 0 && term.Symbol.Inputs.Any(IsFromParameter))
-            ? new(
-                MismatchKind.InFlight,
-                update,
-                path.Node,
-                "it counts bytes in flight, which are subtracted apart from their removal"
-            )
-            : new(
-                MismatchKind.OtherAmount,
-                update,
-                path.Node,
-                "this amount matches no element that enters or leaves the collections which it measures"
-            );
+    private Mismatch WithoutChange((Symbol Symbol, double Factor)[] amount, Site update)
+    {
+        var sign = SignOf(amount);
+        var entries = amount
+            .Select(term => _scope.EntryAround(path.State, term.Symbol.Inputs.LastOrDefault() ?? term.Symbol))
+            .ToList();
+        if (sign < 0 && entries.Contains(null) && amount.All(term => term.Symbol.Inputs.Any(IsFromParameter)))
+            return new(MismatchKind.InFlight, update, path.Node, InFlight);
+
+        // A loop over the elements may count a collection that was filled in one go, or end the use of a trace.
+        var isOfElement = entries.TrueForAll(entry =>
+            entry is { Parent: null } || (entry is not null && sign < 0 && _scope.Counter.IsCounter)
+        );
+        var isExplained = _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
+        var isExact = sign != 0 && !isExplained && amount.All(term => term.Symbol.Doubt is null);
+        var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Counters.Mismatch.NoElement);
+        mismatch = mismatch with { Sign = sign, DependsOnCallers = isExact };
+        return isExact && isOfElement ? mismatch.AsStray() : mismatch;
+    }
+
+    /// <summary>Zero unless all terms have the same sign.</summary>
+    public static int SignOf((Symbol Symbol, double Factor)[] amount) =>
+        amount.Select(term => Math.Sign(term.Factor)).Distinct().ToList() is [var sign] ? sign : 0;
 
     private bool IsSizeOf(ElementChange change, Measure measure, Value drift) =>
         measure.SizeIn(change.Collection)!.For(path, change.Entry!) is var size
@@ -105,18 +137,16 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
 
     private EntryReader ReaderOf(ElementChange change) => new(path, change.Collection, change.Entry!);
 
+    private Mismatch Unclear(Site site, string reason) => new(MismatchKind.Unclear, site, path.Node, reason);
+
     private Mismatch Fault(Site site, string reason) => new(MismatchKind.Fault, site, path.Node, reason);
 
-    private Mismatch Fault(ElementChange change, Measure measure) =>
+    private Mismatch Fault(ElementChange change, Measure measure, string? counted = null) =>
         CounterScope.MovesWithReport(path.State, change.Entry!)
-            ? new(
-                MismatchKind.Unclear,
-                change.Site,
-                path.Node,
-                "this element moves between owners with its report, so the other owner may count it"
-            )
-            : Fault(change.Site, Describe(change, measure)) with
+            ? Unclear(change.Site, "this element moves between owners with its report, so the other owner may count it")
+            : Fault(change.Site, $"{Describe(change, measure)}, and {counted ?? DescribeCounted(change)}") with
             {
+                DependsOnCallers = _scope.IsNested(change.Collection) && _tally.Has(TallyFlags.HasOverhead),
                 IsReplacement = IsReplaced(change),
                 Change = change.Kind,
                 HasUpdate = _tally.Update is not null,
@@ -126,11 +156,11 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         change.Kind == ChangeKind.Removed
         && _tally.Changes.Any(other => other.Kind == ChangeKind.Inserted && other.Site == change.Site);
 
-    /// <summary>Gives both sides: what has happened to the collection, and what to the counter.</summary>
+    /// <summary>What has happened to the collection.</summary>
     private string Describe(ElementChange change, Measure measure)
     {
         var (collection, size) = (change.Collection.Words, measure.SizeIn(change.Collection)!.Text);
-        var element = change.Kind switch
+        return change.Kind switch
         {
             ChangeKind.Inserted => $"an element of size '{size}' enters {collection}",
             ChangeKind.Removed when IsReplaced(change) => $"an element of size '{size}' is replaced in {collection}",
@@ -138,7 +168,6 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             ChangeKind.Modified => $"the size '{size}' of an element of {collection} changes",
             _ => $"{collection} does not change on this path",
         };
-        return $"{element}, and {DescribeCounted(change)}";
     }
 
     private string DescribeCounted(ElementChange change)
@@ -163,6 +192,15 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
 /// <summary>A path on which a counter does not match its collections, or may not.</summary>
 internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, string Reason)
 {
+    public const string NoElement =
+        "this amount matches no element that enters or leaves the collections which it measures";
+
+    /// <summary>If only the counter changes: 1 if it grows, and -1 if it shrinks.</summary>
+    public int Sign { get; init; }
+
+    /// <summary>It is a fault only if no caller does the rest, or knows more about the element.</summary>
+    public bool DependsOnCallers { get; init; }
+
     /// <summary>Another element has taken the place of the one that is not subtracted.</summary>
     public bool IsReplacement { get; init; }
 
@@ -178,8 +216,20 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     /// <summary>The counter is set to zero, and these collections may be empty. Null for any other mismatch.</summary>
     public List<Field>? EmptyAtReset { get; init; }
 
+    /// <summary>The collections that are known to have elements at that point.</summary>
+    public List<Field> FilledAtReset { get; init; } = [];
+
     /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
     public object? Member { get; init; }
+
+    /// <summary>The fault of an update that is known to be for an element.</summary>
+    public Mismatch AsStray() =>
+        this with
+        {
+            Kind = MismatchKind.Fault,
+            Reason =
+                Sign > 0 ? "a size is added, and no element enters" : "a size is subtracted, and no element leaves",
+        };
 
     public Mismatch Undecided(string reason) => this with { Kind = MismatchKind.Unclear, Reason = reason };
 }
@@ -187,6 +237,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
 internal enum MismatchKind
 {
     Fault,
+
+    /// <summary>It is a fault only if an <c>await</c> or a delegate call throws.</summary>
+    OnException,
 
     /// <summary>This path is undecided.</summary>
     Unclear,

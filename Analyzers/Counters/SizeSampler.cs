@@ -51,13 +51,18 @@ internal sealed class SizeSampler : CounterWatch
             where path.State[left.Entry!][Field.Value] == path.State[entered.Entry!][Field.Value]
             select (left.Site, left.Collection, entered.Collection)
         );
+
+        // An amount that only grows is not for an element that has made way for a new one.
+        var onlyAdds = tally.Counted.Terms is [_, ..] terms && terms.All(term => term.Factor > 0);
+        var inserted = tally.Changes.Where(change => change.Kind == ChangeKind.Inserted).ToList();
+        var counted = onlyAdds && inserted.Count > 0 ? inserted : [.. tally.Changes];
         var isOneStep =
             tally.Changes.Length is > 0 and <= MaxChanges
-            && tally.Changes.GroupBy(change => change.Collection).All(same => same.Count() == 1);
+            && counted.GroupBy(change => change.Collection).All(same => same.Count() == 1);
         var hasAmount = !tally.Counted.Equals(Value.Zero) && !tally.Has(TallyFlags.Recounted);
         if (isOneStep && hasAmount && !path.IsOver)
         {
-            var changes = tally.Changes.Select(change => Explain(path, change, tally.Counted));
+            var changes = counted.Select(change => Explain(path, change, tally.Counted));
             var testsCounter = path.Facts.All.Keys.Any(test =>
                 test.Terms.Any(term => term.Symbol.Field?.IsCounter == true)
             );

@@ -88,7 +88,11 @@ internal sealed class Fingerprint
         var tally = _state.Tally = _state.Tally with
         {
             Keys = isLoopHead
-                ? [.. keys.Where(IsHeld).GroupBy(known => known.Collection, (_, same) => same.First())]
+                ?
+                [
+                    .. keys.Where(IsHeld)
+                        .GroupBy(known => (known.Collection, ArgumentIn(known)), (_, same) => same.First()),
+                ]
                 : keys,
         };
         foreach (var (collection, key, entry) in tally.Keys)
@@ -96,6 +100,10 @@ internal sealed class Fingerprint
             var name = Mix(collection.Id, Visit(key, 7).Hash);
             Essence += Mix(name, entry is null ? 0 : Visit(entry, name).Hash);
         }
+
+        tally = _state.Tally = tally with { Moved = tally.Moved.RemoveAll(move => !IsLive(move.List)) };
+        foreach (var (list, collection) in tally.Moved)
+            Essence += Mix(Visit(list, 8).Hash, collection?.Id ?? 0);
 
         var hash = Mix(Mix((ulong)tally.Flags, Id(tally.Clearing?.Site)), Id(tally.Reset));
         foreach (var change in tally.Changes)
@@ -107,6 +115,8 @@ internal sealed class Fingerprint
         Essence += tally is { Flags: TallyFlags.None, Clearing: null, Reset: null, Changes: [], Update: null }
             ? 0
             : hash;
+
+        static Value? ArgumentIn(KnownKey known) => known.Key is Symbol { IsArgument: true } ? known.Key : null;
 
         bool IsHeld(KnownKey known) => known.Key.Terms.All(term => IsLive(term.Symbol));
 

@@ -11,6 +11,12 @@ internal sealed record Tally
     /// <summary>What lookups and changes have shown. Nothing else is known about the elements.</summary>
     public ImmutableArray<KnownKey> Keys { get; init; } = [];
 
+    /// <summary>The lists that the path has put into a counted collection, or has taken out of one. The latter have no field.</summary>
+    public ImmutableArray<(Symbol List, Field? Collection)> Moved { get; init; } = [];
+
+    /// <summary>The counter has lagged behind since a point outside of any <c>try</c> block.</summary>
+    public bool LagsSinceBeforeTry { get; init; }
+
     /// <summary>How far the counter is above the size of the elements, for each way to measure them. Empty if they agree.</summary>
     public ImmutableArray<Value> Drifts { get; init; } = [];
 
@@ -41,6 +47,12 @@ internal sealed record Tally
 
     public Tally With(TallyFlags flags) => this with { Flags = Flags | flags };
 
+    public Tally WithMove(Symbol list, Field? collection) =>
+        this with
+        {
+            Moved = Moved.RemoveAll(move => move.List == list).Add((list, collection)),
+        };
+
     public Tally AsEarlier() => this with { Earlier = this with { Earlier = null } };
 
     /// <summary>The same state at a point where the counter and the collections agree.</summary>
@@ -53,13 +65,18 @@ internal sealed record Tally
             OpenSteps = 0,
             Earlier = null,
             Update = null,
+            LagsSinceBeforeTry = false,
         };
 }
 
 /// <param name="Collection">The field that has the collection.</param>
 /// <param name="Key">A key, an element of a set or list, or a constant that stands for one end of the collection.</param>
 /// <param name="Entry">Null if the key is absent.</param>
-internal sealed record KnownKey(Field Collection, Value Key, Symbol? Entry);
+internal sealed record KnownKey(Field Collection, Value Key, Symbol? Entry)
+{
+    /// <summary>Which list it is, if the field stands for many.</summary>
+    public Symbol? List { get; init; }
+}
 
 /// <param name="Collection">The field that has the collection.</param>
 /// <param name="Entry">An object with the element as its <see cref="Field.Value"/>, and with its <see cref="Field.Key"/> if it has one.</param>
@@ -81,7 +98,7 @@ internal enum ChangeKind
     /// <summary>A lookup has found it.</summary>
     Found,
 
-    /// <summary>All elements are removed, and they are not known. There is no entry.</summary>
+    /// <summary>All elements are removed, and they are not known. In place of an entry there may be the list that still has them.</summary>
     Cleared,
 }
 
@@ -98,4 +115,7 @@ internal enum TallyFlags
 
     /// <summary>Code that is not followed may have inserted or removed a key that the path has.</summary>
     IsStale = 4,
+
+    /// <summary>Elements may have left, or changed their size, without an event for each.</summary>
+    HasUnseenChange = 8,
 }

@@ -14,6 +14,7 @@ namespace MemTrace.Analyzers.Driver;
 internal sealed class CounterChecks
 {
     private const int SampleSteps = 5_000;
+    private const string Idle = "it measures no collection of its class, and no copy is added to it";
 
     /// <summary>Enough to keep the elements of a loop apart, whose keys and values a merge would forget.</summary>
     private const int ExactStatesPerJoin = 16;
@@ -23,10 +24,11 @@ internal sealed class CounterChecks
     private readonly Field _counter;
     private readonly Dictionary<ISymbol, Result> _results = new(SymbolEqualityComparer.Default);
     private readonly List<SizeSample> _samples;
+    private readonly List<Field> _movable = [];
     private List<Measure> _measures = [];
     private CounterUsers _users;
 
-    /// <summary>Some member subtracts the size of an element that it removes.</summary>
+    /// <summary>Some member subtracts the sizes of elements, or a counter gets the same amounts as this trace.</summary>
     private readonly bool _subtractsRemovals;
 
     /// <param name="type">The type that has the collections.</param>
@@ -38,16 +40,34 @@ internal sealed class CounterChecks
         var collections = CountingTypes.CollectionsOf(type, context);
         var all = _users = new(type, _counter, collections, context);
         _samples = collections.Count == 0 ? [] : SamplesOf(all);
+        var nestings = all.Updaters().Any() ? CountingTypes.NestingsOf(type, context).ToList() : [];
+        List<Field> lists = [.. collections.Values.Distinct(), .. nestings.Select(nesting => nesting.Inner)];
+        _movable = lists.FindAll(list => lists.Exists(other => other != list && other.Type == list.Type));
+        if (
+            WithNestings(all, nestings) is { } nested
+            && SamplesOf(nested) is var inner
+            && Measures.From(inner) is not []
+        )
+            (all, _samples) = (nested, inner);
         var sized = Measures.SizedChanges(_samples);
         var others =
             from other in CountingTypes.CountersOf(type, context).Select(member => context.Fields.Of(member))
-            where other != _counter && other.IsCounter && _counter.IsCounter
-            select Measures.SizedChanges(SamplesOf(new(type, other, collections, context)));
-        _samples.RemoveAll(sample => sample.Changes is [var only] && Measures.IsStray(only, sized, others));
-        _subtractsRemovals = sized.Exists(change => !change.IsInsertion);
+            where other != _counter && other.IsCounter
+            select Measures.SizedChanges(
+                SamplesOf(new(type, other, all.Collections, context) { Nestings = all.Nestings })
+            );
+        if (_counter.IsCounter)
+            _samples.RemoveAll(sample => sample.Changes is [var only] && Measures.IsStray(only, sized, others));
         Use(Measures.From(_samples), all);
+        _subtractsRemovals =
+            sized.Exists(change =>
+                !change.IsInsertion || (!_counter.IsCounter && others.Any(same => HasSize(same, change)))
+            ) || _users.DirectUsers().Any(_users.SubtractsInBulk);
         if (Measured.Count > 0 && Measured.Count < collections.Count)
             FollowMoves(all);
+
+        static bool HasSize(List<SampledChange> counted, SampledChange change) =>
+            counted.Exists(other => other.Site == change.Site && other.Sizes[0].Text == change.Sizes[0].Text);
     }
 
     /// <summary>The collections that the counter measures.</summary>
@@ -56,26 +76,28 @@ internal sealed class CounterChecks
     /// <summary>The places at which the counter changes, if it measures anything.</summary>
     public IEnumerable<Site> Updates => Measured.Count > 0 && _counter.IsCounter ? _users.UpdateSites() : [];
 
-    /// <summary>The faults, and at most one doubt. A trace counts much else by its nature, so it gets no doubt.</summary>
-    public List<Verdict> Verdicts()
+    public bool IsUpdatedBy(IMethodSymbol member) => _users.UpdatesItself(member);
+
+    /// <summary>The faults, and at most one doubt.</summary>
+    /// <param name="isIdle">Whether nothing else is checked with the counter either.</param>
+    public List<Verdict> Verdicts(Func<bool>? isIdle = null)
     {
-        var found = (Measured.Count == 0 ? ArrayDoubts() : ShownMismatches())
-            .OrderBy(mismatch => mismatch.Site.Position)
-            .ToList();
+        var all = (Measured.Count == 0 ? ArrayDoubts() : ShownMismatches().Concat(IndexFaults())).ToList();
+        if (all is [] && Measured.Count == 0 && isIdle?.Invoke() == true)
+            all.Add(new(MismatchKind.Unclear, SourceSite.Of((ISymbol)_counter.Member!)!, new(), Idle));
+        var found = all.Select(mismatch => Weigh(mismatch, all)).OrderBy(mismatch => mismatch.Site.Position).ToList();
         var whole = found.Find(SpoilsCounter);
         var faults = whole is null ? found.FindAll(IsShownFault) : [];
         var doubt = whole
-            ?? found.Find(mismatch =>
-                mismatch.Kind != MismatchKind.Fault && !faults.Exists(fault => fault.Site == mismatch.Site)
-            );
-        var verdicts = faults.ConvertAll(fault => new Verdict(FindingKind.CounterMismatch, fault.Site, null)
+            ?? found.Find(mismatch => IsShownDoubt(mismatch) && !faults.Exists(fault => fault.Site == mismatch.Site));
+        var verdicts = faults.ConvertAll(fault => new Verdict(KindOf(fault), fault.Site, null)
         {
             Reason = fault.Reason,
             Variable = _counter.Name,
             Uncounted = fault.Uncounted,
             Caller = fault.Member,
         });
-        if (doubt is not null && _counter.IsCounter)
+        if (doubt is not null && IsShownDoubt(doubt))
             verdicts.Add(
                 Verdict.Undecided(null, new(doubt.Site, doubt.Reason), doubt.Site) with
                 {
@@ -83,15 +105,64 @@ internal sealed class CounterChecks
                 }
             );
         return verdicts;
+
+        static FindingKind KindOf(Mismatch fault) =>
+            fault.Kind == MismatchKind.Fault ? FindingKind.CounterMismatch : FindingKind.NotReleasedOnException;
     }
+
+    /// <summary>An update without a change to a collection may count something else, if another such update takes it back.</summary>
+    private Mismatch Weigh(Mismatch mismatch, List<Mismatch> all) =>
+        mismatch.Sign != 0 && (!_subtractsRemovals || all.Exists(other => other.Sign == -mismatch.Sign))
+            ? mismatch with
+            {
+                Kind = MismatchKind.OtherAmount,
+                Reason = Mismatch.NoElement,
+            }
+            : mismatch;
+
+    /// <summary>An element may have a size as a whole, such as a subtotal. Then the collections inside it do not matter.</summary>
+    private CounterUsers? WithNestings(CounterUsers users, List<CountedNesting> nestings)
+    {
+        var sized = Measures.SizedChanges(_samples).FindAll(change => change.Sizes[0].CoversElement);
+        var open = nestings.FindAll(one =>
+            !sized.Exists(change => one.Element is null || change.Collection == one.Outer)
+        );
+        var collections = new Dictionary<Field, Field>(users.Collections);
+        open.ForEach(nesting => collections[nesting.Outer] = nesting.Outer);
+        return open is [] ? null : new(_type, _counter, collections, _context) { Nestings = open };
+    }
+
+    /// <summary>A dictionary of nodes keeps the bytes of a node alive, unless the member or each of its callers removes it.</summary>
+    private IEnumerable<Mismatch> IndexFaults() =>
+        from index in CountingTypes.CollectionsOf(_type, _context).Values
+        where CountingTypes.ValueTypeOf(index)?.Symbol.Name == "LinkedListNode"
+        from site in Measures.RemovalsWithout(index, _samples).Select(removal => removal.Site).Distinct()
+        let member = _users
+            .DirectUsers()
+            .FirstOrDefault(user => SourceSite.Of(_context.Callees.Lower(user)!.Declaration).Contains(site))
+        where
+            member is not null
+            && WithCallers([member], _ => true)
+                .Exists(user =>
+                    CallersInSight(user) is []
+                    && (
+                        user.Equals(member, SymbolEqualityComparer.Default)
+                        || !_context.Callees.Of(user, user).MayAccess(index)
+                    )
+                )
+        select new Mismatch(MismatchKind.Fault, site, new(), $"an element is subtracted, but stays in {index.Words}");
 
     private void Use(List<Measure> measures, CounterUsers all)
     {
         _measures = measures;
         _results.Clear();
         Measured.UnionWith(measures.SelectMany(measure => measure.Collections));
-        var collections = all.Collections.Where(pair => Measured.Contains(pair.Value));
-        _users = new(_type, _counter, collections.ToDictionary(pair => pair.Key, pair => pair.Value), _context);
+        var nestings = all.Nestings.FindAll(nesting => Measured.Contains(nesting.Inner));
+        var used = Measured.Union(nestings.Select(nesting => nesting.Outer));
+        var fields = all
+            .Collections.Where(pair => used.Contains(pair.Value))
+            .ToDictionary(pair => pair.Key, pair => pair.Value);
+        _users = new(_type, _counter, fields, _context) { Nestings = nestings };
     }
 
     /// <summary>An element that stays counted when it moves to another collection must be subtracted when it leaves that one.</summary>
@@ -131,15 +202,36 @@ internal sealed class CounterChecks
     {
         var isOwnDuty =
             _counter.IsCounter || _subtractsRemovals || (mismatch.IsReplacement && _users.SubtractsFromTrace());
-        return mismatch.Kind == MismatchKind.Fault && isOwnDuty;
+        return mismatch.Kind is MismatchKind.Fault or MismatchKind.OnException && isOwnDuty;
     }
 
-    private IEnumerable<Mismatch> ShownMismatches()
+    /// <summary>A trace counts much else by its nature, so its only doubt is about the amount for an element.</summary>
+    private bool IsShownDoubt(Mismatch mismatch) =>
+        mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
+        && (_counter.IsCounter || (_subtractsRemovals && mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true }));
+
+    /// <summary>The class around a nested collection knows nothing of the counter, so a change in it is shown at the member.</summary>
+    private IEnumerable<Mismatch> ShownMismatches() =>
+        from member in WithCallers(_users.DirectUsers(), user =>
+            ResultOf(user).IsLeftToCallers || (_users.Nestings is not [] && !user.ReturnsVoid)
+        )
+        where !IsNeverCalled(member)
+        from mismatch in ResultOf(member).Shown
+        let isInside = _users.Nestings is not []
+            && Responsibility.InOwnCode(new(FindingKind.CounterMismatch, mismatch.Site, null), _type) is null
+        select mismatch with
+        {
+            Member = member,
+            Site = isInside ? EntryBuilder.SiteOf(member) : mismatch.Site,
+        };
+
+    /// <summary>The members, and in turn the callers in this type of those that need them.</summary>
+    private List<IMethodSymbol> WithCallers(IEnumerable<IMethodSymbol> first, Func<IMethodSymbol, bool> needsCallers)
     {
-        var members = _users.DirectUsers().ToList();
+        var members = first.ToList();
         for (var i = 0; i < members.Count; i++)
         {
-            if (ResultOf(members[i]).IsLeftToCallers)
+            if (needsCallers(members[i]))
                 members.AddRange(
                     CallersInSight(members[i])
                         .Where(caller => IsOwn(caller) && !members.Contains(caller, SymbolEqualityComparer.Default))
@@ -147,9 +239,7 @@ internal sealed class CounterChecks
                 );
         }
 
-        return members
-            .Where(member => !IsNeverCalled(member))
-            .SelectMany(member => ResultOf(member).Shown.Select(mismatch => mismatch with { Member = member }));
+        return members;
     }
 
     private bool IsNeverCalled(IMethodSymbol method) =>
@@ -178,18 +268,28 @@ internal sealed class CounterChecks
         // A recursive call is presumed to be right.
         _results[method] = new([], IsLeftToCallers: false);
         var found = Check(method, hasFreeKeys: true);
-        var isSettled = found.Count == 0 || found.Exists(mismatch => mismatch.Kind == MismatchKind.OutOfBudget);
+        var isSettled =
+            found is [] or [{ Kind: MismatchKind.OnException }, ..] or [.., { Kind: MismatchKind.OutOfBudget }];
         var callers = isSettled ? [] : CallersInSight(method);
         var outsideCallers = callers.FindAll(caller => !IsOwn(caller));
         if (callers.Count == 0 || outsideCallers.Exists(caller => UsesNoOtherMember(method, caller)))
             return _results[method] = new(found, IsLeftToCallers: false);
 
         // What goes wrong for any key, and what no caller can make up for, is this helper's own. That spares the check of long callers.
-        var resets = found.Exists(mismatch => mismatch.EmptyAtReset is not null);
-        var own = resets || MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
+        var needsCallers = found.Exists(mismatch => mismatch.DependsOnCallers || MayBeHalfOfMove(method, mismatch));
+        var own = needsCallers || MayCallersComplete(method) ? [] : Check(method, hasFreeKeys: false);
+        own.RemoveAll(mismatch => mismatch.Kind == MismatchKind.OnException);
         var shown = own.Count == 0 && outsideCallers.Count > 0 ? found.ConvertAll(LeftToOtherType) : own;
         return _results[method] = new(shown, IsLeftToCallers: own.Count == 0);
     }
+
+    /// <summary>A helper may get an element that its caller has removed, or a nested collection.</summary>
+    private bool MayBeHalfOfMove(IMethodSymbol helper, Mismatch mismatch) =>
+        !helper.Parameters.IsEmpty
+        && (
+            mismatch is { Uncounted: ChangeKind.Inserted } or { Kind: MismatchKind.InFlight }
+            || _users.Nestings is not []
+        );
 
     /// <summary>Callers in other types are not explored for this counter.</summary>
     private static Mismatch LeftToOtherType(Mismatch mismatch) =>
@@ -244,12 +344,13 @@ internal sealed class CounterChecks
     /// <summary>Slices come first, because they are cheap. They may leave out a number that a size needs.</summary>
     private List<Mismatch> Check(IMethodSymbol method, bool hasFreeKeys)
     {
-        var options = OptionsFor(_users, IsPartial, hasFreeKeys) with { IsSliced = true };
+        var options = OptionsFor(_users, IsPartial, hasFreeKeys) with { IsSliced = _users.Nestings is [] };
+        var needsDetail = false;
         var (found, effort) = Run(options);
         if (effort.RanOutOfBudget)
-            found = Run(options with { Reach = Reach.Near }).Found;
+            found = Run(options with { IsSliced = true, Reach = Reach.Near }).Found;
         return
-            found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault)
+            (needsDetail || found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault))
             && Run(options with { IsSliced = false, StatesPerJoin = ExactStatesPerJoin })
                 is (var exact, { RanOutOfBudget: false })
             ? exact
@@ -259,6 +360,7 @@ internal sealed class CounterChecks
         {
             var check = new CounterCheck(_measures, _samples, RoleOf(method));
             var exploration = Explorer.Explore(EntryBuilder.For(_context, method), bounds, [check]);
+            needsDetail |= check.ResetsAfterRemovals;
             return (CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method)), exploration.Effort);
         }
     }
@@ -290,6 +392,10 @@ internal sealed class CounterChecks
                 IsPartial = isPartial,
                 IsSetting = users.IsSetting,
                 HasFreeKeys = hasFreeKeys,
+                Nestings = users.Nestings,
+                Movable = _movable,
+                IsShared = collection => CountingTypes.IsShared(_type, collection, _context),
+                Recodes = CountingTypes.Recodes,
             },
             Flows = users.Flows,
             Statistics = _context.Project.Statistics,

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
@@ -19,6 +20,8 @@ internal sealed class CounterUsers(
     public Field Counter => counter;
 
     public Dictionary<Field, Field> Collections => collections;
+
+    public List<CountedNesting> Nestings { get; init; } = [];
 
     public FlowTable Flows => field ??= new(this);
 
@@ -85,6 +88,12 @@ internal sealed class CounterUsers(
     public bool SubtractsFromTrace() =>
         Mentioning([counter])
             .Any(member => Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction)));
+
+    /// <summary>Whether a member subtracts and goes through a collection, as for a sum over its elements.</summary>
+    public bool SubtractsInBulk(IMethodSymbol member) =>
+        Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction))
+        && Contains(member, IsCollectionUse)
+        && Contains(member, instruction => instruction.Op == OpCode.Resume);
 
     /// <summary>Whether a callee changes the counter and uses no collection.</summary>
     public bool OnlyUpdates(Callee callee) =>

@@ -119,7 +119,8 @@ internal sealed class GroupCheck
                         .OfType<Acquisition>()
                 );
                 _sizeUpdates.UnionWith(checks.Updates);
-                return checks.Verdicts().Select(verdict => Responsibility.InOwnCode(verdict, type)).OfType<Verdict>();
+                var verdicts = checks.Verdicts(isIdle: () => _counters.IsIdle(type, counter, _members));
+                return verdicts.Select(verdict => Responsibility.InOwnCode(verdict, type)).OfType<Verdict>();
             });
         }
     }

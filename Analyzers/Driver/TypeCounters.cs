@@ -18,6 +18,21 @@ internal sealed class TypeCounters(LoweringContext context)
             ? known
             : _checks[(type, counter)] = new(type, counter, CounterContext);
 
+    /// <summary>Whether a type declares a <c>[CountsMemory]</c> counter that is compared with no collection and no copy.</summary>
+    public bool IsIdle(INamedTypeSymbol type, ISymbol counter, MemberChecks members)
+    {
+        var index = context.Index;
+        var updaters = index.Mentioning(counter).Where(Of(type, counter).IsUpdatedBy);
+        return context.Contracts.For(counter).Counts
+            && SymbolFacts.Same(counter.ContainingType, type)
+            && !index.SelfAndDerived(type).Any(user => Of(user, counter).Measured.Count > 0)
+            && !updaters
+                .SelectMany(updater => index.CallersOf(updater).Members.Prepend(updater))
+                .Any(member => context.Contracts.For(member).Reports || members.Of(member).Exists(HasCopies));
+
+        static bool HasCopies(MemberCheck check) => check.Outcome.Verdicts.Count > 0 || check.Outcome.Ends.Any();
+    }
+
     /// <summary>Whether a counter of its own type is compared with the elements of a field.</summary>
     public bool IsMeasured(Field collection) =>
         collection.Member is ISymbol { ContainingType: var type } member

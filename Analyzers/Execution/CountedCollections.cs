@@ -8,6 +8,14 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 {
     private readonly State _state = path.State;
 
+    private CounterScope Scope => path.Explorer.Options.Counter!;
+
+    /// <summary>The collections inside each element. If there are any, it is their elements that count.</summary>
+    private List<CountedNesting> Nestings =>
+        field ??= Scope.Nestings.FindAll(nesting => nesting.Outer == collection && nesting.Element is not null);
+
+    private Symbol? Instance => Scope.IsNested(collection) ? list : null;
+
     private bool HasKeys => collection.Type?.Element?.Has(TypeTraits.Pair) == true;
 
     public static Value Run(PathRun path, string operation, Value[] operands)
@@ -35,6 +43,28 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
             counted.Raise(counted.EntryOf(store.Old), ChangeKind.Removed);
         if (store.New is not null)
             counted.Raise(counted.EntryOf(store.New), ChangeKind.Inserted);
+    }
+
+    /// <summary>A list, which stands in place of the entry, enters or leaves with all its elements.</summary>
+    public static void MoveWhole(PathRun path, ElementChange move)
+    {
+        var (state, list) = (path.State, move.Entry!);
+        var enters = move.Kind == ChangeKind.Inserted;
+        var isCounted = path.Explorer.Options.Counter!.CollectionOf(state, list) is not null;
+        if (state.Tally.Clearing?.Entry == list)
+            state.Tally = state.Tally with { Clearing = null };
+        if (!enters && state[list].Items is null)
+        {
+            // It stays counted for now, because the path may yet go through its elements.
+            if (!state.Facts.Is(Lists.Length(path, list), 0))
+                Raise(path, move with { Kind = ChangeKind.Cleared });
+            return;
+        }
+
+        state.Tally = state.Tally.WithMove(list, enters ? move.Collection : null);
+        var counted = new CountedCollections(path, list, move.Collection);
+        foreach (var item in enters && isCounted ? [] : state[list].Items ?? [])
+            Raise(path, move with { Entry = counted.EntryOf(item) });
     }
 
     /// <summary>Forgets what a call that is not followed may have changed: the lengths, the ends, and the keys if it gets one.</summary>
@@ -79,24 +109,28 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         if (isOpen)
             path.Fork(other => new CountedCollections(other, list, collection).Answer(key));
 
-        var entry = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
+        var entry = NewEntry();
         _state.Set(entry, Field.Key, key);
         _state.Set(entry, Field.Value, HasKeys ? (presumed == true ? OwnerOf(key) : null) : key);
         return Learn(key, entry);
     }
 
+    private Symbol NewEntry() => new(SymbolSource.Input) { Range = Interval.NotNull, Field = collection };
+
     private void Answer(Value absentKey) => path.Advance(Learn(absentKey, null));
 
     /// <summary>A key that is read from an object is presumed to be the key under which that object is stored.</summary>
-    private static Symbol? OwnerOf(Value key) =>
-        key is Symbol { Field.Member: not null, Parent: { Role: not InputRole.This } owner } && !owner.Root.IsArgument
+    private Symbol? OwnerOf(Value key) =>
+        key is Symbol { Field.Member: not null, Parent: { Role: not InputRole.This } owner }
+        && (Nestings is [var one, ..] ? one.IsHolder(owner) || owner.Type == one.Element : !owner.Root.IsArgument)
             ? owner
             : null;
 
     private bool IsChosenByCaller(Value key) =>
-        path.Explorer.Options.Counter!.HasFreeKeys
-        && !_state.Tally.Has(TallyFlags.IsStale)
-        && !key.IsConstant
+        Scope.HasFreeKeys && !_state.Tally.Has(TallyFlags.IsStale) && IsFromArguments(key);
+
+    private static bool IsFromArguments(Value key) =>
+        !key.IsConstant
         && key.Terms.SelectMany(term => term.Symbol.Inputs)
             .All(input => input.Root is { IsArgument: true, Role: not InputRole.This });
 
@@ -104,7 +138,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
     private Symbol? EntryWith(Value key)
     {
         var peeked = _state.Tally.Keys.FirstOrDefault(known =>
-            known.Collection == collection && known.Entry is { } entry && KeyOf(entry)?.Equals(key) == true
+            IsOwn(known) && known.Entry is { } entry && KeyOf(entry)?.Equals(key) == true
         );
         var item = key is Symbol symbol ? (HasKeys && symbol.Field?.Id == Field.Key.Id ? symbol.Parent : symbol) : null;
         return peeked?.Entry ?? (item is { Field: null } && item.Parent == list ? EntryOf(item) : null);
@@ -119,11 +153,15 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         if (path.IsZero(Lists.Length(path, list)))
             return Value.Null;
 
-        return Learn(key, new(SymbolSource.Input) { Range = Interval.NotNull });
+        return Learn(key, NewEntry());
     }
 
     private Value Insert(Symbol entry)
     {
+        // The elements of a list that comes in must be chosen before anything changes.
+        foreach (var (_, inner) in ListsIn(entry).Where(inner => Scope.CollectionOf(_state, inner.List) is null))
+            Sampling.Items(path, inner);
+
         var key = Fields.Load(path, entry, HasKeys ? Field.Key : Field.Value);
         Resize(Interval.AtLeast(1), known => known.Key.IsConstant || known.Key.Equals(key));
         Remember(key, entry);
@@ -132,6 +170,8 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
     private Value Remove(Symbol entry)
     {
+        var mayBeEmpty = Nestings.Count > 0 && MayHaveSeenEmpty(entry);
+
         // An element often remembers its own node.
         if (
             entry is { Field.Member: not null, Parent: { Role: not InputRole.This } element }
@@ -145,12 +185,21 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         // A list may have the same element again.
         if (KeyOf(entry) is { } key && (HasKeys || collection.Type?.Has(TypeTraits.Set) == true))
             Remember(key, null);
-        return Raise(entry, ChangeKind.Removed);
+        Raise(entry, ChangeKind.Removed);
+        if (mayBeEmpty)
+            path.Doubt("it is not known whether the removed collection is empty");
+        return Value.Null;
     }
+
+    /// <summary>The path may have forgotten the key since a test of the collection. Or the element has a count of its own.</summary>
+    private bool MayHaveSeenEmpty(Symbol entry) =>
+        (HasKeys && _state[list].Items is null && !IsFromArguments(Fields.Load(path, entry, Field.Key)))
+        || _state[Fields.Load(path, entry, Field.Value)]
+            .Fields.Any(part => part.Field.Member is not null && path.Facts.Is(part.Value, 0));
 
     private Value Clear()
     {
-        if (_state[list].Items is { } enumerated)
+        if (_state[list].Items is { } enumerated && (Nestings.Count == 0 || enumerated.All(IsKnownInside)))
         {
             foreach (var item in enumerated)
                 Raise(EntryOf(item), ChangeKind.Removed);
@@ -163,6 +212,8 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         Resize(Interval.Point(0), _ => true);
 
         return Value.Null;
+
+        bool IsKnownInside(Value item) => ListsIn(EntryOf(item)).TrueForAll(inner => _state[inner.List].IsList);
     }
 
     /// <summary>The new length is a free input, so that the states of a loop repeat.</summary>
@@ -185,14 +236,19 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
     private void Forget(Predicate<KnownKey> isOutdated) =>
         _state.Tally = _state.Tally with
         {
-            Keys = _state.Tally.Keys.RemoveAll(known => known.Collection == collection && isOutdated(known)),
+            Keys = _state.Tally.Keys.RemoveAll(known => IsOwn(known) && isOutdated(known)),
         };
 
+    private bool IsOwn(KnownKey known) => known.Collection == collection && known.List == Instance;
+
     private KnownKey? Known(Value key) =>
-        _state.Tally.Keys.FirstOrDefault(known => known.Collection == collection && known.Key.Equals(key));
+        _state.Tally.Keys.FirstOrDefault(known => IsOwn(known) && known.Key.Equals(key));
 
     private void Remember(Value key, Symbol? entry) =>
-        _state.Tally = _state.Tally with { Keys = _state.Tally.Keys.Add(new(collection, key, entry)) };
+        _state.Tally = _state.Tally with
+        {
+            Keys = _state.Tally.Keys.Add(new(collection, key, entry) { List = Instance }),
+        };
 
     private Value Learn(Value key, Symbol? entry)
     {
@@ -209,9 +265,37 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
     private Value Raise(Symbol? entry, ChangeKind kind)
     {
-        foreach (var check in path.Checks)
-            check.OnElement(path, new(collection, entry, kind, path.Site));
+        var change = new ElementChange(collection, entry, kind, path.Site);
+        if (Nestings.Count == 0)
+            Raise(path, change);
+        else if (entry is null)
+            Nestings.ForEach(nesting => Raise(path, change with { Collection = nesting.Inner }));
+        else if (kind is ChangeKind.Inserted or ChangeKind.Removed)
+            MoveListsIn(change);
         return Value.Null;
+    }
+
+    private void MoveListsIn(ElementChange change)
+    {
+        // A list that the element gets only later is not recognized.
+        var lists = ListsIn(change.Entry!);
+        _state.Tally = _state.Tally.With(lists.Count > 0 ? TallyFlags.HasOverhead : TallyFlags.HasUnseenChange);
+        lists.ForEach(inner => MoveWhole(path, change with { Collection = inner.Collection, Entry = inner.List }));
+    }
+
+    private List<(Field Collection, Symbol List)> ListsIn(Symbol entry) =>
+        [
+            .. from nesting in Nestings
+            let holder = Fields.Load(path, entry, Field.Value)
+            let inner = nesting.Part is null || _state.IsNull(holder) ? holder : Fields.Load(path, holder, nesting.Part)
+            where inner is Symbol && !_state.IsNull(inner)
+            select (nesting.Inner, (Symbol)inner),
+        ];
+
+    private static void Raise(PathRun path, ElementChange change)
+    {
+        foreach (var check in path.Checks)
+            check.OnElement(path, change);
     }
 
     /// <summary>A free answer. The other path of its fork repeats the instruction, and must get the same symbol.</summary>

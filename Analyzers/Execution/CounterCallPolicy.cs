@@ -14,6 +14,19 @@ internal static class CounterCallPolicy
         if (callee.Kind is not (CalleeKind.Helper or CalleeKind.Source))
             return Treatment.Unknown;
 
+        // What a class does to the collection inside it is known only from its code.
+        var getsHolder = arguments.Any(argument => scope.NestingIn(path.State, argument) is not null);
+        if (getsHolder && callee.Body?.Code.Length <= MaxLength)
+            return Treatment.Run;
+
+        // A method of an element may change its size.
+        var isOfElement =
+            callee.Has(CalleeTraits.Instance)
+            && arguments is [Symbol receiver, _, ..]
+            && scope.EntryAround(path.State, receiver) is not null;
+        if (isOfElement && callee.IsSmall && callee.Body!.Code.Any(instruction => instruction.Op == OpCode.Store))
+            return Treatment.Run;
+
         // The other methods of a queue of the program's own neither insert nor remove.
         var given = arguments.Skip(callee.Has(CalleeTraits.Instance) ? 1 : 0);
         if (scope.IsInvolved(callee) || given.Any(argument => scope.CollectionOf(path.State, argument) is not null))
@@ -27,6 +40,7 @@ internal static class CounterCallPolicy
             var isWorthRunning =
                 !scope.IsInvolved(callee)
                 || callee.Property is not null
+                || scope.Nestings.Count > 0
                 || (mayGetKey && path.Explorer.Options.Reach != Reach.Near);
             if (scope.IsPartial(callee) || (isWorthRunning && callee.Body?.Code.Length <= MaxLength))
                 return Treatment.Run;

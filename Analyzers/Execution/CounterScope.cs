@@ -10,6 +10,17 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
 {
     private static readonly Field s_movesReported = new("<moves reported>") { Kind = FieldKind.ReadOnly };
 
+    public List<CountedNesting> Nestings { get; init; } = [];
+
+    /// <summary>Other calls may insert into a collection while a member awaits.</summary>
+    public Func<Field, bool> IsShared { get; init; } = _ => false;
+
+    /// <summary>The collections that another field could take over with all their elements.</summary>
+    public List<Field> Movable { get; init; } = [];
+
+    /// <summary>Whether a call gives a result whose length differs from that of its input.</summary>
+    public Func<UnknownCall, bool> Recodes { get; init; } = _ => false;
+
     /// <summary>Whether a callee may change the counter or use the collections.</summary>
     public Func<Callee, bool> IsInvolved { get; init; } = _ => false;
 
@@ -49,7 +60,11 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
     {
         if (value is not Symbol symbol)
             return null;
-        var field = symbol.Field
+        foreach (var move in state.Tally.Moved.Where(move => move.List == symbol))
+            return move.Collection;
+        if (Nestings.Find(nesting => nesting.IsInner(symbol)) is { } around)
+            return around.Inner;
+        var field = (symbol.Parent is null ? null : symbol.Field)
             ?? state
                 .Heap.Where(pair => pair.Key.Role == InputRole.This)
                 .SelectMany(pair => pair.Value.Fields)
@@ -57,6 +72,28 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
                 .Field;
         return field is not null && Collections.TryGetValue(field, out var collection) ? collection : null;
     }
+
+    /// <summary>The entry that a value was read from. The collection is the field of a found entry, and the parent of an enumerated one.</summary>
+    public Symbol? EntryAround(State state, Symbol value) =>
+        value.Holders.FirstOrDefault(holder =>
+            holder is { Parent: null, Field: not null }
+            || (holder is { Parent: { } list, Field: null } && CollectionOf(state, list) is not null)
+        );
+
+    /// <summary>The nesting for which a value has a counted collection in a field.</summary>
+    public CountedNesting? NestingIn(State state, Value value) =>
+        Nestings
+            .Where(nesting => nesting.Part is not null)
+            .FirstOrDefault(nesting =>
+                nesting.IsHolder(value as Symbol)
+                || CollectionOf(state, state[value][nesting.Part!] ?? Value.Null) == nesting.Inner
+            );
+
+    public bool IsNested(Field collection) => Nestings.Exists(nesting => nesting.Inner == collection);
+
+    /// <summary>The collections inside a field, or else that field itself.</summary>
+    public IEnumerable<Field> Innermost(Field outer) =>
+        Nestings.Where(nesting => nesting.Outer == outer).Select(nesting => nesting.Inner).DefaultIfEmpty(outer);
 }
 
 /// <summary>A function of the program that gives a number and is not run. It is presumed to be pure, as a size must be.</summary>

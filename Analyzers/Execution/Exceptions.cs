@@ -10,7 +10,7 @@ internal static class Exceptions
     public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
     {
         var isInOptionalCode = path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry;
-        var isBetweenChanges = callee is not null && IsBetweenChanges(path.State.Tally);
+        var isBetweenChanges = callee is not null && IsBetweenChanges(path);
         if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true || IsInRelease(path.State))
             return;
 
@@ -90,9 +90,16 @@ internal static class Exceptions
             && owner.Has(TypeTraits.Owner)
         );
 
-    /// <summary>The few calls between a change to a collection and the one to its counter are presumed not to throw.</summary>
-    private static bool IsBetweenChanges(Tally tally) =>
-        !tally.Drifts.IsEmpty || tally.Clearing is not null || tally.Reset is not null;
+    /// <summary>
+    /// The few calls between a change to a collection and the one to its counter are presumed not to throw, unless they wait for
+    /// other code or have a <c>try</c> of their own. One that gives a number may only compute the size.
+    /// </summary>
+    private static bool IsBetweenChanges(PathRun path) =>
+        path.State.Tally is var tally and not { Drifts.IsEmpty: true, Clearing: null, Reset: null }
+        && (
+            path.Instruction.Type?.Has(TypeTraits.Number) == true
+            || !(tally.LagsSinceBeforeTry || WaitsForOtherCode(path))
+        );
 
     /// <summary>Whether the current instruction makes a later exception differ from an earlier one.</summary>
     public static bool IsVisibleToHandler(PathRun path) =>

@@ -17,6 +17,10 @@ internal static class CounterVerdicts
             .Select(same => Weigh([.. same]))
             .ToList();
 
+        // Without an exception, the path may not make up for its lag either.
+        if (found.Exists(mismatch => mismatch.Kind != MismatchKind.OnException))
+            found.RemoveAll(mismatch => mismatch.Kind == MismatchKind.OnException);
+
         // One wrong iteration makes the sums of the later ones unclear.
         if (found.Exists(mismatch => mismatch.Kind == MismatchKind.Fault))
             found.RemoveAll(mismatch => mismatch.Kind is MismatchKind.Unclear or MismatchKind.OtherAmount);
