@@ -40,6 +40,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     public bool ResetsAfterRemovals =>
         _mismatches.Exists(mismatch => mismatch.EmptyAtReset is not null) && Shrunk.Count > 0;
 
+    public bool SubtractsRemovals => _matched.Any(update => update.Sign < 0);
+
     /// <summary>The nodes at which each site has changed a collection or the counter.</summary>
     public List<(Site Site, PathNode Node)> Events { get; } = [];
 

@@ -43,6 +43,8 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             Change = isNested ? null : ChangeKind.Cleared,
             DependsOnCallers = isNested && clearing.Entry is not null,
         };
+        if (fault.DependsOnCallers && path.State[clearing.Entry!].Doubt is { IsShortcut: true } merge)
+            return fault.Undecided(merge.Reason);
         return clearing.Entry is not null && _scope.Movable.Contains(collection)
             ? fault.Undecided($"the elements of {collection.Words} may stay counted in another field")
             : fault;

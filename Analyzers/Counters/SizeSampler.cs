@@ -20,6 +20,9 @@ internal sealed class SizeSampler : CounterWatch
     /// <summary>The removals whose element goes into another collection.</summary>
     public HashSet<(Site Site, Field From, Field To)> Moves { get; } = [];
 
+    /// <summary>The collections that are cleared, or lose an element while the counter stays as it is.</summary>
+    public HashSet<Field> ShrunkApart { get; } = [];
+
     /// <summary>Whether a plain amount is added and not subtracted again. A <c>[MemoryBytes]</c> size is checked with its copy.</summary>
     public bool LeavesCounted =>
         _amounts.Any(term =>
@@ -31,6 +34,8 @@ internal sealed class SizeSampler : CounterWatch
     {
         base.OnElement(path, change);
         var tally = path.State.Tally;
+        if (change.Kind == ChangeKind.Cleared)
+            ShrunkApart.Add(change.Collection);
         if (change.Kind is ChangeKind.Inserted or ChangeKind.Removed && tally.Changes.Length <= MaxChanges)
             path.State.Tally = tally with { Changes = tally.Changes.Add(change) };
     }
@@ -45,6 +50,8 @@ internal sealed class SizeSampler : CounterWatch
     {
         var tally = path.State.Tally;
         _amounts.UnionWith(tally.Counted.Terms);
+        foreach (var change in tally.Changes.Where(one => one.Kind == ChangeKind.Removed && tally.Update is null))
+            ShrunkApart.Add(change.Collection);
         Moves.UnionWith(
             from left in tally.Changes.Where(change => change.Kind == ChangeKind.Removed)
             from entered in tally.Changes.Where(change => change.Kind == ChangeKind.Inserted)
@@ -54,8 +61,10 @@ internal sealed class SizeSampler : CounterWatch
 
         // An amount that only grows is not for an element that has made way for a new one.
         var onlyAdds = tally.Counted.Terms is [_, ..] terms && terms.All(term => term.Factor > 0);
-        var inserted = tally.Changes.Where(change => change.Kind == ChangeKind.Inserted).ToList();
-        var counted = onlyAdds && inserted.Count > 0 ? inserted : [.. tally.Changes];
+        var filled = tally.Changes.Where(one => one.Kind == ChangeKind.Inserted).Select(one => one.Collection);
+        var counted = tally.Changes.RemoveAll(one =>
+            onlyAdds && one.Kind == ChangeKind.Removed && filled.Contains(one.Collection)
+        );
         var isOneStep =
             tally.Changes.Length is > 0 and <= MaxChanges
             && counted.GroupBy(change => change.Collection).All(same => same.Count() == 1);

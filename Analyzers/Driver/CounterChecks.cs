@@ -29,7 +29,7 @@ internal sealed class CounterChecks
     private CounterUsers _users;
 
     /// <summary>Some member subtracts the sizes of elements, or a counter gets the same amounts as this trace.</summary>
-    private readonly bool _subtractsRemovals;
+    private bool _subtractsRemovals;
 
     /// <param name="type">The type that has the collections.</param>
     /// <param name="counter">The counter or trace.</param>
@@ -112,7 +112,8 @@ internal sealed class CounterChecks
 
     /// <summary>An update without a change to a collection may count something else, if another such update takes it back.</summary>
     private Mismatch Weigh(Mismatch mismatch, List<Mismatch> all) =>
-        mismatch.Sign != 0 && (!_subtractsRemovals || all.Exists(other => other.Sign == -mismatch.Sign))
+        mismatch.Sign != 0
+        && ((mismatch.Sign > 0 && !_subtractsRemovals) || all.Exists(other => other.Sign == -mismatch.Sign))
             ? mismatch with
             {
                 Kind = MismatchKind.OtherAmount,
@@ -120,16 +121,14 @@ internal sealed class CounterChecks
             }
             : mismatch;
 
-    /// <summary>An element may have a size as a whole, such as a subtotal. Then the collections inside it do not matter.</summary>
+    /// <summary>Null if the counter measures whole elements, as by their subtotals. Nested collections then only run beside these.</summary>
     private CounterUsers? WithNestings(CounterUsers users, List<CountedNesting> nestings)
     {
-        var sized = Measures.SizedChanges(_samples).FindAll(change => change.Sizes[0].CoversElement);
-        var open = nestings.FindAll(one =>
-            !sized.Exists(change => one.Element is null || change.Collection == one.Outer)
-        );
+        if (nestings is [] || Measures.SizedChanges(_samples).Exists(change => change.Sizes[0].CoversElement))
+            return null;
         var collections = new Dictionary<Field, Field>(users.Collections);
-        open.ForEach(nesting => collections[nesting.Outer] = nesting.Outer);
-        return open is [] ? null : new(_type, _counter, collections, _context) { Nestings = open };
+        nestings.ForEach(nesting => collections[nesting.Outer] = nesting.Outer);
+        return new(_type, _counter, collections, _context) { Nestings = nestings };
     }
 
     /// <summary>A dictionary of nodes keeps the bytes of a node alive, unless the member or each of its callers removes it.</summary>
@@ -137,20 +136,20 @@ internal sealed class CounterChecks
         from index in CountingTypes.CollectionsOf(_type, _context).Values
         where CountingTypes.ValueTypeOf(index)?.Symbol.Name == "LinkedListNode"
         from site in Measures.RemovalsWithout(index, _samples).Select(removal => removal.Site).Distinct()
-        let member = _users
-            .DirectUsers()
-            .FirstOrDefault(user => SourceSite.Of(_context.Callees.Lower(user)!.Declaration).Contains(site))
-        where
-            member is not null
-            && WithCallers([member], _ => true)
-                .Exists(user =>
-                    CallersInSight(user) is []
-                    && (
-                        user.Equals(member, SymbolEqualityComparer.Default)
-                        || !_context.Callees.Of(user, user).MayAccess(index)
-                    )
-                )
+        from member in _users.DirectUsers()
+        where SourceSite.Of(_context.Callees.Lower(member)!.Declaration).Contains(site)
+        where WithCallers([member], _ => true).Exists(user => LeavesIndex(user, member, index))
         select new Mismatch(MismatchKind.Fault, site, new(), $"an element is subtracted, but stays in {index.Words}");
+
+    /// <summary>Whether an entry point neither uses the index around its helper, nor empties it in a step of its own.</summary>
+    private bool LeavesIndex(IMethodSymbol user, IMethodSymbol remover, Field index)
+    {
+        if (CallersInSight(user) is not [] || user.EndsOwner(_context))
+            return false;
+        return SymbolFacts.Same(user, remover)
+            ? !Sample(user, new(_type, _counter, new() { [index] = index }, _context)).ShrunkApart.Contains(index)
+            : !_context.Callees.Of(user, user).MayAccess(index);
+    }
 
     private void Use(List<Measure> measures, CounterUsers all)
     {
@@ -350,7 +349,7 @@ internal sealed class CounterChecks
         if (effort.RanOutOfBudget)
             found = Run(options with { IsSliced = true, Reach = Reach.Near }).Found;
         return
-            (needsDetail || found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault))
+            (needsDetail || found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault || mismatch.DependsOnCallers))
             && Run(options with { IsSliced = false, StatesPerJoin = ExactStatesPerJoin })
                 is (var exact, { RanOutOfBudget: false })
             ? exact
@@ -360,6 +359,7 @@ internal sealed class CounterChecks
         {
             var check = new CounterCheck(_measures, _samples, RoleOf(method));
             var exploration = Explorer.Explore(EntryBuilder.For(_context, method), bounds, [check]);
+            _subtractsRemovals |= check.SubtractsRemovals;
             needsDetail |= check.ResetsAfterRemovals;
             return (CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method)), exploration.Effort);
         }

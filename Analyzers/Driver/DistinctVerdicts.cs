@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Driver;
@@ -31,8 +32,10 @@ internal static class DistinctVerdicts
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
     private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)
     {
-        return found.Verdict is { Kind: FindingKind.CounterMismatch, Site: SourceSite site }
-            && all.Exists(other => Names(other.Verdict, MemberOf(site)));
+        if (found.Verdict is not { Kind: FindingKind.CounterMismatch, Site: SourceSite site })
+            return false;
+        var caller = found.Verdict.Caller is IMethodSymbol method ? EntryBuilder.SiteOf(method) : site;
+        return all.Exists(other => Names(other.Verdict, MemberOf(site)) || Names(other.Verdict, MemberOf(caller)));
 
         // A wrong trace involves the member that adds and the one that subtracts.
         static bool Names(Verdict other, MemberDeclarationSyntax? member) =>

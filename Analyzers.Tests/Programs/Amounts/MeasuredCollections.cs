@@ -156,14 +156,14 @@ namespace CountedBeforeTheyAreInserted.Correct
             {
                 foreach (var partition in topic)
                 {
-                    _bytes += partition.Length;
+                    _bytes += partition.Length; // MT5001
                     staged.Add(partition);
                 }
             }
 
             Prepare(staged);
             for (var i = 0; i < staged.Count; i++)
-                await _ready.Writer.WriteAsync(staged[i]); // MT5001
+                await _ready.Writer.WriteAsync(staged[i]);
         }
 
         public void Drain()

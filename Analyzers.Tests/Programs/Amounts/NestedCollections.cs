@@ -209,6 +209,12 @@ namespace WaysToDropAList.Correct
                 _pages.Add(name, pages);
         }
 
+        public void Merge(string file, string target)
+        {
+            _pages[target].AddRange(_pages[file]);
+            _pages.Remove(file);
+        }
+
         public void Load(string file, List<byte[]> pages)
         {
             _pages.Add(file, pages);
@@ -556,13 +562,13 @@ namespace FullListMovesToAQueue.Correct
         public void Seal()
         {
             _sealed.Enqueue(_active);
-            _active = []; // MT5001
+            _active = [];
         }
 
         public void Flush()
         {
             foreach (var row in _sealed.Dequeue())
-                _bytes -= row.Length;
+                _bytes -= row.Length; // MT5001
         }
     }
 }

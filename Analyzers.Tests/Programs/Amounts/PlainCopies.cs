@@ -390,7 +390,7 @@ namespace CountedInANestedCollection.Correct
 
         public void Post(int box)
         {
-            var copy = store.Read(); // MT5001
+            var copy = store.Read();
             _bytes += copy.Length;
             _boxes[box].Enqueue(copy);
         }

@@ -290,6 +290,61 @@ namespace EvictedElementStaysInTheIndex.Faulty
     }
 }
 
+namespace IndexIsClearedAfterTheList.Correct
+{
+    public sealed class Lru
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Key, byte[] Value)>> _nodes = [];
+        private readonly LinkedList<(int Key, byte[] Value)> _order = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(int key, byte[] value)
+        {
+            _nodes.Add(key, _order.AddFirst((key, value)));
+            _bytes += value.Length;
+        }
+
+        public void Clear()
+        {
+            while (_order.Last is { } oldest)
+            {
+                _order.RemoveLast();
+                _bytes -= oldest.Value.Value.Length;
+            }
+            _nodes.Clear();
+        }
+    }
+}
+
+namespace IndexIsClearedAfterTheList.Faulty
+{
+    public sealed class Lru
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Key, byte[] Value)>> _nodes = [];
+        private readonly LinkedList<(int Key, byte[] Value)> _order = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(int key, byte[] value)
+        {
+            _nodes.Add(key, _order.AddFirst((key, value)));
+            _bytes += value.Length;
+        }
+
+        public void Clear()
+        {
+            while (_order.Last is { } oldest)
+            {
+                _order.RemoveLast(); // MT2008
+                _bytes -= oldest.Value.Value.Length;
+            }
+        }
+    }
+}
+
 namespace DictionaryOutlivesTheQueue.Correct
 {
     public sealed class Sender
