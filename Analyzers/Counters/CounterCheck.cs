@@ -202,6 +202,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     {
         if (path.State.Tally.Clearing is not { Entry: { } list } clearing)
             return;
+        if (list.Parent is { Role: not InputRole.This } holder && CountedCollections.MaySayEmpty(path.State, holder))
+            path.Doubt(CountedCollections.MayBeEmpty);
         var isDropped = !path.Explorer.Options.Counter!.Movable.Contains(clearing.Collection);
         if (
             (isDropped && path.State[list].IsList)

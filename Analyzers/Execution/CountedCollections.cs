@@ -6,6 +6,8 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Runs the operations of <c>Weighed.models</c>. Two keys that are different values are presumed to differ.</summary>
 internal sealed class CountedCollections(PathRun path, Symbol list, Field collection)
 {
+    public const string MayBeEmpty = "it is not known whether the removed collection is empty";
+
     private readonly State _state = path.State;
 
     private CounterScope Scope => path.Explorer.Options.Counter!;
@@ -66,6 +68,14 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         foreach (var item in enters && isCounted ? [] : state[list].Items ?? [])
             Raise(path, move with { Entry = counted.EntryOf(item) });
     }
+
+    /// <summary>Whether the object around a collection has a flag that was tested, or a count of its own that is zero.</summary>
+    public static bool MaySayEmpty(State state, Value holder) =>
+        state[holder]
+            .Fields.Where(part => part.Field.Member is not null)
+            .Any(part =>
+                state.Facts.Is(part.Value, 0) || (part.Value.Has(TypeTraits.Boolean) && state.Facts.Is(part.Value, 1))
+            );
 
     /// <summary>Forgets what a call that is not followed may have changed: the lengths, the ends, and the keys if it gets one.</summary>
     public static void ForgetElements(State state, CounterScope scope, bool mayChangeKeys)
@@ -187,15 +197,14 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
             Remember(key, null);
         Raise(entry, ChangeKind.Removed);
         if (mayBeEmpty)
-            path.Doubt("it is not known whether the removed collection is empty");
+            path.Doubt(MayBeEmpty);
         return Value.Null;
     }
 
-    /// <summary>The path may have forgotten the key since a test of the collection. Or the element has a count of its own.</summary>
+    /// <summary>The path may have forgotten the key since a test of the collection.</summary>
     private bool MayHaveSeenEmpty(Symbol entry) =>
         (HasKeys && _state[list].Items is null && !IsFromArguments(Fields.Load(path, entry, Field.Key)))
-        || _state[Fields.Load(path, entry, Field.Value)]
-            .Fields.Any(part => part.Field.Member is not null && path.Facts.Is(part.Value, 0));
+        || MaySayEmpty(_state, Fields.Load(path, entry, Field.Value));
 
     private Value Clear()
     {

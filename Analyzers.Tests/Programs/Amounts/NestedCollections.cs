@@ -342,6 +342,31 @@ namespace ListHasAnOverhead.Correct
     }
 }
 
+namespace FlagSaysThatAListIsEmpty.Correct
+{
+    public sealed class Shelf
+    {
+        private readonly Dictionary<string, Book> _books = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Keep(string file, byte[] item)
+        {
+            _books[file].Pages.Add(item);
+            _bytes += item.Length;
+        }
+
+        public void Close(string file)
+        {
+            if (_books.Remove(file, out var book) && !book.IsOnDisk) // MT5001
+                _bytes -= book.Pages.Sum(page => page.Length);
+        }
+
+        private sealed record Book(List<byte[]> Pages, bool IsOnDisk);
+    }
+}
+
 namespace ElementHasASubtotal.Correct
 {
     public sealed class Shelf
