@@ -310,7 +310,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private Tally Balance(Tally tally)
     {
         NoteCounted(tally.Changes);
-        if (tally is { Update: { } update, Changes: [_, ..] })
+        if (tally.Update is { } update && tally.Changes.Any(change => MayBeCountedBy(tally.Counted, change)))
             _matched.Add((update, Reckoning.SignOf(tally.Counted.Terms)));
         return tally.Balanced();
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -13,7 +14,7 @@ internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, do
     public bool DependsOnEntry => terms.Exists(summand => summand.Term.DependsOnEntry);
 
     /// <summary>It is the size of an element as a whole: not only of its key, and not of an item of a list inside it.</summary>
-    public bool CoversElement => !Text.Contains(".[") && (Text.Contains("value") || Text.Contains("item"));
+    public bool CoversElement => !Text.Contains(".[") && Regex.IsMatch(Text, @"(?<![\w.])(value|item)\b");
 
     /// <summary>Equal formulas have equal texts.</summary>
     public string Text => field ??= Print();

@@ -60,14 +60,16 @@ internal sealed class CounterChecks
             _samples.RemoveAll(sample => sample.Changes is [var only] && Measures.IsStray(only, sized, others));
         Use(Measures.From(_samples), all);
         _subtractsRemovals =
-            sized.Exists(change =>
-                !change.IsInsertion || (!_counter.IsCounter && others.Any(same => HasSize(same, change)))
-            ) || _users.DirectUsers().Any(_users.SubtractsInBulk);
+            sized.Exists(change => !change.IsInsertion || IsBesideCounter(change))
+            || (Measured.Count > 0 && _users.DirectUsers().Any(_users.SubtractsInBulk));
         if (Measured.Count > 0 && Measured.Count < collections.Count)
             FollowMoves(all);
 
-        static bool HasSize(List<SampledChange> counted, SampledChange change) =>
-            counted.Exists(other => other.Site == change.Site && other.Sizes[0].Text == change.Sizes[0].Text);
+        bool IsBesideCounter(SampledChange change) =>
+            !_counter.IsCounter
+            && others
+                .SelectMany(counted => counted)
+                .Any(other => other.Site == change.Site && other.Sizes[0].Text == change.Sizes[0].Text);
     }
 
     /// <summary>The collections that the counter measures.</summary>
@@ -268,7 +270,8 @@ internal sealed class CounterChecks
         _results[method] = new([], IsLeftToCallers: false);
         var found = Check(method, hasFreeKeys: true);
         var isSettled =
-            found is [] or [{ Kind: MismatchKind.OnException }, ..] or [.., { Kind: MismatchKind.OutOfBudget }];
+            found.TrueForAll(mismatch => mismatch.Kind == MismatchKind.OnException)
+            || found.Exists(mismatch => mismatch.Kind == MismatchKind.OutOfBudget);
         var callers = isSettled ? [] : CallersInSight(method);
         var outsideCallers = callers.FindAll(caller => !IsOwn(caller));
         if (callers.Count == 0 || outsideCallers.Exists(caller => UsesNoOtherMember(method, caller)))

@@ -89,9 +89,10 @@ internal sealed class CounterUsers(
         Mentioning([counter])
             .Any(member => Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction)));
 
-    /// <summary>Whether a member subtracts and goes through a collection, as for a sum over its elements.</summary>
+    /// <summary>Whether a member only subtracts, and goes through a collection, as for a sum over its elements.</summary>
     public bool SubtractsInBulk(IMethodSymbol member) =>
         Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction))
+        && !Contains(member, instruction => instruction.Op == OpCode.Report && IsUpdate(instruction))
         && Contains(member, IsCollectionUse)
         && Contains(member, instruction => instruction.Op == OpCode.Resume);
 

@@ -84,6 +84,25 @@ namespace OnlyDisposeSubtracts.Faulty
     }
 }
 
+namespace HistoryBesideBytesInFlight.Correct
+{
+    public sealed class Fanout(MemoryTrace trace, List<Stream> peers)
+    {
+        private readonly Queue<byte[]> _frames = new();
+
+        public void Send(byte[] item)
+        {
+            trace.Add(item.Length);
+            _frames.Enqueue(item);
+            foreach (var peer in peers)
+                peer.Write(item);
+            trace.Subtract(item.Length);
+        }
+
+        public void Forget() => _frames.Clear();
+    }
+}
+
 namespace CloseLeavesItsElements.Correct
 {
     public sealed class Batch(MemoryTrace trace)
