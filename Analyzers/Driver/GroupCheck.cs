@@ -118,7 +118,8 @@ internal sealed class GroupCheck
                         .OfType<Acquisition>()
                 );
                 _sizeUpdates.UnionWith(checks.Updates);
-                return checks.Verdicts().Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
+                var verdicts = checks.Verdicts(isIdle: () => _counters.IsIdle(type, counter, _members));
+                return verdicts.Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
             });
         }
     }
