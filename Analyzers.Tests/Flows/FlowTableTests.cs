@@ -57,6 +57,8 @@ public class FlowTableTests
     {
         public bool HasReports => true;
 
+        public bool HasLenders => true;
+
         public bool MayHoldCopies(Field field) => false;
 
         public bool IsOwned(Field field) => false;

@@ -27,6 +27,8 @@ internal sealed class CounterUsers(
 
     bool IFlowFacts.HasReports => false;
 
+    bool IFlowFacts.HasLenders => false;
+
     /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
     public IEnumerable<IMethodSymbol> Updaters()
     {

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
@@ -30,12 +29,8 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
 
         // Any implementation may be the one that runs, so one that keeps a borrow is a fault.
         var borrows = ArgumentsThat(argument => Borrows.HasBorrow(path.State, argument));
-        foreach (var target in borrows.Count == 0 || IsRepeated ? [] : callee.Implementations)
-        {
-            if (borrows.Exists(index => flows.OfArgument(target, index).Has(Effect.Keeps | Effect.TakesBytes)))
-                Fork(target, null);
-        }
-
+        foreach (var target in IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct())
+            Fork(target, null);
         return false;
     }
 

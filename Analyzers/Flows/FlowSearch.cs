@@ -398,15 +398,11 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 : Effect.Lends,
             relation
         );
-        if (
-            argument > 0
-            && relation == Relation.Whole
-            && callee.Has(CalleeTraits.Virtual)
-            && !callee.IsLibrary
-            && table.SettlingTargets(callee, argument).Any()
-        )
+        var goesToOwnTargets = argument > 0 && callee.Has(CalleeTraits.Virtual) && !callee.IsLibrary;
+        if (goesToOwnTargets && relation == Relation.Whole && table.SettlingTargets(callee, argument).Any())
             Note(Effect.Escapes, relation);
-        if (callee.Has(CalleeTraits.MayKeepBytes))
+        var mayBeBorrow = Facts.HasLenders && relation != Relation.Length;
+        if (callee.Has(CalleeTraits.MayKeepBytes) || (goesToOwnTargets && mayBeBorrow && table.KeepingTargets(callee, argument).Any()))
             Note(Effect.TakesBytes, relation);
         if (argument == 0 && callee is { Kind: CalleeKind.Source, Property: null } && callee.Has(CalleeTraits.Virtual))
             Note(Effect.CallsOverride, relation);

@@ -33,6 +33,10 @@ internal sealed class FlowTable(IFlowFacts facts)
             facts.HandlesCopies(target) && (OfArgument(target, argument).Whole & Effect.Settles) != 0
         );
 
+    /// <summary>The implementations of a virtual callee that may keep a borrow, or copy its bytes.</summary>
+    public IEnumerable<Callee> KeepingTargets(Callee callee, int argument) =>
+        callee.Implementations.Where(target => OfArgument(target, argument).Has(Effect.Keeps | Effect.TakesBytes));
+
     /// <summary>The slice of a function. Each bit of <paramref name="parameters"/> stands for a parameter that leads to copies.</summary>
     public Slice SliceOf(Function function, ulong parameters, bool isResultRead)
     {

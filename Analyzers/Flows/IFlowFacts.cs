@@ -8,6 +8,9 @@ internal interface IFlowFacts
     /// <summary>Some member takes reports, so a length may be an amount.</summary>
     bool HasReports { get; }
 
+    /// <summary>Some member lends bytes, so an argument may be a borrow.</summary>
+    bool HasLenders { get; }
+
     /// <summary>Whether a field may hold a copy, a part of one, or an object that leads to one.</summary>
     bool MayHoldCopies(Field field);
 

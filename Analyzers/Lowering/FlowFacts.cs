@@ -15,6 +15,8 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
 
     public bool HasReports => context.Contracts.HasReports;
 
+    public bool HasLenders => context.Contracts.HasLenders;
+
     public bool MayHoldCopies(Field field) =>
         field.Owned is not null || (field.Member is ISymbol member && inferred.HoldingFields.Contains(member));
 

@@ -64,7 +64,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
-        "{0} not released when an exception is thrown{1}. Release the {2} with 'using' or in a 'finally' block.",
+        "{0} not released when an exception is thrown{1}. {2}.",
         "An exception between the report and the release leaves the bytes in the trace, or a rented buffer out of its pool. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
         DiagnosticSeverity.Info);
 

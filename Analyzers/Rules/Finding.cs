@@ -61,6 +61,9 @@ internal enum SubjectKind
 
     /// <summary>A copy whose size changed after its report.</summary>
     Resized,
+
+    /// <summary>The finding is about no single copy.</summary>
+    Counter,
 }
 
 /// <param name="Kind">What happens.</param>

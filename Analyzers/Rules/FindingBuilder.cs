@@ -131,6 +131,7 @@ internal static class FindingBuilder
     private static SubjectKind KindOf(Verdict verdict) =>
         verdict.Example switch
         {
+            null when verdict is { Kind: FindingKind.NotReleasedOnException, Origin: null } => SubjectKind.Counter,
             { Kind: ViolationKind.Resized } => SubjectKind.Resized,
             { Copy.IsBorrow: true } => SubjectKind.Borrow,
             { Copy.IsPayload: true } => SubjectKind.Payload,

@@ -31,7 +31,9 @@ internal static class FindingMessage
             finding,
             Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is reported but"),
             $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")} on every path, or transfer its ownership"),
-        FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), Noun(finding)],
+        FindingKind.NotReleasedOnException when finding.SubjectKind == SubjectKind.Counter =>
+            [$"The bytes in {Quoted(finding.Subject)} are", Reason(finding), "Correct the counter in a 'catch' or 'finally' block"],
+        FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), $"Release the {Noun(finding)} with 'using' or in a 'finally' block"],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {
             SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), "Take a copy and report it, or keep only the numbers that you need"],

@@ -49,7 +49,13 @@ internal sealed record ProjectCoverage(
         }
 
         var (copyPlaces, counterPlaces) = (copies.Places(), counters.Places());
-        var placed = copyPlaces.Concat(counterPlaces).SelectMany(place => place.Reasons).Select(IdentityOf);
+
+        // The gap of a counter that measures nothing says the same as the doubt at its declaration.
+        var placed = copyPlaces
+            .Concat(counterPlaces)
+            .SelectMany(place => place.Reasons)
+            .Select(IdentityOf)
+            .Concat(counterPlaces.Where(place => place.Gap is not null).Select(place => (AnalyzerRules.Undecided.Id, place.Location)));
         var others = shown.ExceptBy(placed, IdentityOf).Where(finding => skipped.ReasonAt(finding.Location) is null);
         return new(copyPlaces, counterPlaces, [.. others]);
     }
