@@ -44,7 +44,10 @@ public class InvarianceTests
         AssertKeepsWarningsAsync(UnrelatedCode.WithLongHelpers);
 
     /// <summary>MT3001 and MT3005 only ask for an attribute, which a member needs no more once its callers are in sight.</summary>
-    private static async Task AssertKeepsWarningsAsync(Func<SyntaxNode, SyntaxNode[]> extend, string? mayBecomeDoubt = null)
+    private static async Task AssertKeepsWarningsAsync(
+        Func<SyntaxNode, SyntaxNode[]> extend,
+        string? mayBecomeDoubt = null
+    )
     {
         var random = new Random(Seed);
         var extended = StoredProgram

@@ -53,6 +53,16 @@ internal sealed class BackgroundUseCheck : Check
         }
     }
 
+    /// <summary>A delegate may wait for a signal from a task that was dropped.</summary>
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        if (path.Instruction.Op == OpCode.Invoke)
+            MayHaveWaited(path.State);
+    }
+
+    /// <summary>So may an <c>await</c> of something else, such as the next element of a channel.</summary>
+    public override void OnSuspend(PathRun path, Value held) => MayHaveWaited(path.State);
+
     /// <summary>Any wait is presumed to be for the work that was started before.</summary>
     public override void OnWait(PathRun path)
     {
@@ -79,6 +89,19 @@ internal sealed class BackgroundUseCheck : Check
     public static bool SurelyRunsOn(PathRun path, Obligation copy) =>
         PendingUse(path, copy) is { } call
         && (copy.Has(CopyFlags.InDroppedTask) || (path.LastJump is { } exit && exit != call && exit.Contains(call)));
+
+    private static void MayHaveWaited(State state)
+    {
+        foreach (var copy in state.Copies)
+        {
+            if (
+                state[copy].Obligation is { LaterUse: { } call } started
+                && started.Has(CopyFlags.InDroppedTask)
+                && !IsInside(state, call)
+            )
+                state.Update(copy, obligation => obligation.Without(CopyFlags.InDroppedTask));
+        }
+    }
 
     private static Site? PendingUse(PathRun path, Obligation copy) =>
         copy.LaterUse is { } call && !IsInside(path.State, call) && path.Trail?.Step != TrailStep.Exception

@@ -47,9 +47,9 @@ internal static class MarkedMembers
         compilation, marked, static contract => contract.ReleasesReceiver, static parameter => parameter.Releases, static _ => false,
         type => IsSystem(type) && HeldIn(type) is { } element && reportable.Contains(element) ? [element] : []);
 
-    /// <summary>The types of copies and borrows. Any other type that lends is a cache.</summary>
+    /// <summary>The types of copies and borrows, and those that a parameter takes over. Any other type that lends is a cache.</summary>
     public static ImmutableHashSet<ISymbol> Returned(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked) =>
-        marked.SelectMany(static one => Borrows(one.Member, one.Contract)).Concat(Outputs(marked)).OfType<ITypeSymbol>()
+        marked.SelectMany(static one => Borrows(one.Member, one.Contract)).Concat(Outputs(marked)).Concat(HandedOver(marked)).OfType<ITypeSymbol>()
             .SelectMany(static type => (OnlyOwnIn(type) ?? type).SelfAndBases())
             .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
 

@@ -27,12 +27,15 @@ internal static class DistinctVerdicts
             .. doubts.GroupBy(CopyOf, (_, same) => same.OrderBy(found => found.Verdict.Site.Position).First()),
         ];
         return all.Where(found =>
-            found.Verdict.Doubt is null ? !faults.Exists(fault => AlsoLeaksWithoutException(fault, found)) : first.Contains(found)
+            found.Verdict.Doubt is null
+                ? !faults.Exists(fault => AlsoLeaksWithoutException(fault, found))
+                : first.Contains(found)
         );
     }
 
     private static bool AlsoLeaksWithoutException(FoundVerdict fault, FoundVerdict found) =>
-        (fault.Verdict.Kind, found.Verdict.Kind) is (FindingKind.NotReleasedOnEveryPath, FindingKind.NotReleasedOnException)
+        (fault.Verdict.Kind, found.Verdict.Kind)
+            is (FindingKind.NotReleasedOnEveryPath, FindingKind.NotReleasedOnException)
         && fault.Verdict.Site == found.Verdict.Site;
 
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>

@@ -29,7 +29,9 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
 
         // Any implementation may be the one that runs, so one that keeps a borrow is a fault.
         var borrows = ArgumentsThat(argument => Borrows.HasBorrow(path.State, argument));
-        foreach (var target in IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct())
+        foreach (
+            var target in IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct()
+        )
             Fork(target, null);
         return false;
     }
@@ -38,7 +40,7 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
         path.State[copy].Obligation is { IsBorrow: false } && path.State.IsOpen(copy);
 
     private List<int> ArgumentsThat(Func<Value, bool> matches) =>
-        [.. Enumerable.Range(1, arguments.Length - 1).Where(index => matches(arguments[index]))];
+        [.. Enumerable.Range(0, arguments.Length).Skip(1).Where(index => matches(arguments[index]))];
 
     /// <summary>The forks are inexact, so a fault is certain only if every target has it.</summary>
     private bool TryEnterAll(List<Callee> settling, List<int> copies)

@@ -402,7 +402,10 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         if (goesToOwnTargets && relation == Relation.Whole && table.SettlingTargets(callee, argument).Any())
             Note(Effect.Escapes, relation);
         var mayBeBorrow = Facts.HasLenders && relation != Relation.Length;
-        if (callee.Has(CalleeTraits.MayKeepBytes) || (goesToOwnTargets && mayBeBorrow && table.KeepingTargets(callee, argument).Any()))
+        if (
+            callee.Has(CalleeTraits.MayKeepBytes)
+            || (goesToOwnTargets && mayBeBorrow && table.KeepingTargets(callee, argument).Any())
+        )
             Note(Effect.TakesBytes, relation);
         if (argument == 0 && callee is { Kind: CalleeKind.Source, Property: null } && callee.Has(CalleeTraits.Virtual))
             Note(Effect.CallsOverride, relation);

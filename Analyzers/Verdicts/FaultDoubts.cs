@@ -91,9 +91,9 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private Verdict? AssumesStateOfOwner(Verdict fault, List<Violation> violations) =>
         DependsOnOwner(fault.Example!, violations) ? fault.DependingOnOwner() : null;
 
-    /// <summary>The member makes the copy, gives it to no code of its caller, and has the fault whichever way its inputs go.</summary>
+    /// <summary>The member makes the copy, leaves it to no other code, and has the fault whichever way its inputs go.</summary>
     private bool IsManifest(Violation example, List<Violation> violations) =>
-        example.Copy.Origin.Source is { Kind: AcquisitionKind.Call, IsForeign: false }
+        example is { StaysInOwner: false, Copy.Origin.Source: { Kind: AcquisitionKind.Call, IsForeign: false } }
         && !run.Checks.Summary.LeavesCopies
         && Certainty.Obstacle(NodesOf(violations), [], node => node.Doubt is not null || node.DependsOnCaller) is null;
 

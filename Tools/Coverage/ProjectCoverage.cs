@@ -55,7 +55,11 @@ internal sealed record ProjectCoverage(
             .Concat(counterPlaces)
             .SelectMany(place => place.Reasons)
             .Select(IdentityOf)
-            .Concat(counterPlaces.Where(place => place.Gap is not null).Select(place => (AnalyzerRules.Undecided.Id, place.Location)));
+            .Concat(
+                counterPlaces
+                    .Where(place => place.Gap is not null)
+                    .Select(place => (AnalyzerRules.Undecided.Id, place.Location))
+            );
         var others = shown.ExceptBy(placed, IdentityOf).Where(finding => skipped.ReasonAt(finding.Location) is null);
         return new(copyPlaces, counterPlaces, [.. others]);
     }

@@ -216,3 +216,31 @@ namespace CountedTextInAField.Faulty
         }
     }
 }
+
+namespace DroppedTaskSignalsThroughADelegate.Correct
+{
+    public sealed class Reader(Cache cache)
+    {
+        public void Read(Action waitForReader)
+        {
+            using var lease = cache.RentReported();
+            Task.Run(() => Console.WriteLine(lease.Count)); // MT5001
+            waitForReader();
+        }
+    }
+}
+
+namespace DroppedTaskSignalsThroughAChannel.Correct
+{
+    public sealed class Reader(Cache cache)
+    {
+        public async Task ReadAsync()
+        {
+            using var lease = cache.RentReported();
+            var counts = Channel.CreateUnbounded<int>();
+            _ = Task.Run(() => counts.Writer.TryWrite(lease.Count) && counts.Writer.TryComplete()); // MT5001
+            await foreach (var count in counts.Reader.ReadAllAsync())
+                Console.WriteLine(count);
+        }
+    }
+}

@@ -154,3 +154,52 @@ namespace CollectedWrites.Correct
         }
     }
 }
+
+namespace OwnerLendsItsOwnBytes.Correct
+{
+    public sealed class Upload(byte[] content, [OwnsMemory(MemoryPortion.None)] MemoryReservation room) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly MemoryReservation _room = room;
+
+        [LendsMemory]
+        public ReadOnlyMemory<byte> Content => content;
+
+        public void Dispose() => _room.Dispose();
+    }
+
+    public sealed class Sender(Stream output)
+    {
+        public async Task SendAsync([OwnsMemory(MemoryPortion.None)] Upload upload)
+        {
+            using (upload)
+                await output.WriteAsync(upload.Content);
+        }
+    }
+}
+
+namespace HelperPassesABorrowToAKeepingSink.Faulty
+{
+    public interface ISink
+    {
+        void Write(LogEntry entry);
+    }
+
+    public sealed class RecentSink : ISink
+    {
+        private readonly List<LogEntry> _recent = [];
+
+        public void Write(LogEntry entry) => _recent.Add(entry);
+    }
+
+    public sealed class Shipper(EntryCache cache, ISink sink)
+    {
+        public void Ship(long index)
+        {
+            if (cache.TryGetEntry(index, out var entry))
+                Forward(entry);
+        }
+
+        private void Forward(LogEntry entry) => sink.Write(entry); // MT1007
+    }
+}

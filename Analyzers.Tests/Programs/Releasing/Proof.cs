@@ -418,3 +418,50 @@ namespace HelperSwapsTheBufferInALoop.Faulty
         }
     }
 }
+
+namespace CallerClearsWhatAHelperHasReported.Correct
+{
+    public sealed class Window(Cache cache, Trace trace) : IDisposable
+    {
+        [OwnsMemory]
+        private Batch? _batch;
+
+        public void Show()
+        {
+            Dispose();
+            Fetch();
+            _batch = null;
+        }
+
+        public void Dispose()
+        {
+            if (_batch != null)
+                trace.Report(_batch);
+            _batch = null;
+        }
+
+        private void Fetch()
+        {
+            _batch = cache.Take();
+            trace.Report(_batch);
+        }
+    }
+}
+
+namespace StaticAbstractMemberHasNoReceiver.Faulty
+{
+    public interface ISized
+    {
+        static abstract int Limit { get; }
+    }
+
+    public sealed class Scanner(Cache cache)
+    {
+        public bool Fits<T>()
+            where T : ISized
+        {
+            var lease = cache.RentReported(); // MT2001
+            return lease.Count < T.Limit;
+        }
+    }
+}
