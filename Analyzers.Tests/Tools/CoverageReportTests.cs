@@ -149,7 +149,7 @@ public sealed class CoverageReportTests
         AssertStart(
             await ReportAsync("public class C { [CountsMemory] long _bytes; public void Add() => _bytes += 8; }"),
             "P: no place acquires a copy; counters: 0 clean, 0 faulty, 1 undecided",
-            "  /P.cs(1,38): undecided: The counter '_bytes' was not checked: no collection was found that it measures."
+            "  /P.cs(1,38): undecided MT5001: '_bytes' could not be checked: it measures no collection of its class"
         );
 
     [Fact]

@@ -28,7 +28,9 @@ internal sealed class CounterTally(SkippedCode skipped)
         }
     }
 
-    public List<Place> Places() => [.. _counters.Select(pair => PlaceOf(pair.Key, pair.Value))];
+    /// <param name="shown">The findings of a build. One at the declaration of a counter says that it checks nothing.</param>
+    public List<Place> Places(List<Diagnostic> shown) =>
+        [.. _counters.Select(pair => PlaceOf(pair.Key, pair.Value, shown))];
 
     private void Check(INamedTypeSymbol type, ISymbol member, LoweringContext context)
     {
@@ -51,12 +53,13 @@ internal sealed class CounterTally(SkippedCode skipped)
         counter.HasSkippedCode |= type.DeclaringSyntaxReferences.Any(part => skipped.HasErrorsIn(part.GetSyntax()));
     }
 
-    private Place PlaceOf(ISymbol member, Counter counter)
+    private Place PlaceOf(ISymbol member, Counter counter, List<Diagnostic> shown)
     {
         var gap = skipped.ReasonAt(counter.Site.Location)
             ?? (counter.HasSkippedCode ? "a member of its type does not compile" : null)
             ?? (counter.MeasuresCollection ? null : "no collection was found that it measures");
-        var findings = counter.Findings.Where(finding => skipped.ReasonAt(finding.Location) is null);
+        var idle = shown.Where(finding => !AnalyzerRules.IsFault(finding) && finding.Location == counter.Site.Location);
+        var findings = counter.Findings.Concat(idle).Where(finding => skipped.ReasonAt(finding.Location) is null);
         return new(counter.Site, $"The counter '{member.Name}'", [.. findings], gap);
     }
 

@@ -48,18 +48,8 @@ internal sealed record ProjectCoverage(
             counters.Add(group, project.Context(default));
         }
 
-        var (copyPlaces, counterPlaces) = (copies.Places(), counters.Places());
-
-        // The gap of a counter that measures nothing says the same as the doubt at its declaration.
-        var placed = copyPlaces
-            .Concat(counterPlaces)
-            .SelectMany(place => place.Reasons)
-            .Select(IdentityOf)
-            .Concat(
-                counterPlaces
-                    .Where(place => place.Gap is not null)
-                    .Select(place => (AnalyzerRules.Undecided.Id, place.Location))
-            );
+        var (copyPlaces, counterPlaces) = (copies.Places(), counters.Places(shown));
+        var placed = copyPlaces.Concat(counterPlaces).SelectMany(place => place.Reasons).Select(IdentityOf);
         var others = shown.ExceptBy(placed, IdentityOf).Where(finding => skipped.ReasonAt(finding.Location) is null);
         return new(copyPlaces, counterPlaces, [.. others]);
     }

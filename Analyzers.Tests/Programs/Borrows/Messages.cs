@@ -197,9 +197,9 @@ namespace HelperPassesABorrowToAKeepingSink.Faulty
         public void Ship(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                Forward(entry);
+                Forward(entry); // MT1007
         }
 
-        private void Forward(LogEntry entry) => sink.Write(entry); // MT1007
+        private void Forward(LogEntry entry) => sink.Write(entry);
     }
 }
