@@ -27,10 +27,7 @@ public sealed class AdoptionTests(Consumers consumers)
     public async Task DotNetFormat_AttributesOnly_AnnotatesOwnersAndLeavesTheLeak()
     {
         LongTests.SkipUnlessEnabled();
-        Assert.Equal(
-            ["MT2001", "MT2001", "MT2001"],
-            consumers.Findings(Consumers.Pools).Select(finding => finding.RuleId)
-        );
+        Assert.Equal(["MT2001", "MT2001"], consumers.Findings(Consumers.Pools).Select(finding => finding.RuleId));
 
         DotNetResult format = await consumers.RunAsync(
             Consumers.Pools,
@@ -58,7 +55,7 @@ public sealed class AdoptionTests(Consumers consumers)
             {
                 {{If(Owns + "\n    ")}}public readonly Queue<byte[]> Pending = new();
 
-                public virtual void Send({{If(Owns + " ")}}byte[] body) => ArrayPool<byte>.Shared.Return(body);
+                public virtual void Send(byte[] body) => ArrayPool<byte>.Shared.Return(body);
 
                 public abstract void Dispose();
             }

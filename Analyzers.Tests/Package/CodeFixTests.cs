@@ -12,7 +12,9 @@ public sealed class CodeFixTests(Consumers consumers)
     {
         LongTests.SkipUnlessEnabled();
         string[] rules = [.. FaultySources.ByRule.Keys.Order(StringComparer.Ordinal)];
-        Assert.Equal(rules, AnalyzerRules.All.Select(rule => rule.Id).Where(id => FixWorkspace.FixOf(id) is not null));
+
+        // The one fix for MT5001 is that of MT3001.
+        Assert.Equal(rules, AnalyzerRules.All.Select(rule => rule.Id).Where(id => id != "MT5001" && FixWorkspace.FixOf(id) is not null));
         Assert.Equal(
             rules.Select(rule => (rule, rule + ".cs")),
             consumers.Findings(Consumers.Faulty).Select(finding => (finding.RuleId, finding.Location.FileName)).Order());

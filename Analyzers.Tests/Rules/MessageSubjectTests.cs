@@ -133,7 +133,9 @@ public sealed class MessageSubjectTests
         Assert.EndsWith(
             advice,
             await MessageAsync(
-                "[CountsMemory] private long _bytes; [TracksMemory] public byte[] Read() => new byte[8];" + members
+                (members.Contains("_bytes", StringComparison.Ordinal) ? "[CountsMemory] private long _bytes;" : "")
+                    + "[TracksMemory] public byte[] Read() => new byte[8];"
+                    + members
             ),
             StringComparison.Ordinal
         );

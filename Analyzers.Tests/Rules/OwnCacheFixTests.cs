@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 
@@ -21,7 +22,11 @@ public sealed class OwnCacheFixTests
         await workspace.FormatAllAsync();
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
-        Assert.DoesNotContain(await workspace.FindingsAsync(), IsFaultOrDoubt);
+
+        // A counter is unused once its only update has gone to the right one.
+        Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
+            IsFaultOrDoubt(finding) && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)
+        );
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
         Assert.Equal(faulty.Results, corrected.Results);

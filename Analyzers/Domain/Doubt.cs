@@ -46,4 +46,7 @@ internal enum DoubtKind
 
     /// <summary>A rented buffer goes to callers that no attribute tells of it.</summary>
     Exposed,
+
+    /// <summary>A counter is compared with nothing.</summary>
+    IdleCounter,
 }

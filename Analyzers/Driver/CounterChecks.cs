@@ -86,7 +86,7 @@ internal sealed class CounterChecks
     {
         var all = (Measured.Count == 0 ? ArrayDoubts() : ShownMismatches().Concat(IndexFaults())).ToList();
         if (all is [] && Measured.Count == 0 && isIdle?.Invoke() == true)
-            all.Add(new(MismatchKind.Unclear, SourceSite.Of((ISymbol)_counter.Member!)!, new(), Idle));
+            return [Undecided(new(SourceSite.Of((ISymbol)_counter.Member!)!, Idle, DoubtKind.IdleCounter))];
         var found = all.Select(mismatch => Weigh(mismatch, all)).OrderBy(mismatch => mismatch.Site.Position).ToList();
         var whole = found.Find(SpoilsCounter);
         var faults = whole is null ? found.FindAll(IsShownFault) : [];
@@ -100,13 +100,10 @@ internal sealed class CounterChecks
             Caller = fault.Member,
         });
         if (doubt is not null && IsShownDoubt(doubt))
-            verdicts.Add(
-                Verdict.Undecided(null, new(doubt.Site, doubt.Reason), doubt.Site) with
-                {
-                    Variable = _counter.Name,
-                }
-            );
+            verdicts.Add(Undecided(new(doubt.Site, doubt.Reason)));
         return verdicts;
+
+        Verdict Undecided(Doubt cause) => Verdict.Undecided(null, cause, cause.Site!) with { Variable = _counter.Name };
 
         static FindingKind KindOf(Mismatch fault) =>
             fault.Kind == MismatchKind.Fault ? FindingKind.CounterMismatch : FindingKind.NotReleasedOnException;

@@ -54,15 +54,17 @@ internal static class SelfCountingObjects
             return AlwaysAdds(method, context) ? type : null;
 
         List<IMethodSymbol> targets = method.IsAbstract ? [.. context.Index.ImplementationsOf(method)] : [method];
-        var isFactory = !method.IsVirtual && targets.Count > 0 && targets.TrueForAll(ReturnsNewObject);
-        return isFactory ? type : null;
+        var results = targets
+            .SelectMany(target => OperationsOf(target, context).OfType<IReturnOperation>())
+            .Select(exit => exit.ReturnedValue?.WithoutConversions())
+            .Where(value => value is not IThrowOperation)
+            .ToList();
+        var hasAllBodies = !method.IsVirtual && targets.TrueForAll(target => OperationsOf(target, context).Any());
+        return hasAllBodies && results.Count > 0 && results.TrueForAll(IsNewObject) ? type : null;
 
-        bool ReturnsNewObject(IMethodSymbol target) =>
-            OperationsOf(target, context).OfType<IReturnOperation>().ToList() is [_, ..] returns
-            && returns.TrueForAll(exit =>
-                exit.ReturnedValue?.WithoutConversions() is IObjectCreationOperation { Constructor: { } constructor }
-                && MadeBy(constructor, context) is not null
-            );
+        bool IsNewObject(IOperation? value) =>
+            value is IObjectCreationOperation { Constructor: { } constructor }
+            && MadeBy(constructor, context) is not null;
     }
 
     private static bool AlwaysAdds(IMethodSymbol constructor, LoweringContext context) =>

@@ -89,6 +89,12 @@ internal static class FindingBuilder
                 Reason = ": " + exposed.Reason,
                 Properties = finding.Properties.Add(FindingProperties.LacksTracks, "true"),
             },
+            { Doubt: { Kind: DoubtKind.IdleCounter } idle } => finding with
+            {
+                Kind = FindingKind.Undecided,
+                Reason = ": " + idle.Reason,
+                Properties = finding.Properties.Add(FindingProperties.IdleCounter, "true"),
+            },
             { Doubt: { } doubt } => finding with
             {
                 Kind = FindingKind.Undecided,

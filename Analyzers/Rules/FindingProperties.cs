@@ -39,6 +39,9 @@ internal static class FindingProperties
     /// <summary>Present if the copy is undecided only because its member lacks <c>[TracksMemory]</c>.</summary>
     public const string LacksTracks = "lacksTracks";
 
+    /// <summary>Present if a counter is undecided because it measures no collection and gets no copy.</summary>
+    public const string IdleCounter = "idleCounter";
+
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }
