@@ -6,8 +6,8 @@ namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>Asks the cheap question first, and explores again only with a shortcut undone that may have caused a verdict.</summary>
 /// <remarks>
-/// The first exploration runs slices, uses summaries, and merges all states with equal obligations. Each of these only adds paths. So
-/// if it finds nothing, as it does for most members, the member is clean.
+/// The first exploration runs slices, uses summaries, and merges all states with equal obligations. If it finds nothing about rented
+/// buffers, as it does for most members, the member is clean. Other copies get a second exploration if states were merged.
 /// </remarks>
 internal sealed class Refinement
 {
@@ -160,7 +160,9 @@ internal sealed class Refinement
     /// <summary>Explores with other options if the last exploration took a shortcut. Returns whether the new one stands.</summary>
     private bool Retry(Shortcuts undone, ExecutionOptions options)
     {
-        var mayCure = Effort.Shortcuts.HasFlag(undone) && options != _options && Curable.Any();
+        // A rough merge forgets the type of an object, and that a trace is null. That can hide a missing report.
+        var mayHideFault = _isPatient && _options.IsRough && undone == Shortcuts.Widened;
+        var mayCure = Effort.Shortcuts.HasFlag(undone) && options != _options && (mayHideFault || Curable.Any());
         if (
             !mayCure
             || Again(options) is not { } refined

@@ -465,3 +465,16 @@ namespace StaticAbstractMemberHasNoReceiver.Faulty
         }
     }
 }
+
+namespace MergeForgetsThatNoTraceWasChosen.Faulty
+{
+    public sealed class Reader(Cache cache, Trace hot)
+    {
+        public void Read(bool isUrgent)
+        {
+            var batch = cache.Take(); // MT1002
+            var chosen = isUrgent ? hot : null;
+            chosen?.Report(batch);
+        }
+    }
+}
