@@ -65,7 +65,7 @@ public sealed class DifferentialTests
         var owners = OwnerSource.All().Where((_, index) => index % 5 == 0).ToArray();
         // Where nothing is held any more, or a member that does nothing takes the report's place, the report is missing.
         var broken = owners.Select(owner => owner.Replace("trace.Report(", "Sink.Use(", StringComparison.Ordinal).Replace("trace.Add(", "Sink.Use(", StringComparison.Ordinal).Replace("held?.ReportSelf()", "Sink.Use(held)", StringComparison.Ordinal));
-        const string Program = "public class C { public void M(Cache cache, Trace trace) { new Owner(trace).Put(cache.Take()); } }\n";
+        const string Program = "public class C { public void M(Cache cache, Trace trace) { using var owner = new Owner(trace); owner.Put(cache.Take()); } }\n";
 
         var right = await ProgramJudge.JudgeAsync([.. owners.Select(owner => new ProofProgram("owner", Program + owner))], TestContext.Current.CancellationToken);
         var wrong = await ProgramJudge.JudgeAsync([.. broken.Select(owner => new ProofProgram("owner without a report", Program + owner))], TestContext.Current.CancellationToken);

@@ -30,10 +30,12 @@ internal static class ProgramCoverage
     /// <summary>The programs with a place that the analysis neither judges nor warns about.</summary>
     private static readonly string[] s_withUnjudgedPlace = ["Ownership/NewOwners/OverloadLeavesABufferInAField.Faulty"];
 
-    /// <summary>The programs with a doubt about an owned field, whose places all dispose the owner themselves.</summary>
+    /// <summary>The programs with a doubt about an owned field or a trace, whose places are all clean by themselves.</summary>
     private static readonly string[] s_withDoubtAboutNoPlace =
     [
+        "Amounts/CountedCopies/ElementIsCountedInAFieldOfItsOwn.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
+        "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",
     ];
 
     /// <param name="program">The program.</param>

@@ -55,7 +55,8 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
                 _state.CopiesBehind([amount]).Where(copy => _state.Unreported(copy) != Portion.None),
                 path.DoubtHere("a constant is subtracted from its size")
             );
-        if (!_isRelease && amount.Terms.Any(term => term.Factor == 1 && IsRunningTotal(term.Symbol)))
+        var summands = amount.Terms.Where(term => term.Factor == 1).Select(term => term.Symbol);
+        if (!_isRelease && summands.Any(old => IsRunningTotal(old) || IsTotalUnderKey(old)))
             path.Abandon(
                 _state.CopiesBehind([amount]),
                 path.DoubtHere("the amount is a running total that may include earlier copies")
@@ -76,6 +77,12 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         && !_state
             .Frame.Stack.SelectMany(frame => frame.Function.Code.Skip(frame.Position))
             .Any(later => later.Op == OpCode.Store && later.Get<Field>().Id == field.Id);
+
+    /// <summary>Whether the amount has taken the place of this old value in a dictionary of the analyzed object.</summary>
+    private bool IsTotalUnderKey(Symbol old) =>
+        old is { Copy: null, OwnerField: not null, Parent.Parent: { } map }
+        && old.Field?.Id == Field.Value.Id
+        && _state[map].Items?.Any(pair => amount.Equals(_state[pair][Field.Value])) == true;
 
     /// <summary>Notes what the summands do to the trace, as far as they cannot be tied to a whole copy.</summary>
     private void NoteOtherNumbers()
@@ -198,9 +205,8 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             Ledger.Report(path, part, PortionOf(overlap) & how.Portion, isNumber: true);
 
         var isTakenBackByTrace = copy.Layout.NeedsRelease && how.NeedsNumberBack?.Invoke(copy.Layout.Type!) == true;
-        var needsNumber =
-            isTakenBackByTrace
-            || (part.Type is { } type && path.Explorer.Options.SizeUses(type).HasFlag(SizeUses.Releases));
+        var uses = (path.ForeignCall() is null ? null : copy.Origin.Source.SizeUses) ?? path.Explorer.Options.SizeUses;
+        var needsNumber = isTakenBackByTrace || (part.Type is { } type && uses(type).HasFlag(SizeUses.Releases));
         _state.Flag(part.Copy!, CopyFlags.AsNumber | (needsNumber ? CopyFlags.NeedsNumber : CopyFlags.None));
     }
 

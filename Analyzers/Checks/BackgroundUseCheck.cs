@@ -85,10 +85,23 @@ internal sealed class BackgroundUseCheck : Check
             path.Abandon([part], new(call, Reason));
     }
 
+    /// <summary>The disposal of an owner is the usual way to stop its workers. A task that is returned is no such worker.</summary>
+    public override void OnComplete(PathRun path, Symbol copy)
+    {
+        if (
+            path.State.ObligationOf(copy) is { Origin.Source.IsRented: false } owned
+            && PendingUse(path, owned) is { } call
+            && IsReturned(path, call)
+        )
+            path.Record(path.Violation(ViolationKind.UsedAfterRelease, owned, call));
+    }
+
     /// <summary>A task that is returned or dropped outlives the current instruction. Other work may be over by then.</summary>
     public static bool SurelyRunsOn(PathRun path, Obligation copy) =>
-        PendingUse(path, copy) is { } call
-        && (copy.Has(CopyFlags.InDroppedTask) || (path.LastJump is { } exit && exit != call && exit.Contains(call)));
+        PendingUse(path, copy) is { } call && (copy.Has(CopyFlags.InDroppedTask) || IsReturned(path, call));
+
+    private static bool IsReturned(PathRun path, Site call) =>
+        path.LastJump is { } exit && exit != call && exit.Contains(call);
 
     private static void MayHaveWaited(State state)
     {
@@ -131,7 +144,10 @@ internal sealed class BackgroundUseCheck : Check
     private static void Start(State state, Symbol copy, Site call, bool isDropped = false) =>
         state.Update(copy, obligation =>
         {
-            if (!obligation.Layout.NeedsRelease && !obligation.Layout.IsPlain)
+            // The task of the running method lasts longer than one that it starts and awaits.
+            var isPartOfTask =
+                !isDropped && obligation.LaterUse is { } outer && outer != call && IsInside(state, outer);
+            if (isPartOfTask || obligation.Layout is { NeedsRelease: false, IsPlain: false })
                 return obligation;
             var started = obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = call };
             return isDropped && !obligation.Origin.Source.IsRented ? started.With(CopyFlags.InDroppedTask) : started;

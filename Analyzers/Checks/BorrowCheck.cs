@@ -11,7 +11,7 @@ internal sealed class BorrowCheck : Check
 
     public override void OnCount(PathRun path, Value amount, Accounting how) =>
         NoteCounted(
-            path.State,
+            path,
             [
                 .. amount.Terms.Where(term =>
                     path.Instruction.Op == OpCode.Release == term.Factor < 0 && !IsExactSize(path.State, term)
@@ -20,8 +20,12 @@ internal sealed class BorrowCheck : Check
             isReservation: false
         );
 
-    public override void OnReserve(PathRun path, Value amount) =>
-        NoteCounted(path.State, amount.Terms, isReservation: true);
+    public override void OnReserve(PathRun path, Value amount)
+    {
+        var ignoresRefusal = path.Instruction.Data is true && Ledger.IsRefused(path);
+        if (!ignoresRefusal)
+            NoteCounted(path, amount.Terms, isReservation: true);
+    }
 
     /// <summary>What becomes of the borrows is not known. A copy that has lent them is still checked.</summary>
     public override void OnCall(PathRun path, UnknownCall call)
@@ -61,6 +65,21 @@ internal sealed class BorrowCheck : Check
             && isMessage
             && argument != call.Receiver
             && argument is Symbol { Source: SymbolSource.Created, Type: not null };
+    }
+
+    /// <summary>A borrow that is in a field while the member waits is kept, whatever the member does with that field later.</summary>
+    public override void OnInterleave(PathRun path)
+    {
+        var state = path.State;
+        var awaits = path.Instruction.Op == OpCode.Suspend && state.Frame.Function.IsAsync;
+        foreach (var lender in awaits ? state.Copies : [])
+        {
+            if (
+                state.ObligationOf(lender) is { Kept: { By: RetainedBy.Object } kept, IsBorrow: true } borrow
+                && !borrow.Has(CopyFlags.BorrowsCounted)
+            )
+                Fail(path, lender, kept);
+        }
     }
 
     /// <summary>A wait that blocks is presumed to be for the tasks that were started before.</summary>
@@ -153,8 +172,9 @@ internal sealed class BorrowCheck : Check
         term.Symbol is { IsSizeOfCopy: true, Copy: { } copy } && state[copy].Obligation!.IsPayload;
 
     /// <summary>Code that reports a number from a borrow, or from a destination of payload, counts those bytes itself.</summary>
-    private static void NoteCounted(State state, (Symbol Symbol, double Factor)[] terms, bool isReservation)
+    private static void NoteCounted(PathRun path, (Symbol Symbol, double Factor)[] terms, bool isReservation)
     {
+        var state = path.State;
         var unreported = state
             .Copies.Where(copy => state[copy].Obligation!.IsPayload && state.Unreported(copy) != Portion.None)
             .ToList();
@@ -166,6 +186,11 @@ internal sealed class BorrowCheck : Check
                 || state[part].Obligation is { } lender && (lender.IsBorrow || (isReservation && !lender.IsPayload));
             if (isSource)
                 state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
+            if (isSource && terms is [({ Source: SymbolSource.Input }, 1 or -1)])
+                path.Abandon(
+                    unreported.Where(copy => state[copy].Obligation!.Origin.Source.IsExpanded),
+                    path.DoubtHere("the text is longer than its source, whose length is counted")
+                );
             foreach (var copy in unreported.Where(copy => isSource || PayloadCopies.IsPlaceOf(state, copy, part)))
                 state.Flag(copy, CopyFlags.Exempt);
             PayloadCopies.NoteCounted(state, part);

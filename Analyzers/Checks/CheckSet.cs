@@ -25,6 +25,8 @@ internal sealed class CheckSet
             KeptCopies,
             new ForeignValueCheck(),
             new PlainNumberCheck(),
+            new HeldAmountCheck(),
+            new LateUseCheck(),
             new UncountedCopyCheck(),
             new BorrowCheck(),
             new ViewCheck(),

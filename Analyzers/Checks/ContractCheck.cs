@@ -105,7 +105,11 @@ internal sealed class ContractCheck : Check
     {
         foreach (var copy in path.State.CopiesIn(parameter))
         {
-            if (!path.State.IsOpen(copy))
+            // A report that is taken back leaves the copy as the caller has passed it.
+            var isUndone =
+                path.State[copy] is { Progress: Progress.Counted, Obligation: { IsKept: false } declined }
+                && declined.Origin.Source.Portion == Portion.All;
+            if (!path.State.IsOpen(copy) && !isUndone)
                 Fail(path, copy, ViolationKind.NotDeclined);
             path.State.Flag(copy, CopyFlags.Exempt);
         }

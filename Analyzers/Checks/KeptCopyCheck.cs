@@ -29,7 +29,8 @@ internal sealed class KeptCopyCheck : Check
                 Passes.Add((passed.Origin.Source, call.Callee, i));
         }
 
-        if (call.Callee.Has(CalleeTraits.Constructor))
+        // A new object may keep its arguments. A new string has only copied them.
+        if (call.Callee.Has(CalleeTraits.Constructor) && call.Receiver?.Has(TypeTraits.Scalar) != true)
             Flag(path.State, call.Arguments);
     }
 

@@ -23,7 +23,10 @@ internal sealed class OwnerCheck : Check
         {
             var owned = state.OwnedCopies(store.Holder.Root).Select(held => held.Copy);
             path.Abandon(
-                state.CopiesIn(store.New).Except(owned).Where(copy => !state[copy].Obligation!.IsBorrow),
+                state
+                    .CopiesIn(store.New)
+                    .Except(owned)
+                    .Where(copy => state[copy].Obligation!.Origin.Source.Loan == Loan.None),
                 path.DoubtHere("an owned field may lead to the same object")
             );
         }
@@ -73,10 +76,17 @@ internal sealed class OwnerCheck : Check
     {
         switch (boundary)
         {
+            case Boundary.Kept
+            or Boundary.KeptOrEmptied
+            or Boundary.KeptOrEnded when values is [var failed, var exception]:
+                // The author of a 'finally' block expects the member to fail, and its object to live on.
+                if (path.State[exception].Behavior is Thrown { IsFromCleanup: false })
+                    CheckKept(path, failed, boundary, copy => IsReleasedByCleanup(path, copy));
+                break;
             case Boundary.Kept or Boundary.KeptOrEmptied or Boundary.KeptOrEnded:
                 Value[] owners = [.. values, path.State.Statics];
                 Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
-                Array.ForEach(owners, owner => CheckKept(path, owner, boundary));
+                Array.ForEach(owners, owner => CheckKept(path, owner, boundary, _ => true));
                 break;
             case Boundary.Discarded:
                 Discard(path.State, (Symbol)values[0]);
@@ -236,11 +246,11 @@ internal sealed class OwnerCheck : Check
     }
 
     /// <summary>An owner will report and release what it holds. That must not have happened already.</summary>
-    private static void CheckKept(PathRun path, Value owner, Boundary boundary)
+    private static void CheckKept(PathRun path, Value owner, Boundary boundary, Func<Obligation, bool> isChecked)
     {
         var state = path.State;
         var earlierFields = new Dictionary<Symbol, Portion>();
-        foreach (var (field, copy) in state.OwnedCopies(owner))
+        foreach (var (field, copy) in state.OwnedCopies(owner).Concat(CopiesInCarriers(state, owner)))
         {
             var obligation = state[copy].Obligation!;
             var isHeldTwice = earlierFields.TryGetValue(copy, out var reportedByOtherField);
@@ -251,7 +261,7 @@ internal sealed class OwnerCheck : Check
             // A task that is returned and kept may be completed for the caller only later.
             var isPendingResult = copy.Field == Field.Result && obligation.Has(CopyFlags.Transferred);
             var isRepeated = reported != Portion.None || IsReleasedElsewhere(state, copy, isHeldTwice);
-            if (!isRepeated || isPendingResult || obligation.LastEvent is not { } site)
+            if (!isRepeated || isPendingResult || !isChecked(obligation) || obligation.LastEvent is not { } site)
                 continue;
 
             var (kind, verb) =
@@ -286,6 +296,20 @@ internal sealed class OwnerCheck : Check
             );
         }
     }
+
+    /// <summary>The copies in the new objects that an owner holds, if those own them by an attribute and have no disposal.</summary>
+    private static IEnumerable<(Field Field, Symbol Copy)> CopiesInCarriers(State state, Value owner) =>
+        from entry in state[owner].Fields
+        where entry.Field.Owned is not null
+        from carrier in state.Contents(entry.Value)
+        where Owners.IsNew(carrier) && !carrier.Has(TypeTraits.Disposable)
+        from held in state.OwnedCopies(carrier)
+        where held.Field.Owned is { IsInferred: false, IsRented: false }
+        select held;
+
+    private static bool IsReleasedByCleanup(PathRun path, Obligation copy) =>
+        copy is { Origin.Source: { IsRented: false } source, LastEvent: { } release }
+        && path.Copies.Cleanups.Any(cleanup => cleanup.Source == source && cleanup.Finally.Contains(release));
 
     private static bool IsReleasedElsewhere(State state, Symbol copy, bool isHeldTwice)
     {

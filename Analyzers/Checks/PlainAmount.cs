@@ -11,6 +11,9 @@ namespace MemTrace.Analyzers.Checks;
 /// </remarks>
 internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
 {
+    public const string MayDiffer = "the amount that is subtracted may differ from the one that was added";
+    public const string SeveralPlaces = "its length is counted in more than one place";
+
     private readonly State _state = path.State;
     private readonly int _direction = path.Instruction.Op == OpCode.Release ? -1 : 1;
 
@@ -28,8 +31,6 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         return copies.Aggregate(others, (sum, copy) => sum.Plus(SizeOf(copy)));
     }
 
-    private static bool IsLinear(Value number) => number.Terms.All(term => term.Symbol.Source == SymbolSource.Size);
-
     private Value Summands(Func<Symbol, bool> matches) =>
         amount
             .Terms.Where(term => matches(term.Symbol))
@@ -46,7 +47,10 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         var counted = new CountedAmount(TraceCheck.Current(path), share.Times(_direction))
         {
             CanBeSubtracted = how.CanBeSubtracted,
+            IsByCallee = path.SourceFrame.Depth > Math.Max(1, _state[copy].Obligation!.Origin.Depth),
         };
+        if (IsSecondCount(copy, counted))
+            return Value.Zero;
         if (RestAfter(copy, counted) is { } rest)
         {
             _state.Update(copy, obligation => obligation.With(CopyFlags.PartlySubtracted) with { LastAmount = rest });
@@ -59,13 +63,28 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         return Sizes.Measure(path, copy, Portion.All).Times(Math.Sign(share.Terms[0].Factor));
     }
 
+    /// <summary>Notes a further addition for a copy that has arrived counted, and the subtraction that takes it back.</summary>
+    /// <remarks>It may be in another trace, or the same one. Either way, the copy needs one more subtraction.</remarks>
+    private bool IsSecondCount(Symbol copy, CountedAmount counted)
+    {
+        var plain = _state[copy].Obligation!;
+        var isAdded = counted.Amount.Terms.All(term => term.Factor > 0);
+        var isCountedElsewhere = plain.LastAmount is null && _state[copy].Progress == Progress.Reported;
+        var isSecond = plain.ExtraAmount is { } extra
+            ? extra.Trace == counted.Trace && extra.Amount.Plus(counted.Amount).Equals(Value.Zero)
+            : isAdded && isCountedElsewhere && !copy.Has(TypeTraits.Reportable);
+        if (isSecond)
+            _state.Update(copy, _ => plain.With(CopyFlags.AddedTwice) with { ExtraAmount = isAdded ? counted : null });
+        return isSecond;
+    }
+
     /// <summary>What stays in the trace after a subtraction that is smaller than the addition. Null for any other amount.</summary>
     private CountedAmount? RestAfter(Symbol copy, CountedAmount counted)
     {
         if (_state[copy].Obligation!.LastAmount is not { } added || counted.Amount.Terms[0].Factor > 0)
             return null;
-        var rest = added.Amount.Plus(counted.Amount);
-        return IsLinear(rest) && rest.Terms is [(_, > 0), ..] ? added with { Amount = rest } : null;
+        var rest = added with { Amount = added.Amount.Plus(counted.Amount) };
+        return rest is { IsLinear: true, Amount.Terms: [(_, > 0), ..] } ? rest : null;
     }
 
     private string? DoubtAbout(Symbol copy, CountedAmount counted)
@@ -77,15 +96,14 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         var (progress, last) = (_state[copy].Progress & Progress.Counted, _state[copy].Obligation!.LastAmount);
         var isRepeat = progress == (isAdded ? Progress.Reported : Progress.Counted);
         if (isRepeat)
-            return counted == last || copy.Has(TypeTraits.Reportable)
+            return
+                (counted.Trace == last?.Trace && counted.Amount.Equals(last?.Amount)) || copy.Has(TypeTraits.Reportable)
                 ? null
-                : "its length is counted in more than one place";
+                : SeveralPlaces;
 
         // Two functions that are not run are presumed to agree. That can only make the copy clean.
-        var isComparable = !isAdded && last is not null && (IsLinear(last.Amount) || IsLinear(counted.Amount));
-        return isComparable && !last!.Amount.Plus(counted.Amount).Equals(Value.Zero)
-            ? "the amount that is subtracted may differ from the one that was added"
-            : null;
+        var isComparable = !isAdded && last is not null && (last.IsLinear || counted.IsLinear);
+        return isComparable && !last!.Amount.Plus(counted.Amount).Equals(Value.Zero) ? MayDiffer : null;
     }
 
     private void NoteUnexplainedAmount()

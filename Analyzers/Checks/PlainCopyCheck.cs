@@ -62,6 +62,11 @@ internal sealed class PlainCopyCheck : Check
         if (state.ObligationOf(copy) is not { Layout.IsPlain: true } plain)
             return;
 
+        if (plain.ExtraAmount is not null)
+        {
+            path.Abandon([copy], new(plain.Origin.Site, PlainAmount.SeveralPlaces));
+            return;
+        }
         var isStored = IsStored(plain);
         if (exception is null && IsLeftCounted(state, copy, plain, isStored))
             OpenCounts.Add(new(plain.Origin, FieldsThatHold(state, copy)));

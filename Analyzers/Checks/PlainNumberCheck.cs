@@ -9,6 +9,8 @@ internal sealed class PlainNumberCheck : Check
 {
     private static readonly Field s_trace = new("<added to>") { Kind = FieldKind.ReadOnly };
 
+    private static readonly Field s_place = new("<counted at>") { Kind = FieldKind.ReadOnly };
+
     private enum Stage
     {
         Unreported,
@@ -28,7 +30,10 @@ internal sealed class PlainNumberCheck : Check
         var stage = (Stage)(state[number][stageField]?.Offset ?? 0);
         var isRelease = path.Instruction.Op == OpCode.Release != factor < 0;
         var isSameTrace = state[number][s_trace] == trace.Holder;
-        var isRepeat = stage == Stage.Released && isRelease && isSameTrace;
+        // A loop may subtract one number for each of many elements that all have that size.
+        var place = Value.Of(path.Site.Position);
+        var isRepeat = stage == Stage.Released && isRelease && isSameTrace && !place.Equals(state[number][s_place]);
+        state.Set(number, s_place, place);
         if (isRepeat && !state.Facts.Is(number, 0))
             ForeignValueCheck.Fail(path, ViolationKind.ReleasedTwice, number, how.Argument);
         var next = (stage, isRelease) switch

@@ -86,7 +86,9 @@ internal sealed class ReleaseCheck : Check
                 Reason =
                     isReleased && obligation.Has(CopyFlags.NeedsNumber)
                         ? "its bytes were reported as a number, and must be released as a number"
-                    : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and has no callback for that"
+                    : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and no callback releases it"
+                    : obligation.Has(CopyFlags.AddedTwice)
+                        ? "it arrives counted, and the only subtraction is for a second addition"
                     : obligation.Has(CopyFlags.PartlySubtracted) ? "less is subtracted than was added"
                     : null,
                 IsSelfContained = obligation.IsSingleContent && obligation.Has(CopyFlags.Used),

@@ -15,7 +15,11 @@ internal sealed class ReportCheck : Check
         var copy = path.State.ObligationAround(part);
         var portion = how.Portion & copy.Reportable;
         var isPromisedUnreported = how.Form == ArgumentForm.Result && copy.Origin.Source.Portion != Portion.None;
-        if (!isPromisedUnreported || copy.LastEvent is not { } report)
+        if (portion != Portion.None && copy.LastAmount is { IsByCallee: true } && !part.Has(TypeTraits.Reportable))
+        {
+            path.Abandon([part.Copy!], path.DoubtHere(PlainAmount.SeveralPlaces));
+        }
+        else if (!isPromisedUnreported || copy.LastEvent is not { } report)
         {
             CheckRepeat(path, part, portion);
         }
@@ -77,6 +81,9 @@ internal sealed class ReportCheck : Check
         if (missing == Portion.None)
             return;
 
+        // Only the paths that were left out may show that another number stands for the size.
+        if (path.Explorer.Options.SeeksProof && path.State.Totals.HasFlag(TotalFlags.Adjusted) && !end.Copy.IsPayload)
+            return;
         var isPartial =
             missing != end.Copy.Origin.Source.Portion
             || (end.Progress & Progress.Reported) != 0

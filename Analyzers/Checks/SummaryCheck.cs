@@ -7,12 +7,20 @@ namespace MemTrace.Analyzers.Checks;
 /// <summary>Reads a case of the member's <see cref="Summary"/> from each path that leaves it. It finds no faults.</summary>
 internal sealed class SummaryCheck : Check
 {
+    private const CopyFlags Harmless =
+        CopyFlags.Used | CopyFlags.OutlivesCall | CopyFlags.Exempt | CopyFlags.BorrowsCounted;
+
     private readonly List<SummaryCase> _cases = [];
     private readonly Dictionary<Slot, Acquisition> _newCopies = [];
     private bool _isDescribed = true;
 
     /// <inheritdoc cref="Summary.LeavesCopies"/>
     public bool LeavesCopies { get; private set; }
+
+    /// <inheritdoc cref="Summary.LeavesCopiesToOtherTypes"/>
+    public bool LeavesCopiesToOtherTypes { get; private set; }
+
+    public BorrowUse BorrowUse { get; private set; }
 
     public Summary ToSummary() => new(LeavesCopies, _isDescribed ? _cases : []) { NewCopies = _newCopies };
 
@@ -31,20 +39,50 @@ internal sealed class SummaryCheck : Check
     }
 
     /// <summary>A copy that goes to a delegate may be dealt with by the caller's code.</summary>
-    public override void OnCall(PathRun path, UnknownCall call) =>
-        LeavesCopies |= path.Instruction.Op == OpCode.Invoke && call.Copies.Count > 0;
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        if (path.Instruction.Op == OpCode.Invoke && call.Copies.Count > 0)
+            LeavesCopies = LeavesCopiesToOtherTypes = true;
+    }
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         if (path.IsOver)
             return;
         if (boundary == Boundary.Summarized)
+        {
+            BorrowUse = (BorrowUse)Math.Max((int)BorrowUse, (int)UseOfBorrows(path.State, values));
             ReadCase(path.State, values);
+        }
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible)
-            LeavesCopies |= IsOfInterestToCaller(path.State, boundary, values);
+        {
+            LeavesCopies |= IsOfInterestToCaller(path.State, boundary, values, seesFields: true);
+            LeavesCopiesToOtherTypes |= IsOfInterestToCaller(path.State, boundary, values, seesFields: false);
+        }
     }
 
-    private static bool IsOfInterestToCaller(State state, Boundary boundary, Value[] values)
+    private static BorrowUse UseOfBorrows(State state, Value[] values)
+    {
+        var given = values.Skip(values.Length / 2 + 1).ToList();
+        var outputs = values.Skip(1).Except(given);
+        var newInArguments = state.CopiesBehind(given, entersOwner: false).Where(copy => IsNew(state, copy));
+        var newInFields = state.CopiesBehind([.. given, state.Statics]).Where(copy => IsNew(state, copy));
+        var leavesNothingNew =
+            state.CopiesBehind(outputs, entersOwner: false).Count == 0
+            && !state[values[1]].IsRunnable
+            && !newInArguments.Any()
+            && newInFields.All(copy => state.Unreported(copy) == Portion.None);
+        var lenders = state.Copies.Where(copy => state[copy].Obligation!.Origin.Source.IsOfCaller).ToList();
+        return !leavesNothingNew || !lenders.TrueForAll(IsUnchanged) ? BorrowUse.Any
+            : lenders.Exists(copy => state[copy].Obligation!.Has(CopyFlags.BorrowsCounted)) ? BorrowUse.Counts
+            : BorrowUse.Reads;
+
+        bool IsUnchanged(Symbol copy) =>
+            state[copy] is { OwnerDoubt: null, Obligation: { Kept: null, LaterUse: null, LastEvent: null } lender }
+            && (lender.Flags & ~Harmless) == 0;
+    }
+
+    private static bool IsOfInterestToCaller(State state, Boundary boundary, Value[] values, bool seesFields)
     {
         var isInSight = boundary is Boundary.Returned or Boundary.Visible;
         var left =
@@ -55,10 +93,10 @@ internal sealed class SummaryCheck : Check
             boundary == Boundary.Returned && state.Reach(values).Exists(symbol => state[symbol].IsRunnable);
 
         // A caller in sight may also use a borrow or a size of a copy that is done with.
+        var usable = seesFields ? left : state.CopiesBehind(values, entersOwner: false);
         return mayRunLater
-            || left.Exists(copy =>
-                state.IsOpen(copy) || (isInSight && state[copy].Obligation is { KeptPortion: null, IsContent: false })
-            );
+            || left.Exists(state.IsOpen)
+            || (isInSight && usable.Exists(copy => state[copy].Obligation is { KeptPortion: null, IsContent: false }));
     }
 
     private static bool IsNew(State state, Symbol part) =>

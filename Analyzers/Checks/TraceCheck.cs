@@ -12,7 +12,8 @@ internal sealed class TraceCheck : Check
 
     /// <summary>The trace of the current report or release. Null if the call has no receiver.</summary>
     public static TraceId? Current(PathRun path) =>
-        path.Instruction is { Args.Length: > 1, Data: Accounting how } && path.Argument(1) is Symbol holder
+        path.Instruction is { Op: not OpCode.Transfer, Args.Length: > 1, Data: Accounting how }
+        && path.Argument(1) is Symbol holder
             ? new(holder, how.Counter)
             : null;
 

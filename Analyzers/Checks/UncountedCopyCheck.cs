@@ -23,7 +23,7 @@ internal sealed class UncountedCopyCheck : Check
 
         // Code that tests for a refusal may get rid of the copy in any way, such as by writing it to a file.
         var outcome =
-            !state.IsNull(state.Referent(path.Argument(1))) ? CopyFlags.Reserved
+            !Ledger.IsRefused(path) ? CopyFlags.Reserved
             : path.Instruction.Data is true ? CopyFlags.Uncounted
             : CopyFlags.None;
         foreach (var copy in state.Copies.Where(copy => IsOwnPlainCopy(state[copy].Obligation!)))
@@ -115,7 +115,8 @@ internal sealed class UncountedCopyCheck : Check
 
     /// <summary>Whether the path has made the copy. Other members may count the content of a field, and an argument, in other ways.</summary>
     private static bool IsOwnPlainCopy(Obligation copy) =>
-        copy is { Layout: { IsPlain: true, NeedsRelease: false }, Origin.Source.Kind: AcquisitionKind.Call }
+        copy is { Layout.NeedsRelease: false, Origin.Source.Kind: AcquisitionKind.Call }
+        && (copy.Layout.IsPlain || copy.Layout.IsOnlyCounted)
         && !copy.Has(CopyFlags.Exempt);
 
     private static bool IsOpenReservation(State state, Symbol copy) =>
@@ -158,6 +159,10 @@ internal sealed class UncountedCopyCheck : Check
         state.Update(copy, counted => counted.Without(Watched).With(CopyFlags.Uncounted));
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
+        else if (plain.LaterUse is { } call && path.Trail?.Step != TrailStep.Exception && !state.IsEmpty(copy))
+            path.Copies.Doubts.Add(
+                (plain.Origin, new(call, "a task or callback may still have it when nothing counts it"))
+            );
     }
 
     /// <summary>The finding is the one for copied payload, whatever has made the copy.</summary>

@@ -44,6 +44,6 @@ internal sealed record InferredContracts
     /// <summary>The members that may report or release an argument.</summary>
     public HashSet<IMethodSymbol> Consumers { get; } = new(SymbolEqualityComparer.Default);
 
-    /// <summary>Whether inference knows every way out of a field.</summary>
-    public bool HasFollowed(ISymbol field) => SettledFields.Contains(field) || UnsettledFields.Contains(field);
+    /// <summary>The fields from which no copy goes to a release, or to other code, unless that is known to the checks.</summary>
+    public HashSet<ISymbol> FollowedFields { get; } = new(SymbolEqualityComparer.Default);
 }

@@ -107,7 +107,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
         return new Shape(ShapeKind.Copy, WrappedIn(type) ?? type, null, ImmutableArray<(string, Shape)>.Empty);
     }
 
-    private static ITypeSymbol? OnlyOwnOf(ITypeSymbol type) => IsSystem(type) && TaskResult(type) is null ? OnlyOwnIn(type) : null;
+    private static ITypeSymbol? OnlyOwnOf(ITypeSymbol type) => IsSystem(type) && TaskResult(type) is null && ByteHolders.In(type) is null ? OnlyOwnIn(type) : null;
 
     /// <summary>The copies that are the keys of a dictionary, or of a list of pairs: <c>Dictionary&lt;Batch, long&gt;</c>.</summary>
     private ITypeSymbol? CopyKeyOf(ITypeSymbol type) =>

@@ -20,6 +20,9 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>The same for the changes that it lags behind.</summary>
     private const int MaxChanges = 6;
 
+    private const string StaysCounted = "an element stays counted outside its collection";
+    private const string CountedLate = "the element is added to it only after other code has run";
+
     private readonly List<Mismatch> _mismatches = [];
 
     /// <summary>The changes that some path has made up for, or may have.</summary>
@@ -77,8 +80,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         // The sizes are read even for a lookup, so that a later store into the element has an old value.
         var sizes = SizesOf(path, change.Collection, change.Entry!);
         var sign = change.Kind == ChangeKind.Inserted ? -1 : 1;
-        if (change.Kind == ChangeKind.Inserted)
-            _wrongSizes.NoteInsertion(sizes);
+        _wrongSizes.Note(change.Kind, sizes);
         if (change.Kind != ChangeKind.Found)
             Apply(path, change, sizes.ConvertAll(size => size.Times(sign)));
     }
@@ -170,6 +172,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     protected override void OnOtherStore(PathRun path, Store store)
     {
         var state = path.State;
+        if (store is { Holder.Role: InputRole.This, New: { } kept } && state.Tally.Changes.Any(HasLeft))
+            CounterScope.NoteMoveWithReport(state, kept);
         if (IsChangeable(path, store.Holder))
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
         foreach (
@@ -182,9 +186,16 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             state.Set(store.Holder, store.Field!, store.Old);
             var shrinkage = SizesOf(path, collection, entry!).Zip(after, (before, now) => before.Minus(now)).ToList();
             state.Set(store.Holder, store.Field!, store.New);
-            if (!shrinkage.TrueForAll(Value.Zero.Equals))
-                Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), shrinkage);
+            if (shrinkage.Find(amount => !amount.Equals(Value.Zero)) is not { } known)
+                continue;
+            // A mirror of the collection has the same object, whether or not the path has looked it up there.
+            var all = shrinkage.Select((amount, i) => measures[i].SizeIn(collection) is null ? known : amount);
+            Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), [.. all]);
         }
+
+        // An element may stay counted in a field of its own, such as the one that is being sent.
+        bool HasLeft(ElementChange change) =>
+            change.Kind == ChangeKind.Removed && state[change.Entry!][Field.Value] == store.New;
     }
 
     /// <summary>Whether code that gets a value could remove elements with it, or change the size of one.</summary>
@@ -212,16 +223,22 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             CountedCollections.MoveWhole(path, clearing with { Kind = ChangeKind.Removed });
     }
 
-    /// <summary>An exception here leaves the counter too high by every measure.</summary>
+    /// <summary>An exception here leaves the counter too high, or too low, by every measure.</summary>
     private void NoteLossOnException(PathRun path)
     {
         var tally = path.State.Tally;
-        var isTooHigh = tally.Drifts is [_, ..] && tally.Drifts.All(drift => Reckoning.SignOf(drift.Terms) > 0);
-        var site = tally.Changes.FirstOrDefault(change => change.Kind == ChangeKind.Removed)?.Site ?? tally.Update;
-        if (isTooHigh && role == MemberRole.Ordinary && !tally.Has(TallyFlags.Recounted) && site is not null)
+        if (tally.Drifts.IsEmpty || role != MemberRole.Ordinary || tally.Has(TallyFlags.Recounted))
+            return;
+
+        var removal = tally.Changes.FirstOrDefault(change => change.Kind == ChangeKind.Removed)?.Site ?? tally.Update;
+        if (removal is not null && DriftsBy(1))
+            _mismatches.Add(new(MismatchKind.OnException, removal, path.Node, StaysCounted));
+        else if (tally is { Update: null, Changes: [{ Kind: ChangeKind.Inserted } insertion] } && DriftsBy(-1))
             _mismatches.Add(
-                new(MismatchKind.OnException, site, path.Node, "an element stays counted outside its collection")
+                new(MismatchKind.Unclear, insertion.Site, path.Node, CountedLate) { Change = insertion.Kind }
             );
+
+        bool DriftsBy(int sign) => tally.Drifts.All(drift => Reckoning.SignOf(drift.Terms) == sign);
     }
 
     /// <summary>An update without a change to a collection is a fault if it has such a change on another path.</summary>

@@ -44,6 +44,9 @@ internal sealed class EntryReader
         }
     }
 
+    /// <summary>The path knows how long a list in the entry is, so a constant in an amount may be for the items of that list.</summary>
+    public bool HasListOfKnownLength => _parts.Exists(part => _state[part.Value].IsList);
+
     /// <summary>An element often stores its size, or its key once more. A removal may then read either.</summary>
     public List<SizeFormula> FormulasFor(Value amount)
     {

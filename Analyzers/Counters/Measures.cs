@@ -67,18 +67,6 @@ internal static class Measures
             counted.Where(IsSameCollection).Any(other => other.IsInsertion || counted.TrueForAll(IsSameCollection));
     }
 
-    /// <summary>The counted removals that are always from a list alone, although each element enters it together with an index.</summary>
-    public static IEnumerable<SampledChange> RemovalsWithout(Field index, List<SizeSample> samples)
-    {
-        var changes = samples.ToLookup(sample => sample.Changes.Exists(change => change.Collection == index));
-        var (paired, alone) = (SizedChanges([.. changes[true]]), SizedChanges([.. changes[false]]));
-        return alone.Where(removal =>
-            paired.Exists(other => other.IsInsertion && other.Collection == removal.Collection)
-            && !alone.Exists(other => other.IsInsertion)
-            && !paired.Exists(other => other.Site == removal.Site)
-        );
-    }
-
     private static bool HasOwnSize(SampledChange change) => change.Sizes.Exists(size => size.DependsOnEntry);
 
     private static bool GoesBothWays(IEnumerable<SampledChange> changes) =>
@@ -103,16 +91,22 @@ internal static class Measures
     }
 
     /// <summary>The plainest insertion decides. The last criterion only makes the choice independent of the order of the members.</summary>
-    private static List<SizeFormula> SizesOf(Field collection, List<SizeSample> samples) =>
-        (
+    private static List<SizeFormula> SizesOf(Field collection, List<SizeSample> samples)
+    {
+        var ranked = (
             from sample in samples
             from change in sample.Changes
             where change.Collection == collection && HasOwnSize(change)
-            orderby change.IsInsertion descending, sample.HasOverhead, sample.Changes.Count, change.Sizes.Max(size =>
-                size.TermCount
+            orderby change.IsInsertion descending, sample.HasOverhead, sample.Changes.Count, TermsOf(
+                change
             ) descending, change.Sizes[0].Text
-            select change.Sizes
-        ).First();
+            select change
+        ).ToList();
+        var fuller = ranked.Find(other => ranked[0].MayHideLength && TermsOf(other) > TermsOf(ranked[0]));
+        return (fuller ?? ranked[0]).Sizes;
+
+        static int TermsOf(SampledChange change) => change.Sizes.Max(size => size.TermCount);
+    }
 
     /// <summary>The collections for whose elements, when nothing else changes, the counter always changes by the same constant.</summary>
     private static Dictionary<Field, SizeFormula> ConstantSizes(List<SizeSample> samples) =>

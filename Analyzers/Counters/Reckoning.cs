@@ -85,7 +85,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         if (culprit is null && first is null)
             return WithoutChange(variable, update);
         if (wrongSizes.Find(path, measure, drift, isInLoop) is { } miscounted)
-            return Fault(miscounted, measure, "another amount is counted for it") with { DependsOnCallers = true };
+            return Fault(miscounted, measure, "another amount is counted for it") with { DependsOnCallers = !isInLoop };
 
         // Unknown values on both sides may be equal. So may two functions that are not run.
         var hasBothSigns = variable.Any(term => term.Factor < 0) && variable.Any(term => term.Factor > 0);
@@ -98,6 +98,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             return Unclear(update, "it is not known whether this amount is the size of the element") with
             {
                 HasUpdate = true,
+                Change = Changes.TrueForAll(change => change.Kind == ChangeKind.Removed) ? ChangeKind.Removed : null,
             };
         var isOnlyInsertion = measured is [{ Kind: ChangeKind.Inserted }] && Changes.Count == 1;
         var addsOtherSize = variable.Length > 0 && _tally.Counted.Terms.All(term => term.Factor > 0);
@@ -120,11 +121,17 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         var isOfElement = entries.TrueForAll(entry =>
             entry is { Parent: null } || (entry is not null && sign < 0 && _scope.Counter.IsCounter)
         );
+
+        // The removal was matched already, or it would still be among the changes.
+        var isRepeated = sign < 0 && amount.All(term => wrongSizes.IsOfRemovedElement(term.Symbol));
         var isExplained = _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
         var isExact = sign != 0 && !isExplained && amount.All(term => term.Symbol.Doubt is null);
         var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Counters.Mismatch.NoElement);
-        mismatch = mismatch with { Sign = sign, DependsOnCallers = isExact };
-        return isExact && isOfElement ? mismatch.AsStray() : mismatch;
+        var isFromContent = amount
+            .Zip(entries, (term, entry) => entry is not null || term.Symbol.Root.Role == InputRole.This)
+            .All(isOwn => isOwn);
+        mismatch = mismatch with { Sign = sign, DependsOnCallers = isExact, IsFromContent = isFromContent };
+        return isExact && (isOfElement || isRepeated) ? mismatch.AsStray() : mismatch;
     }
 
     /// <summary>Zero unless all terms have the same sign.</summary>
@@ -202,6 +209,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
 
     /// <summary>It is a fault only if no caller does the rest, or knows more about the element.</summary>
     public bool DependsOnCallers { get; init; }
+
+    /// <summary>Only the counter changes, by the sizes of what the object still holds. That may end the use of a trace.</summary>
+    public bool IsFromContent { get; init; }
 
     /// <summary>Another element has taken the place of the one that is not subtracted.</summary>
     public bool IsReplacement { get; init; }

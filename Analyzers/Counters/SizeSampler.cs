@@ -20,8 +20,14 @@ internal sealed class SizeSampler : CounterWatch
     /// <summary>The removals whose element goes into another collection.</summary>
     public HashSet<(Site Site, Field From, Field To)> Moves { get; } = [];
 
-    /// <summary>The collections that are cleared, or lose an element while the counter stays as it is.</summary>
-    public HashSet<Field> ShrunkApart { get; } = [];
+    /// <summary>The dictionaries that get the node of a linked list as a value, each with that list.</summary>
+    public HashSet<(Field Index, Field List)> Indexes { get; } = [];
+
+    /// <summary>The collections that may lose an element while no other one does.</summary>
+    public HashSet<Field> ShrunkAlone { get; } = [];
+
+    /// <summary>The removals that go together with one from another collection.</summary>
+    public HashSet<Site> JointRemovals { get; } = [];
 
     /// <summary>Whether a plain amount is added and not subtracted again. A <c>[MemoryBytes]</c> size is checked with its copy.</summary>
     public bool LeavesCounted =>
@@ -34,10 +40,19 @@ internal sealed class SizeSampler : CounterWatch
     {
         base.OnElement(path, change);
         var tally = path.State.Tally;
-        if (change.Kind == ChangeKind.Cleared)
-            ShrunkApart.Add(change.Collection);
+
         if (change.Kind is ChangeKind.Inserted or ChangeKind.Removed && tally.Changes.Length <= MaxChanges)
             path.State.Tally = tally with { Changes = tally.Changes.Add(change) };
+        else if (change.Kind is ChangeKind.Cleared or ChangeKind.Removed)
+            ShrunkAlone.Add(change.Collection);
+    }
+
+    /// <summary>A member of the type that is not run may remove any element. One that has the counter answers for what it removes.</summary>
+    public override void OnCall(PathRun path, UnknownCall call)
+    {
+        var scope = path.Explorer.Options.Counter!;
+        if (scope.IsInvolved(call.Callee) && !call.Callee.MayAccess(scope.Counter))
+            ShrunkAlone.UnionWith(scope.Collections.Keys.Where(call.Callee.MayAccess));
     }
 
     public override void OnJoin(PathRun path)
@@ -50,18 +65,28 @@ internal sealed class SizeSampler : CounterWatch
     {
         var tally = path.State.Tally;
         _amounts.UnionWith(tally.Counted.Terms);
-        foreach (var change in tally.Changes.Where(one => one.Kind == ChangeKind.Removed && tally.Update is null))
-            ShrunkApart.Add(change.Collection);
+        var removed = tally.Changes.Where(change => change.Kind == ChangeKind.Removed).ToList();
+        if (removed.Exists(change => change.Collection != removed[0].Collection))
+            JointRemovals.UnionWith(removed.Select(change => change.Site));
+        else
+            ShrunkAlone.UnionWith(removed.Select(change => change.Collection));
+        var inserted = tally.Changes.Where(change => change.Kind == ChangeKind.Inserted);
+        Indexes.UnionWith(
+            from node in inserted
+            from pair in inserted
+            where path.State[pair.Entry!][Field.Value] == node.Entry
+            select (pair.Collection, node.Collection)
+        );
         Moves.UnionWith(
-            from left in tally.Changes.Where(change => change.Kind == ChangeKind.Removed)
-            from entered in tally.Changes.Where(change => change.Kind == ChangeKind.Inserted)
+            from left in removed
+            from entered in inserted
             where path.State[left.Entry!][Field.Value] == path.State[entered.Entry!][Field.Value]
             select (left.Site, left.Collection, entered.Collection)
         );
 
         // An amount that only grows is not for an element that has made way for a new one.
         var onlyAdds = tally.Counted.Terms is [_, ..] terms && terms.All(term => term.Factor > 0);
-        var filled = tally.Changes.Where(one => one.Kind == ChangeKind.Inserted).Select(one => one.Collection);
+        var filled = inserted.Select(one => one.Collection);
         var counted = tally.Changes.RemoveAll(one =>
             onlyAdds && one.Kind == ChangeKind.Removed && filled.Contains(one.Collection)
         );
@@ -86,12 +111,11 @@ internal sealed class SizeSampler : CounterWatch
         var isInsertion = change.Kind == ChangeKind.Inserted;
         var size = isInsertion ? counted : counted.Times(-1);
         var isPositive = size.IsConstant ? size.Offset > 0 : size.Terms.All(term => term.Factor > 0);
-        return new(
-            change.Collection,
-            change.Site,
-            isInsertion,
-            isPositive ? new EntryReader(path, change.Collection, change.Entry!).FormulasFor(size) : []
-        );
+        var reader = new EntryReader(path, change.Collection, change.Entry!);
+        return new(change.Collection, change.Site, isInsertion, isPositive ? reader.FormulasFor(size) : [])
+        {
+            MayHideLength = size.Offset != 0 && reader.HasListOfKnownLength,
+        };
     }
 }
 
@@ -106,4 +130,8 @@ internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead,
 /// <param name="Site">Where it changes.</param>
 /// <param name="IsInsertion">Otherwise it is a removal.</param>
 /// <param name="Sizes">The ways in which the whole amount can be computed from this element. There may be none.</param>
-internal sealed record SampledChange(Field Collection, Site Site, bool IsInsertion, List<SizeFormula> Sizes);
+internal sealed record SampledChange(Field Collection, Site Site, bool IsInsertion, List<SizeFormula> Sizes)
+{
+    /// <summary>The constant in the sizes may stand for the length of a list in the element.</summary>
+    public bool MayHideLength { get; init; }
+}

@@ -13,10 +13,19 @@ internal sealed class WrongSizes
     /// <summary>The terms of the sizes of the inserted elements.</summary>
     private readonly HashSet<Symbol> _inserted = [];
 
+    /// <summary>The same for the removed elements.</summary>
+    private readonly HashSet<Symbol> _removed = [];
+
     /// <summary>What has gone into an encoder, with the type that came out.</summary>
     private readonly HashSet<(Symbol Input, IrType? Result)> _recoded = [];
 
-    public void NoteInsertion(List<Value> sizes) => _inserted.UnionWith(sizes.SelectMany(SymbolsOf));
+    public void Note(ChangeKind kind, List<Value> sizes)
+    {
+        if (kind is ChangeKind.Inserted or ChangeKind.Removed)
+            (kind == ChangeKind.Inserted ? _inserted : _removed).UnionWith(sizes.SelectMany(SymbolsOf));
+    }
+
+    public bool IsOfRemovedElement(Symbol size) => _removed.Contains(size);
 
     public void NoteRecoding(UnknownCall call) =>
         _recoded.UnionWith(call.Arguments.OfType<Symbol>().Select(input => (input.Root, call.ResultType)));
@@ -29,11 +38,15 @@ internal sealed class WrongSizes
         return tally.Changes.FirstOrDefault(change =>
         {
             var (own, others) = (left.Intersect(SizeOf(change)).ToList(), left.Except(SizeOf(change)).ToList());
-            if (own.Count == 0 || others.Count == 0 || others.Exists(other => other.Doubt is not null))
+            if (
+                own.Count == 0
+                || others.Count == 0
+                || others.Exists(other => other.Doubt is not null && !_inserted.Contains(other))
+            )
                 return false;
             if (change.Kind == ChangeKind.Inserted)
                 return others.TrueForAll(other =>
-                    IsLengthOfArgument(other) && own.Exists(size => IsMadeFrom(size, other))
+                    other.Field == Field.Count && own.Exists(size => IsMadeFrom(size, other))
                 );
             return change.Kind == ChangeKind.Removed
                 && own.TrueForAll(size => size.Doubt is null)
@@ -51,10 +64,10 @@ internal sealed class WrongSizes
                 .Where(change => change.Kind == ChangeKind.Inserted && change.Collection == removal.Collection)
                 .Any(insertion => !amount.Except(SizeOf(insertion)).Any());
 
-        // The element is any of the collection, and the amount is read from it only in part.
+        // The element is any of the collection, so no caller knows its size. A single one may be the caller's own.
         bool MixesInArgument(ElementChange removal, List<Symbol> amount) =>
             removal.Entry!.Parent is not null
-            && SymbolsOf(tally.Counted).Intersect(SizeOf(removal)).Any()
+            && (isInLoop || SymbolsOf(tally.Counted).Intersect(SizeOf(removal)).Any())
             && amount.TrueForAll(IsLengthOfArgument);
     }
 

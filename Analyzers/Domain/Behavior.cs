@@ -18,7 +18,11 @@ internal sealed record Iterator(Frame? Frame, Site? Creation) : Behavior;
 internal sealed record ListCursor : Behavior;
 
 /// <summary>A list or lazy sequence whose elements are new copies.</summary>
-internal sealed record CopySource(ListLayout Layout, Origin Origin) : Behavior;
+internal sealed record CopySource(ListLayout Layout, Origin Origin) : Behavior
+{
+    /// <summary>How many elements stand for its content, if fewer than usual are enough.</summary>
+    public int? Bound { get; init; }
+}
 
 /// <summary>An exception on its way.</summary>
 /// <param name="IsExplicit">The source throws it. Otherwise it stands for a call that may fail.</param>

@@ -20,8 +20,9 @@ internal sealed class Fingerprint
     /// <summary>Starts over with another state. Only the results of one instance are comparable.</summary>
     public void Read(State state)
     {
-        (_state, Essence, _hasCheckedCopy) = (state, 0, state.HasCheckedCopy);
+        (_state, Essence, Place, _hasCheckedCopy) = (state, 0, 0, state.HasCheckedCopy || !state.HeldAmounts.IsEmpty);
         _symbols.Clear();
+        Statuses.Clear();
         Details.Clear();
         VisitStack(state.Frame);
         Visit(state.Statics, 2);
@@ -38,6 +39,12 @@ internal sealed class Fingerprint
     public ulong Essence { get; private set; }
 
     public List<Detail> Details { get; } = [];
+
+    /// <summary>The part of the essence that says where the path is.</summary>
+    public ulong Place { get; private set; }
+
+    /// <summary>What has happened to each copy, whatever refers to it.</summary>
+    public List<ulong> Statuses { get; } = [];
 
     /// <summary>The copies that no live value refers to.</summary>
     public List<Symbol> Unreachable { get; } = [];
@@ -68,7 +75,11 @@ internal sealed class Fingerprint
 
         if (!_state.HasChangedOwner && _state.Copies.Any(copy => copy.OwnerField is not null))
             Details.Add(new(1, DetailKind.UnchangedOwner, _state));
-        Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)_state.Totals;
+        if (!_state.Totals.HasFlag(TotalFlags.Adjusted))
+            Details.Add(new(2, DetailKind.NoAdjustment, _state));
+        Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)(_state.Totals & ~TotalFlags.Adjusted);
+        foreach (var held in _state.HeldAmounts)
+            Essence += Mix(Mix(Id(held.Site), (ulong)held.Since), Visit(held.Amount, 9).Hash);
         if (!ReferenceEquals(_state.Tally, Tally.Empty))
             CompleteTally();
         CompleteHeap();
@@ -192,6 +203,7 @@ internal sealed class Fingerprint
     {
         if (frame.Caller is { } caller)
             VisitStack(caller);
+        Place = Mix(Mix(Place, Id(frame.Function)), (ulong)frame.Position);
         VisitFrame(frame, Mix(1, (ulong)frame.Depth), isRunning: true);
     }
 
@@ -350,6 +362,8 @@ internal sealed class Fingerprint
             Details.Add(new(Mix(name + 2, shape), DetailKind.Shape, symbol));
         var status = Status(symbol, content, name);
         Essence += status == 0 ? 0 : Mix(name, status);
+        if (content.Obligation is not null)
+            Statuses.Add(status);
         return holdsCopies
             || status != 0
             || (
@@ -373,7 +387,10 @@ internal sealed class Fingerprint
                 (ulong)(copy.Flags & ~CopyFlags.Stored)
             );
             status = Mix(
-                Mix(status + (copy.LaterUse is null ? 0u : 1), Id(copy.WrongAmount)),
+                Mix(
+                    status + (copy.LaterUse is null ? 0u : 1) + (copy.ExtraAmount is null ? 0u : 2),
+                    Id(copy.WrongAmount)
+                ),
                 Id(copy.RemovedAt) * 16 + (ulong)(copy.KeptPortion + 1 ?? 0)
             );
             status = Mix(
@@ -396,6 +413,7 @@ internal sealed class Fingerprint
                     status,
                     thrown.IsExplicit ? 2u
                         : thrown.IsFromCleanup ? 4u
+                        : thrown.IsFromOtherCode && _state.HasCountedBytes ? 5u
                         : 3
                 ),
                 (hash, site) => Mix(hash, Id(site))
@@ -422,4 +440,7 @@ internal enum DetailKind
 
     /// <summary>No flag of the analyzed object was written, so none can tell it to skip a copy.</summary>
     UnchangedOwner,
+
+    /// <summary>No number was counted that could make up for a change of size.</summary>
+    NoAdjustment,
 }

@@ -52,6 +52,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>The last amount that was added or subtracted for a plain copy.</summary>
     public CountedAmount? LastAmount { get; init; }
 
+    /// <summary>An amount that was added for a plain copy which was counted already, and that is not subtracted yet.</summary>
+    public CountedAmount? ExtraAmount { get; init; }
+
     /// <summary>The first variable that has held the content of a field on this path.</summary>
     public string? Variable { get; init; }
 
@@ -121,13 +124,26 @@ internal sealed record CountedAmount(TraceId? Trace, Value Amount)
 {
     /// <inheritdoc cref="Accounting.CanBeSubtracted"/>
     public bool CanBeSubtracted { get; init; }
+
+    /// <summary>A callee has counted it. That may have been for another buffer, into which it has put the same bytes.</summary>
+    public bool IsByCallee { get; init; }
+
+    /// <summary>It is a multiple of the size, and no other function of it.</summary>
+    public bool IsLinear => Amount.Terms.All(term => term.Symbol.Source == SymbolSource.Size);
 }
 
 /// <summary>Where a copy comes from.</summary>
 /// <param name="Source">The acquisition.</param>
 /// <param name="Site">The acquisition as its current owner sees it. This is a call if private code returned the copy.</param>
 /// <param name="Depth">The depth of the frame that has that site.</param>
-internal sealed record Origin(Acquisition Source, Site Site, int Depth);
+internal sealed record Origin(Acquisition Source, Site Site, int Depth)
+{
+    /// <summary>The call into another type under which payload was copied. The check of that type knows nothing of this copy.</summary>
+    public Site? ForeignCall { get; init; }
+
+    /// <summary>That call is virtual, and the payload was copied by one of its implementations.</summary>
+    public bool IsInImplementation { get; init; }
+}
 
 [Flags]
 internal enum CopyFlags
@@ -181,7 +197,7 @@ internal enum CopyFlags
     /// <summary>It was returned, or left in an object that outlives the call.</summary>
     OutlivesCall = 65536,
 
-    /// <summary>It is an owner, and the path has read one of its flags. That may have said that there is nothing to release.</summary>
+    /// <summary>The path has read one of its flags, or has passed an assertion about it. That may have said that there is nothing to release.</summary>
     MayBeEmpty = 131072,
 
     /// <summary>It is plain, and the path has counted a number that may stand for its size.</summary>
@@ -210,6 +226,9 @@ internal enum CopyFlags
 
     /// <summary>A full channel has dropped it.</summary>
     Overflowed = 1 << 28,
+
+    /// <summary>It is plain, and its size was added twice.</summary>
+    AddedTwice = 1 << 29,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -45,7 +45,7 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
     public bool IsLent =>
         Source != SymbolSource.Size
         && Parent?.Copy is not null
-        && (Field?.Lends ?? Parent.LendsItems)
+        && ((Field?.Lends ?? Parent.LendsItems) || (Has(TypeTraits.View) && Parent.Field == Field.Lent))
         && Type?.Has(TypeTraits.Scalar) != true;
 
     public bool LendsItems =>

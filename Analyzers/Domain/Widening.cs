@@ -22,6 +22,8 @@ internal static class Widening
                 Forget(frames[frame], detail.Index);
             else if (detail.Kind == DetailKind.UnchangedOwner)
                 state.HasChangedOwner = true;
+            else if (detail.Kind == DetailKind.NoAdjustment)
+                state.Totals |= TotalFlags.Adjusted;
             else if (detail.Kind == DetailKind.Fact)
                 state.Facts.Forget(
                     (Value)detail.Holder,

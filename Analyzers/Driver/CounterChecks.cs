@@ -19,6 +19,9 @@ internal sealed class CounterChecks
     /// <summary>Enough to keep the elements of a loop apart, whose keys and values a merge would forget.</summary>
     private const int ExactStatesPerJoin = 16;
 
+    /// <summary>The lengths of the lists inside those elements multiply the states.</summary>
+    private const int NestedStatesPerJoin = 4 * ExactStatesPerJoin;
+
     private readonly INamedTypeSymbol _type;
     private readonly LoweringContext _context;
     private readonly Field _counter;
@@ -27,6 +30,11 @@ internal sealed class CounterChecks
     private readonly List<Field> _movable = [];
     private List<Measure> _measures = [];
     private CounterUsers _users;
+
+    /// <summary>The users of all collections, also of those that the counter does not measure.</summary>
+    private readonly CounterUsers _all;
+
+    private readonly Dictionary<(ISymbol, CounterUsers), SizeSampler> _samplers = [];
 
     /// <summary>Some member subtracts the sizes of elements, or a counter gets the same amounts as this trace.</summary>
     private bool _subtractsRemovals;
@@ -38,7 +46,7 @@ internal sealed class CounterChecks
     {
         (_type, _context, _counter) = (type, context, context.Fields.Of(counter));
         var collections = CountingTypes.CollectionsOf(type, context);
-        var all = _users = new(type, _counter, collections, context);
+        var all = _all = _users = new(type, _counter, collections, context);
         _samples = collections.Count == 0 ? [] : SamplesOf(all);
         var nestings = all.Updaters().Any() ? CountingTypes.NestingsOf(type, context).ToList() : [];
         List<Field> lists = [.. collections.Values.Distinct(), .. nestings.Select(nesting => nesting.Inner)];
@@ -117,6 +125,7 @@ internal sealed class CounterChecks
             {
                 Kind = MismatchKind.OtherAmount,
                 Reason = Mismatch.NoElement,
+                DependsOnCallers = false,
             }
             : mismatch;
 
@@ -130,24 +139,14 @@ internal sealed class CounterChecks
         return new(_type, _counter, collections, _context) { Nestings = nestings };
     }
 
-    /// <summary>A dictionary of nodes keeps the bytes of a node alive, unless the member or each of its callers removes it.</summary>
-    private IEnumerable<Mismatch> IndexFaults() =>
-        from index in CountingTypes.CollectionsOf(_type, _context).Values
-        where CountingTypes.ValueTypeOf(index)?.Symbol.Name == "LinkedListNode"
-        from site in Measures.RemovalsWithout(index, _samples).Select(removal => removal.Site).Distinct()
-        from member in _users.DirectUsers()
-        where SourceSite.Of(_context.Callees.Lower(member)!.Declaration).Contains(site)
-        where WithCallers([member], _ => true).Exists(user => LeavesIndex(user, member, index))
-        select new Mismatch(MismatchKind.Fault, site, new(), $"an element is subtracted, but stays in {index.Words}");
-
-    /// <summary>Whether an entry point neither uses the index around its helper, nor empties it in a step of its own.</summary>
-    private bool LeavesIndex(IMethodSymbol user, IMethodSymbol remover, Field index)
+    private IEnumerable<Mismatch> IndexFaults()
     {
-        if (CallersInSight(user) is not [] || user.EndsOwner(_context))
-            return false;
-        return SymbolFacts.Same(user, remover)
-            ? !Sample(user, new(_type, _counter, new() { [index] = index }, _context)).ShrunkApart.Contains(index)
-            : !_context.Callees.Of(user, user).MayAccess(index);
+        var indexes = new NodeIndexes(
+            sample: member => Sample(member, _all),
+            withCallers: members => WithCallers(members, _ => true),
+            mustComplete: member => IsOwn(member) && !member.EndsOwner(_context)
+        );
+        return indexes.FaultsOf(_all.Updaters());
     }
 
     private void Use(List<Measure> measures, CounterUsers all)
@@ -203,10 +202,19 @@ internal sealed class CounterChecks
         return mismatch.Kind is MismatchKind.Fault or MismatchKind.OnException && isOwnDuty;
     }
 
-    /// <summary>A trace counts much else by its nature, so its only doubt is about the amount for an element.</summary>
-    private bool IsShownDoubt(Mismatch mismatch) =>
-        mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
-        && (_counter.IsCounter || (_subtractsRemovals && mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true }));
+    /// <summary>A trace counts much else by its nature. Its doubts are about an element, or a subtraction that undoes nothing.</summary>
+    private bool IsShownDoubt(Mismatch mismatch)
+    {
+        var isAboutElement =
+            mismatch is { Kind: MismatchKind.Unclear } and ({ HasUpdate: true } or { Change: not null });
+        var isStraySubtraction =
+            mismatch is { Kind: MismatchKind.OtherAmount, Sign: < 0, DependsOnCallers: true, IsFromContent: false };
+        var mayBeWrongSubtraction =
+            mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true, Sign: 0, Change: ChangeKind.Removed };
+        var mattersForTrace = mayBeWrongSubtraction || (_subtractsRemovals && (isAboutElement || isStraySubtraction));
+        return mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
+            && (_counter.IsCounter || mattersForTrace);
+    }
 
     /// <summary>The class around a nested collection knows nothing of the counter, so a change in it is shown at the member.</summary>
     private IEnumerable<Mismatch> ShownMismatches() =>
@@ -312,8 +320,7 @@ internal sealed class CounterChecks
             .Updaters()
             .Any(member => !member.IsPrivateCode() && _users.OnlyUpdates(_context.Callees.Of(member, member)))
         || (_counter.Member as IPropertySymbol)?.SetMethod is { DeclaredAccessibility: not Accessibility.Private }
-        || _counter.Member is IFieldSymbol { DeclaredAccessibility: not Accessibility.Private }
-        || !_counter.IsCounter;
+        || _counter.Member is IFieldSymbol { DeclaredAccessibility: not Accessibility.Private };
 
     private bool MayCallersComplete(IMethodSymbol helper)
     {
@@ -325,8 +332,19 @@ internal sealed class CounterChecks
                     .ToList()
             );
         return _users.OnlyUpdates(_context.Callees.Of(helper, helper))
-            || callers.Skip(1).Where(IsOwn).Any(_users.UpdatesItself)
-            || (!callers.TrueForAll(IsOwn) && CanOtherTypesCount());
+            || callers.Skip(1).Where(IsOwn).Any(caller => _users.UpdatesItself(caller) || PassesOnResult(caller))
+            || (!callers.TrueForAll(IsOwn) && CanOtherTypesCount())
+            || (!_counter.IsCounter && callers.Skip(1).Any(_users.UpdatesItself));
+
+        // The helper may give out an element that stays counted until another helper gets it.
+        bool PassesOnResult(IMethodSymbol caller) =>
+            !helper.ReturnsVoid
+            && new MemberCode(_context.Callees.Lower(caller)!).Callees.Any(other =>
+                IsOwn(other)
+                && !other.Parameters.IsEmpty
+                && _users.IsInvolved(_context.Callees.Of(other, other))
+                && ResultOf(other).IsLeftToCallers
+            );
     }
 
     private MemberRole RoleOf(IMethodSymbol method) =>
@@ -346,14 +364,25 @@ internal sealed class CounterChecks
         var options = OptionsFor(_users, IsPartial, hasFreeKeys) with { IsSliced = _users.Nestings is [] };
         var needsDetail = false;
         var (found, effort) = Run(options);
+
+        // A merge may forget that a list came out of the outer collection, and so hide what happens to it.
+        needsDetail |= _users.Nestings is not [] && effort.Took(Shortcuts.Widened);
         if (effort.RanOutOfBudget)
             found = Run(options with { IsSliced = true, Reach = Reach.Near }).Found;
-        return
-            (needsDetail || found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault || mismatch.DependsOnCallers))
-            && Run(options with { IsSliced = false, StatesPerJoin = ExactStatesPerJoin })
-                is (var exact, { RanOutOfBudget: false })
-            ? exact
-            : found;
+        needsDetail |= found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault || mismatch.DependsOnCallers);
+        if (needsDetail && Refine(ExactStatesPerJoin) && _users.Nestings is not [] && found.Exists(IsUnproven))
+            Refine(NestedStatesPerJoin);
+        return found;
+
+        // Returns whether the exploration has finished, and has merged states all the same.
+        bool Refine(int states)
+        {
+            var (exact, cost) = Run(options with { IsSliced = false, StatesPerJoin = states });
+            found = cost.RanOutOfBudget ? found : exact;
+            return !cost.RanOutOfBudget && cost.Took(Shortcuts.Widened);
+        }
+
+        static bool IsUnproven(Mismatch mismatch) => mismatch.Kind != MismatchKind.Fault;
 
         (List<Mismatch> Found, Effort Effort) Run(ExecutionOptions bounds)
         {
@@ -375,7 +404,9 @@ internal sealed class CounterChecks
     /// <summary>A sample is right even if the exploration does not finish.</summary>
     private SizeSampler Sample(IMethodSymbol method, CounterUsers users)
     {
-        var sampler = new SizeSampler();
+        if (_samplers.TryGetValue((method, users), out var known))
+            return known;
+        var sampler = _samplers[(method, users)] = new();
         var options = OptionsFor(users, users.OnlyUpdates, hasFreeKeys: false) with { Steps = SampleSteps };
         var entry = EntryBuilder.For(_context, method);
         if (Explorer.Explore(entry, options, [sampler]).Effort.RanOutOfBudget)

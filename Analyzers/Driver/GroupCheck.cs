@@ -51,7 +51,7 @@ internal sealed class GroupCheck
         var field = verdict.Origin?.Source;
         var owesOnlyNumbers =
             field is { Layout: ListLayout { Element: CopyLayout { NeedsRelease: false } }, Portion: Portion.None };
-        return verdict.Doubt is not null && owesOnlyNumbers && _measured.Contains(field!);
+        return verdict is { Doubt: not null, IsManifest: false } && owesOnlyNumbers && _measured.Contains(field!);
     }
 
     private void CheckAll(FileGroup group)
@@ -81,6 +81,7 @@ internal sealed class GroupCheck
             var verdicts = WrongTraces(check.Outcome)
                 .Concat(NumberReports(check.Outcome))
                 .Concat(UncheckedSubtractions(check.Outcome))
+                .Concat(OfBorrowers(check.Outcome))
                 .Concat(StaleFields.Check(check, Context, Rules.HistoryOf(check.Method.ContainingType)));
             Verdicts.AddRange(
                 verdicts
@@ -167,6 +168,16 @@ internal sealed class GroupCheck
         select Verdict.Undecided(open.Origin, new(null, open.Reason), open.Origin.Site) with
         {
             Variable = seen.NameOf(open.Origin),
+        };
+
+    /// <summary>The doubts and suggestions about the payload that the callees have copied.</summary>
+    private IEnumerable<Verdict> OfBorrowers(Outcome seen) =>
+        from borrower in _members.BorrowersIn(seen)
+        from verdict in borrower.Outcome.Verdicts.Concat(UncheckedSubtractions(borrower.Outcome))
+        where verdict is { IsAboutBorrowedBytes: true, Origin: not null }
+        select verdict with
+        {
+            Origin = verdict.Origin! with { ForeignCall = borrower.Call },
         };
 
     private static IEnumerable<Verdict> NumberReports(Outcome seen) =>

@@ -43,6 +43,7 @@ internal static class Keepers
             return verdict;
         // If a correct path leaves the copy in the same field, the field is not the cause.
         var keeper = StoredLosses(verdict, check)
+            .Where(loss => !IsOnlyShown(loss.Copy))
             .Select(loss => loss.Copy.StoredIn!)
             .FirstOrDefault(field => !check.Outcome.Ends.Any(end => end.IsClean && end.Copy.StoredIn == field))
             ?.Member;
@@ -64,6 +65,10 @@ internal static class Keepers
         loss.Kind != ViolationKind.Exposed
         && !loss.Copy.Has(CopyFlags.InExistingObject)
         && ((ISymbol)loss.Copy.StoredIn!.Member!).ContainingType.IsPrivateCode();
+
+    /// <summary>A field with a view of a rented array cannot give that array back.</summary>
+    private static bool IsOnlyShown(Obligation copy) =>
+        copy.Origin.Source.IsRented && copy.StoredIn!.Type?.Has(TypeTraits.View) == true;
 
     /// <summary>The parameter of the callee, or of an implementation of it in this project, that keeps its argument.</summary>
     private static IParameterSymbol? KeepingParameter(Callee callee, int argument, LoweringContext context) =>

@@ -84,7 +84,10 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
         var mayHaveMoved = !IsShown(caller) && !IsAboutContent;
         return from other in caller.Outcome.Verdicts
             where other.Example?.Kind == _verdict.Example?.Kind
-            where other.Site == _verdict.Site || (mayHaveMoved && other.Origin?.Source == _verdict.Origin?.Source)
+            where
+                other.InOwnCode(suspect.Method)?.Site == _verdict.Site
+                || other.Site == _verdict.Site
+                || (mayHaveMoved && other.Origin?.Source == _verdict.Origin?.Source)
             let decided = rules.Apply(new(caller, other, _bodies)).Verdict
             where decided is not null
             select (decided with { Caller = decided.Caller ?? caller.Method }, IsShown(caller));
@@ -121,9 +124,11 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
 
     /// <summary>A loop that a constructor starts runs on while the owner is filled. The constructor sees only the empty collection.</summary>
     private bool IsStartOfWorker(IMethodSymbol caller) =>
-        suspect.Method.IsAsync
-        && caller.MethodKind == MethodKind.Constructor
-        && _verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false };
+        suspect.Method.IsAsync && caller.MethodKind == MethodKind.Constructor && NeedsElement;
+
+    private bool NeedsElement =>
+        _verdict.Origin?.Source.Layout is ListLayout { MayBeNull: false }
+        || suspect.Check.Outcome.Runs[0].Copies.Sources.Any(source => source.IsChannel);
 
     /// <summary>The test at which the faulty path leaves the correct ones reads a parameter.</summary>
     private bool IsChosenByArgument() =>

@@ -52,6 +52,22 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         return known.Checks;
     }
 
+    /// <summary>The explorations that have stood for the borrowing calls of an outcome, each with the call that leads to it.</summary>
+    public IEnumerable<(Site Call, Outcome Outcome)> BorrowersIn(Outcome caller)
+    {
+        List<(Site? Call, Outcome Outcome)> found = [(null, caller)];
+        for (var i = 0; i < found.Count; i++)
+        {
+            foreach (var call in found[i].Outcome.Runs.SelectMany(run => run.Coverage.BorrowingCalls))
+            {
+                var callee = OutcomeWith(call.Callee, call.Borrows);
+                if (callee is not null && !found.Exists(known => ReferenceEquals(known.Outcome, callee)))
+                    found.Add((found[i].Call ?? call.Site, callee));
+            }
+        }
+        return found.Skip(1).Select(borrower => (borrower.Call!, borrower.Outcome));
+    }
+
     private List<MemberCheck> Check(IMethodSymbol method, IReadOnlyCollection<Function> suspects, Acquisition? focus)
     {
         var checks = new List<MemberCheck>();
@@ -120,10 +136,8 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             && CallTree.Contains(entry, instruction => instruction.Data is Accounting, _ => false);
         var hasCopies = CallTree.Contains(entry, HasToDoWithCopies, _ => false) || DealsWithContent(body, entry);
 
-        // That takes a report and two releases.
-        var mayReleaseNumberTwice =
-            body.Code.Count(instruction => instruction.Data is Accounting { Form: ArgumentForm.Number }) >= 3;
-        var mayHaveFault = hasCopies || mayReportParameter || mayReleaseNumberTwice;
+        var checksNumbers = MayMisuseNumber(body);
+        var mayHaveFault = hasCopies || mayReportParameter || checksNumbers;
         if (suspects.Count == 0 && !mayHaveFault)
             return null;
 
@@ -132,7 +146,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             Suspects = suspects,
             Focus = focus,
             Doubt = doubt,
-            ChecksNumbers = mayReleaseNumberTwice,
+            ChecksNumbers = checksNumbers,
             IsDisposal = nested is null && method.IsDisposal(),
         };
 
@@ -157,17 +171,23 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
     private bool LeavesCopies(Callee callee) =>
         callee is not MethodCallee { Body.IsIterator: false, Method: var method }
         || OwnChecks(method) is not ({ } checks, IsOnCycle: false)
-        || checks is [{ Nested: null, Outcome.Summary.LeavesCopies: true }, ..];
+        || (
+            checks is [{ Nested: null, Outcome.Summary: var summary }, ..]
+            && (callee.Kind == CalleeKind.Helper ? summary.LeavesCopies : summary.LeavesCopiesToOtherTypes)
+        );
+
+    private Summary SummaryOf(Callee callee, List<CopyArgument> copies) =>
+        OutcomeWith(callee, copies)?.Summary ?? Summary.Unknown;
 
     /// <summary>The member's own check gives it, unless an argument is a copy. That takes one more exploration, which all such calls share.</summary>
-    private Summary SummaryOf(Callee callee, List<CopyArgument> copies)
+    private Outcome? OutcomeWith(Callee callee, List<CopyArgument> copies)
     {
         if (
             callee is not MethodCallee { Body: { IsIterator: false } body, Method: var called }
             || called.IsDisposal()
             || context.Contracts.For(called) != MemberContract.None
         )
-            return Summary.Unknown;
+            return null;
 
         var method = called.Definition();
         var (checks, isOnCycle) = OwnChecks(method);
@@ -177,7 +197,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             checks is [{ Nested: null } own, ..] && (copies.Count == 0 || own.Outcome.RanOutOfBudget);
         if (!isOnCycle && !isOwnCheckEnough)
             (checks, isOnCycle) = _checks.Get(new(method, copies), Explore);
-        return !isOnCycle && checks is [var check, ..] ? check.Outcome.Summary : Summary.Unknown;
+        return !isOnCycle && checks is [var check, ..] ? check.Outcome : null;
 
         List<MemberCheck> Explore()
         {
@@ -192,13 +212,23 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
                             EntryBuilder.For(context, method, null, copies),
                             EntryBuilder.SiteOf(method),
                             OptionsFor(method.ContainingType),
-                            verdict => verdict.Origin?.Source.IsOfCaller == true
+                            verdict => verdict.IsAboutBorrowedBytes
                         )
                     )
                 )
             );
             return explored;
         }
+    }
+
+    /// <summary>That takes a subtraction, and either an addition or an <c>await</c>.</summary>
+    private static bool MayMisuseNumber(Function body)
+    {
+        var updates = body
+            .Code.Where(instruction => instruction.Data is Accounting { Form: ArgumentForm.Number })
+            .ToList();
+        return updates.Exists(update => update.Op == OpCode.Release || update.Get<Accounting>().Counter is not null)
+            && (updates.Count > 1 || body.IsAsync);
     }
 
     private bool HasToDoWithCopies(Instruction instruction) =>

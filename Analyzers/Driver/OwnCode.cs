@@ -18,7 +18,17 @@ internal static class OwnCode
     {
         var home = member.OutermostType().DeclaringSyntaxReferences;
         var copy = verdict.Example?.Copy;
-        Site?[] places = [verdict.Site, verdict.Origin?.Site, copy?.RemovedAt, copy?.LastEvent, verdict.Doubt?.Site];
+        // A temporary copy in a callee is nothing that its caller could change.
+        var call = verdict.Kind == FindingKind.PayloadCopied ? null : verdict.Origin?.ForeignCall;
+        Site?[] places =
+        [
+            verdict.Site,
+            verdict.Origin?.Site,
+            copy?.RemovedAt,
+            copy?.LastEvent,
+            verdict.Doubt?.Site,
+            call,
+        ];
         return places.FirstOrDefault(IsHome) is { } own ? verdict with { Site = own } : null;
 
         bool IsHome(Site? site) =>

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -188,6 +189,12 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             && model.Code.Any(instruction => instruction.Op == OpCode.RemoveAt);
     }
 
+    /// <summary>An object whose disposal puts it into a pool lives on with its content.</summary>
+    private bool KeepsItsObject(IMethodSymbol disposal) =>
+        _context
+            .Flows.Of(_context.Callees.Lower(disposal)!.Body, new FlowStart.Parameter(0))
+            .Whole.HasFlag(Effect.Keeps);
+
     private bool IsOwnAbstractMethod(Callee callee) =>
         callee is MethodCallee { Method: { IsAbstract: true } method }
         && Methods.Exists(own => SymbolFacts.Same(own, method));
@@ -248,6 +255,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             ?? verdicts.Find(found =>
                 found.Kind == FindingKind.Undecided && (found.Origin is null || found.Origin.Source == field.Owned)
             );
+        if (verdict is { Doubt: null } && methods.Exists(KeepsItsObject))
+            verdict = verdict.Doubted("the disposal stores it elsewhere");
         var shown = methods
             .Concat(
                 Methods.Where(method =>

@@ -32,6 +32,8 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict => ("the lives of the owner decide", ByHistory(verdict, type, check)),
             verdict => ("no member reports it as a number", WithoutNumber(verdict)),
             verdict => ("not every way out of the field was followed", InFieldThatIsPassedOn(verdict, check)),
+            verdict => ("no field is known to hold it", InUnknownField(verdict, check)),
+            verdict => ("an implementation has storage of its own", InImplementation(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
         ];
         foreach (var rule in rules)
@@ -101,9 +103,42 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         && Keepers
             .StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field => !field.IsInPlainRecord && !Context.Inferred.HasFollowed((ISymbol)field.Member!))
+            .FirstOrDefault(field =>
+                !field.IsInPlainRecord && !Context.Inferred.FollowedFields.Contains((ISymbol)field.Member!)
+            )
             is { } keeper
             ? verdict.Doubted($"it is stored in {keeper.Words}, whose content goes to code that is not followed")
+            : verdict;
+
+    /// <summary>The copy is in an object that outlives the call, so code that inference has not found may release it.</summary>
+    /// <remarks>An unowned collection is a fault for other copies. But a caller that lends one, or a counter, may see to its elements.</remarks>
+    private static Verdict InUnknownField(Verdict verdict, MemberCheck? check)
+    {
+        if (
+            verdict
+            is not { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath, Example.Copy: { StoredIn: null } copy }
+        )
+            return verdict;
+        var isRentedAndLeft = copy.Origin.Source.IsRented && copy.Has(CopyFlags.OutlivesCall);
+        var isOnlyInCounter = copy is { Trace.Counter: not null, Layout.NeedsRelease: false };
+        var mayBeSeenTo = isOnlyInCounter
+            ? IsKeptOnSomePath()
+            : copy is { IsKeptWithoutOwner: true, Origin.Source.Kind: AcquisitionKind.Parameter };
+        return isRentedAndLeft || mayBeSeenTo
+            ? verdict.Doubted("it is stored in an object whose other users are not followed")
+            : verdict;
+
+        // A merge may have forgotten the object on the path of the example.
+        bool IsKeptOnSomePath() =>
+            check?.Outcome.Ends.Any(end =>
+                !end.IsClean && end.Copy.Origin.Source == copy.Origin.Source && end.Copy.IsKeptWithoutOwner
+            ) == true;
+    }
+
+    /// <summary>Behind an interface, a store may stand for a disk or another machine, whose bytes the caller's trace does not count.</summary>
+    private static Verdict InImplementation(Verdict verdict) =>
+        verdict is { Doubt: null, Kind: FindingKind.BorrowKept, Origin.IsInImplementation: true }
+            ? verdict.Doubted("an implementation of the callee copies the bytes and may keep it")
             : verdict;
 
     /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>

@@ -12,7 +12,12 @@ internal static class Acquiring
     public static Value Acquire(PathRun path, Acquisition source)
     {
         var depth = source.Kind == AcquisitionKind.Parameter ? path.State.Frame.Depth + 1 : path.State.Frame.Depth;
-        var origin = new Origin(source, source.Site, depth);
+        var call = source.Loan == Loan.Payload ? path.ForeignCall() : null;
+        var origin = new Origin(source, source.Site, depth)
+        {
+            ForeignCall = call,
+            IsInImplementation = call is not null && path.IsForImplementation,
+        };
         MakeRoom(path, origin, source.Layout);
         var value = Create(path, source.Layout, origin);
         if (
@@ -67,9 +72,7 @@ internal static class Acquiring
         var state = path.State;
         if (!path.Copies.Sources.Contains(origin.Source))
             path.Copies.Sources.Add(origin.Source);
-        var isOutOfFocus =
-            path.Explorer.Options is { Counter: not null }
-            || (path.Explorer.Options.Focus is { } focus && focus != origin.Source);
+        var isOutOfFocus = path.Explorer.Options.Counter is not null || !IsInFocus(path, origin.Source, layout);
         if (isOutOfFocus || (layout is CopyLayout && IsUndecidedAlready(path, origin)))
             return new Symbol(SymbolSource.Input, layout.Type)
             {
@@ -112,6 +115,14 @@ internal static class Acquiring
 
         return symbol;
     }
+
+    /// <summary>Payload is copied only where its lender is followed too.</summary>
+    private static bool IsInFocus(PathRun path, Acquisition source, Layout layout) =>
+        path.Explorer.Options.Focus is not { } focus
+        || focus == source
+        || (focus.Loan is Loan.Payload or Loan.Parsed && (source.Loan == Loan.Borrow || MayLend(layout)));
+
+    private static bool MayLend(Layout layout) => layout is not CopyLayout copy || !(copy.IsPlain || copy.IsPooled);
 
     private static bool IsOnlyCounted(Layout layout) =>
         ((layout as ListLayout)?.Element ?? layout)

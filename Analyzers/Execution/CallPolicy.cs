@@ -91,7 +91,11 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (callee.Has(CalleeTraits.Virtual) && (!HasKnownType(_receiver) || callee.Body is null))
             return callee.Kind == CalleeKind.Helper && arguments.Any(LeadsToCopies) ? Treatment.Run : Treatment.Unknown;
         if (Owners.IsDisposalOfOther(callee, _receiver))
-            return _options.RunsDisposals && Owners.IsNew(_receiver!) && Fits(ContractOf(0))
+            return
+                _options.RunsDisposals
+                && Owners.IsNew(_receiver!)
+                && !Owners.IsFilledUnseen(_state, _receiver!)
+                && Fits(ContractOf(0))
                 ? Treatment.Run
                 : Treatment.Unknown;
 
@@ -107,6 +111,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
         // The strongest need decides.
         var needs = Enumerable.Range(0, arguments.Length).Select(ForArgument).ToList();
+        SpareBorrows(needs);
         var treatment = needs.Append(ForNewCopies()).Min();
         if (treatment == Treatment.Borrow)
             return IsWorthItsResult() ? Treatment.RunForResult : treatment;
@@ -120,6 +125,20 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             return treatment;
 
         return BySummary(affected, treatment);
+    }
+
+    /// <summary>Takes back the needs of the arguments that are borrows, if the callee leaves those as they were.</summary>
+    private void SpareBorrows(List<Treatment> needs)
+    {
+        var lent = Enumerable
+            .Range(0, arguments.Length)
+            .Where(index => arguments[index] is not Symbol { Role: InputRole.This } && LeadsToCopies(arguments[index]))
+            .ToList();
+        var isWorthAsking =
+            lent.Exists(index => needs[index] != Treatment.Borrow)
+            && lent.TrueForAll(index => (ContractOf(index).Whole & (Effect.Settles | Effect.Returns)) == 0);
+        if (isWorthAsking && BorrowingCall.TrySkip(path, callee, arguments, BorrowUse.Reads))
+            lent.ForEach(index => needs[index] = Treatment.Borrow);
     }
 
     /// <summary>Chooses the summary, if one fits the arguments that the callee does more than borrow.</summary>
@@ -255,7 +274,11 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (!LeadsToCopies(argument) && !_state.IsReleased(argument))
             return ForOtherValue(index);
         var contract = ContractOf(index);
-
+        // What such a callee counts is its own copy of the bytes.
+        var copiesSpan =
+            callee.TypeOfArgument(index)?.Has(TypeTraits.Span) == true && contract.Whole.HasFlag(Effect.TakesBytes);
+        if (copiesSpan && _state.ObligationOf(argument as Symbol) is { Layout.IsPlain: true, IsPayload: false })
+            return Treatment.Borrow;
         // A buffer that is no borrow is checked only for its lifetime.
         var isPlainBuffer = argument.Has(TypeTraits.ByteBuffer) && Borrows.LendersIn(_state, argument).Count == 0;
         var onlyBorrows = !contract.Has(~(isPlainBuffer ? Effect.Borrows | Effect.TakesBytes : Effect.Borrows));

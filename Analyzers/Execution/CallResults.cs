@@ -47,7 +47,7 @@ internal static class CallResults
             return new(SymbolSource.Input, type) { Range = range, Role = InputRole.Result };
         if (PlainCopies.ResultOf(path, call, range) is { } size)
             return size;
-        if (path.Explorer.Options.Counter is not null && MayBeSizeFunction(call))
+        if (path.Explorer.Options.Counter is not null && MayDescribeElement(call))
             return Arithmetic.Compute(path, new OpaqueFunction(callee.Name), call.Arguments, type, range);
 
         var inputs = call.Arguments.SelectMany(argument => argument.Terms).Select(term => term.Symbol).ToList();
@@ -69,10 +69,18 @@ internal static class CallResults
             };
     }
 
-    private static bool MayBeSizeFunction(UnknownCall call) =>
-        call.ResultType?.Has(TypeTraits.Number) == true
-        && call.Arguments.Length > 0
-        && (!call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Pure));
+    /// <summary>Whether a call may compute the size or the key of an element.</summary>
+    private static bool MayDescribeElement(UnknownCall call) =>
+        call.Arguments.Length > 0
+        && (!call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Pure))
+        && (
+            call.ResultType?.Has(TypeTraits.Number) == true
+            || (
+                call.Receiver is null
+                && call.ResultType?.Has(TypeTraits.Scalar) == true
+                && call.ResultType.Element is not null
+            )
+        );
 
     /// <summary>The result of a library member is as unknown as the arguments that it is computed from.</summary>
     private static Doubt? LibraryDoubt(PathRun path, UnknownCall call, List<Symbol> inputs)
@@ -108,7 +116,7 @@ internal static class CallResults
         var isRecord =
             call.ResultType is { } type
             && type.Has(TypeTraits.ValueEquality)
-            && !type.Has(TypeTraits.Scalar | TypeTraits.Library);
+            && !type.Has(TypeTraits.PlainData | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
                 ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
             : WasAskedBefore(path, call) ? path.DoubtHere($"{call.Callee.Words} may give the same answer as before")

@@ -216,7 +216,12 @@ internal static class Calls
                     continue;
             }
 
-            state.Update(copy, _ => obligation with { Origin = new(obligation.Origin.Source, site, caller.Depth) });
+            state.Update(copy, _ =>
+                obligation with
+                {
+                    Origin = obligation.Origin with { Site = site, Depth = caller.Depth },
+                }
+            );
         }
     }
 

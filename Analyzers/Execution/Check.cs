@@ -22,6 +22,9 @@ internal abstract class Check
     /// <summary>Bytes are released as an object.</summary>
     public virtual void OnRelease(PathRun path, Symbol part, Accounting how) { }
 
+    /// <summary>The owner of a copy is disposed.</summary>
+    public virtual void OnComplete(PathRun path, Symbol copy) { }
+
     /// <summary>Bytes are released as a number.</summary>
     public virtual void OnSubtract(PathRun path, Symbol part, Portion portion) { }
 
@@ -48,6 +51,12 @@ internal abstract class Check
 
     /// <summary>Something has happened to an element of a collection that a counter measures.</summary>
     public virtual void OnElement(PathRun path, ElementChange change) { }
+
+    /// <summary>An instruction is about to run while the path has a <see cref="HeldAmount"/>.</summary>
+    public virtual void OnStep(PathRun path) { }
+
+    /// <summary>All paths have ended.</summary>
+    public virtual void OnExplored(Exploration exploration) { }
 
     /// <summary>The path is about to be compared with others. Facts about values that it no longer has are then lost.</summary>
     public virtual void OnJoin(PathRun path) { }

@@ -219,7 +219,8 @@ internal static class Conditions
         }
 
         path.Node.DependsOnCaller = IsFromCaller(value);
-        path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), AssumptionOf(value));
+        var assumption = (yes.IsPoint || no.IsPoint) && HasFreeArgument(facts, value) ? null : AssumptionOf(value);
+        path.Fork(other => other.Facts.Assume(value, no), DoubtOf(path, value), assumption);
         facts.Assume(value, yes);
         return true;
     }
@@ -279,7 +280,7 @@ internal static class Conditions
             // That length follows from the size which was asked for, so no caller can choose it freely.
             if (
                 value.Terms.Length == 1
-                && bound > 1
+                && bound >= 1
                 && symbol.Field == Field.Count
                 && path.State[symbol.Parent!].Obligation is { Origin.Source.IsRented: true }
             )
@@ -302,6 +303,12 @@ internal static class Conditions
                     is { Source: SymbolSource.Input, Role: not InputRole.Result }
                         or { Source: SymbolSource.Computed }
             );
+
+    /// <summary>A caller can make a number equal to a field, or not, in whatever state the owner is.</summary>
+    private static bool HasFreeArgument(PathFacts facts, Value difference) =>
+        difference.Terms.Any(term =>
+            term.Symbol.IsArgument && term.Symbol.Has(TypeTraits.Number) && !facts.All.ContainsKey(term.Symbol)
+        );
 
     private static Field? AssumptionOf(Value value) =>
         value

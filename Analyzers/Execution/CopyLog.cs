@@ -43,6 +43,9 @@ internal sealed class CopyLog
     /// <summary>Copies that the analysis lost track of. The origin is null if it may be any copy of the member.</summary>
     public List<(Origin? Origin, Doubt Doubt)> Abandoned { get; } = [];
 
+    /// <summary>Doubts that leave the other checks of a copy intact. The origin is null if the bytes are no known copy.</summary>
+    public List<(Origin? Origin, Doubt Doubt)> Doubts { get; } = [];
+
     /// <summary>The sources of the copies that some path has followed to their end, exempt ones included.</summary>
     public HashSet<Acquisition> Finished { get; } = [];
 

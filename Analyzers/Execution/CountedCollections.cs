@@ -8,6 +8,8 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 {
     public const string MayBeEmpty = "it is not known whether the removed collection is empty";
 
+    private const string MayBeThere = "it is not known whether the key is in the collection already";
+
     private readonly State _state = path.State;
 
     private CounterScope Scope => path.Explorer.Options.Counter!;
@@ -45,6 +47,18 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
             counted.Raise(counted.EntryOf(store.Old), ChangeKind.Removed);
         if (store.New is not null)
             counted.Raise(counted.EntryOf(store.New), ChangeKind.Inserted);
+    }
+
+    /// <summary>Raises the event for the new length of a list that is not counted itself. It may be the size of an element.</summary>
+    public static void NoteLength(PathRun path, Symbol list, Value? old)
+    {
+        var length = path.State[list][Field.Count];
+        if (
+            path.Explorer.Options.Counter is { } scope
+            && scope.CollectionOf(path.State, list) is null
+            && old?.Equals(length) == false
+        )
+            Fields.RaiseStore(path, new(list, Field.Count, old, length));
     }
 
     /// <summary>A list, which stands in place of the entry, enters or leaves with all its elements.</summary>
@@ -114,10 +128,11 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
         // Any caller may pass a key that is there, or one that is not.
         var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
-        if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && presumed == false))
+        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(MayBeThere) : null;
+        if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && doubt is null && presumed == false))
             return Learn(key, null);
-        if (isOpen)
-            path.Fork(other => new CountedCollections(other, list, collection).Answer(key));
+        if (isOpen || doubt is not null)
+            path.Fork(other => new CountedCollections(other, list, collection).Answer(key), doubt);
 
         var entry = NewEntry();
         _state.Set(entry, Field.Key, key);
@@ -138,6 +153,13 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
     private bool IsChosenByCaller(Value key) =>
         Scope.HasFreeKeys && !_state.Tally.Has(TallyFlags.IsStale) && IsFromArguments(key);
+
+    /// <summary>Whether the key is a part of an object that a call has given. Such a key is not made to be new, as an id is.</summary>
+    private bool IsReadFromData(Value key) =>
+        Scope.HasFreeKeys
+        && !_state.Tally.Has(TallyFlags.IsStale)
+        && key is Symbol { Field.Member: not null, Root: { IsArgument: false, Field: null } root }
+        && root != _state.Statics;
 
     private static bool IsFromArguments(Value key) =>
         !key.IsConstant

@@ -37,10 +37,17 @@ internal static class CounterCallPolicy
                 && arguments.Any(argument =>
                     argument is Symbol { Role: not InputRole.This } && !path.State[argument].IsReferenceCell
                 );
+            // A caller that changes the counter itself may do so by the number that it gets back.
+            var mayReturnAmount =
+                path.Instruction.Type?.Has(TypeTraits.Number) == true
+                && path.State.Frame.Function.Code.Any(update =>
+                    update.Data is Accounting { Form: ArgumentForm.Number }
+                );
             var isWorthRunning =
                 !scope.IsInvolved(callee)
                 || callee.Property is not null
                 || scope.Nestings.Count > 0
+                || (mayReturnAmount && path.Explorer.Options.Reach != Reach.Near)
                 || (mayGetKey && path.Explorer.Options.Reach != Reach.Near);
             if (scope.IsPartial(callee) || (isWorthRunning && callee.Body?.Code.Length <= MaxLength))
                 return Treatment.Run;

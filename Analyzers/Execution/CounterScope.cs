@@ -80,6 +80,14 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
             || (holder is { Parent: { } list, Field: null } && CollectionOf(state, list) is not null)
         );
 
+    /// <summary>Whether a value is one of the collections, or a list that is an element. Its length may be the size then.</summary>
+    public bool MayDecideCount(State state, Symbol value) =>
+        CollectionOf(state, value) is not null
+        || (
+            value.Has(TypeTraits.Resizable)
+            && state.Tally.Keys.Any(known => known.Entry is { } entry && state[entry][Field.Value] == value)
+        );
+
     /// <summary>The nesting for which a value has a counted collection in a field.</summary>
     public CountedNesting? NestingIn(State state, Value value) =>
         Nestings

@@ -14,6 +14,8 @@ internal sealed class Coverage
     /// <summary>The bodies for which a summary has stood.</summary>
     public HashSet<Function> Summarized { get; } = [];
 
+    public List<BorrowingCall> BorrowingCalls { get; } = [];
+
     /// <summary>How each call of the project's own code was treated. Only people read this.</summary>
     public HashSet<(Site Call, Callee Callee, Treatment Treatment)> Treatments { get; } = [];
 

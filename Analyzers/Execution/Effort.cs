@@ -52,4 +52,7 @@ internal enum Shortcuts
 
     /// <summary>What a path had seen of the content of a field was forgotten.</summary>
     ForgotContent = 256,
+
+    /// <summary>A search for proof has left out paths.</summary>
+    Pruned = 512,
 }

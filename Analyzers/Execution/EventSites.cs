@@ -33,6 +33,13 @@ internal static class EventSites
             ? path.Site
             : null;
 
+    /// <summary>The call by which the path has left the analyzed type. Null if it is still there.</summary>
+    public static Site? ForeignCall(this PathRun path) =>
+        path
+            .State.Frame.Stack.LastOrDefault(frame => frame.IsForeign)
+            ?.Caller!.Stack.Select(frame => frame.Instruction.Site)
+            .First(site => site is not null);
+
     /// <summary>A violation by the current event. Null if the copy has turned out to be null.</summary>
     public static Violation? ViolationAtEvent(this PathRun path, ViolationKind kind, Symbol part)
     {

@@ -10,11 +10,12 @@ internal static class Exceptions
     public static void MayThrow(PathRun path, Callee? callee, Action<State>? prepare = null)
     {
         var isInOptionalCode = path.State.Frame.OptionalDepth > 0 && !path.Instruction.Region.IsInTry;
-        var isBetweenChanges = callee is not null && IsBetweenChanges(path);
+        var mayComputeSize = !path.State.Tally.Drifts.IsEmpty && path.Instruction.Type?.Has(TypeTraits.Number) == true;
+        var isOtherCode =
+            (WaitsForOtherCode(path) && !mayComputeSize) || (path.State.HasCountedBytes && callee?.CanFail == true);
+        var isBetweenChanges = callee is not null && IsBetweenChanges(path, isOtherCode);
         if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true || IsInRelease(path.State))
             return;
-
-        var isOtherCode = WaitsForOtherCode(path);
         if (
             !path.Explorer.Options.AllExceptions
             && !path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
@@ -30,15 +31,17 @@ internal static class Exceptions
             var handler = path
                 .State.Frame.Stack.Select(frame => frame.Instruction.Region.Handler)
                 .FirstOrDefault(label => label is not null);
-            if (handler is not null && handler == path.VisitedHandler)
+            // A loss counts for more if the exception is a likely one, so an earlier plain call does not stand for that.
+            var isLikely = isOtherCode && path.State.HasCountedBytes;
+            if (handler is not null && handler == path.VisitedHandler && (path.HasThrownLikely || !isLikely))
                 return;
-            path.VisitedHandler = handler;
+            (path.VisitedHandler, path.HasThrownLikely) = (handler, isLikely);
         }
 
         path.Fork(other =>
         {
             prepare?.Invoke(other.State);
-            if (callee?.Has(CalleeTraits.CallsBack) == true || MayBeUnexpected(other))
+            if (callee?.Has(CalleeTraits.CallsBack) == true || MayBeUnexpected(other, callee))
                 other.Doubt("it is not known whether this call can throw");
             var exception = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
             other.State.Heap[exception] = new()
@@ -57,9 +60,9 @@ internal static class Exceptions
 
     /// <summary>
     /// A <c>try</c> in a caller says that the call fails as a whole. It does not say that of each delegate which the call may run,
-    /// nor that the call still fails once it has released a copy.
+    /// nor of a constructor in whose code nothing fails, nor that the call still fails once it has released a copy.
     /// </summary>
-    private static bool MayBeUnexpected(PathRun path)
+    private static bool MayBeUnexpected(PathRun path, Callee? callee)
     {
         var state = path.State;
         if (path.Explorer.Options.AllExceptions)
@@ -68,8 +71,12 @@ internal static class Exceptions
         var guard = state.Frame.Stack.First(frame => frame.Instruction.Region.IsInTry);
         var isInDelegate = guard != state.Frame && guard.Instruction.Op == OpCode.Invoke;
         var isInCallee = guard.Depth < path.SourceFrame.Depth;
+        var isPlainConstructor = callee is { Body: not null, CanFail: false } && callee.Has(CalleeTraits.Constructor);
         return isInDelegate
-            || (isInCallee && state.Heap.Values.Any(value => value.Progress.HasFlag(Progress.Released)));
+            || (
+                isInCallee
+                && (isPlainConstructor || state.Heap.Values.Any(value => value.Progress.HasFlag(Progress.Released)))
+            );
     }
 
     /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>
@@ -94,12 +101,10 @@ internal static class Exceptions
     /// The few calls between a change to a collection and the one to its counter are presumed not to throw, unless they wait for
     /// other code or have a <c>try</c> of their own. One that gives a number may only compute the size.
     /// </summary>
-    private static bool IsBetweenChanges(PathRun path) =>
+    private static bool IsBetweenChanges(PathRun path, bool isOtherCode) =>
         path.State.Tally is var tally and not { Drifts.IsEmpty: true, Clearing: null, Reset: null }
-        && (
-            path.Instruction.Type?.Has(TypeTraits.Number) == true
-            || !(tally.LagsSinceBeforeTry || WaitsForOtherCode(path))
-        );
+        && !isOtherCode
+        && (path.Instruction.Type?.Has(TypeTraits.Number) == true || !tally.LagsSinceBeforeTry);
 
     /// <summary>Whether the current instruction makes a later exception differ from an earlier one.</summary>
     public static bool IsVisibleToHandler(PathRun path) =>

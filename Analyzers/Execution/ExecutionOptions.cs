@@ -29,7 +29,10 @@ internal sealed record ExecutionOptions
     /// <summary>Paths merge whatever they have seen of the buffers in owned fields. That can prove such content clean, but not faulty.</summary>
     public bool IsRough { get; init; }
 
-    /// <summary>The member may release a plain number twice, so a path matters even without a copy.</summary>
+    /// <summary>Paths are left out where others would be merged. That can prove a fault, but not that there is none.</summary>
+    public bool SeeksProof { get; init; }
+
+    /// <summary>The member may misuse a plain number, so a path matters even without a copy.</summary>
     public bool ChecksNumbers { get; init; }
 
     /// <summary>How many copies of one origin may exist at once.</summary>

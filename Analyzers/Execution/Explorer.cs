@@ -41,6 +41,8 @@ internal sealed class Explorer
             explorer.Run(path, joins);
         }
 
+        foreach (var check in checks)
+            check.OnExplored(explorer.Result);
         options.Statistics?.Count(entry, explorer.Result.Effort);
         return explorer.Result;
     }
@@ -89,6 +91,8 @@ internal sealed class Explorer
                 Lifetimes.Finish(path, null);
                 return;
             }
+            foreach (var check in path.State.HeldAmounts.IsEmpty ? [] : Checks)
+                check.OnStep(path);
             if (!Slicing.TrySkip(path))
                 Interpreter.Step(path);
             var next = path.State.Frame;

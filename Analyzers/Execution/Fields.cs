@@ -175,7 +175,7 @@ internal static class Fields
         var view = new Symbol(SymbolSource.Created, path.Instruction.Type);
         var isBuffer =
             view.Type?.Element?.Has(TypeTraits.Scalar) == true && target is Symbol { Copy: not null }
-            || target is Symbol { LendsItems: true, IsLent: true };
+            || target is Symbol { IsLent: true };
         state.Heap[view] = HeapObject.Empty.With(HeapObject.Target, target) with
         {
             Unread = Unread.Input,

@@ -96,7 +96,7 @@ internal static class Interpreter
                 HeapObject.Empty.With(Field.Count, Sampling.ArrayLength(first, type, path.Explorer.Options.IsHistory)),
                 type
             ),
-            OpCode.Length => Lists.Length(path, first),
+            OpCode.Length => OwnedLists.CountOf(path, first) ?? Lists.Length(path, first),
             OpCode.Size => Value.Of(Sampling.Items(path, first).Length),
             OpCode.Reorders => Lists.Reorders(path, first),
             OpCode.Item => Lists.Item(path, first, second),
@@ -160,7 +160,8 @@ internal static class Interpreter
                 PlainCopies.Resize(path, first);
                 break;
             case OpCode.Refuse:
-                Ledger.Refuse(path, first);
+                if (instruction.Data is not Func<bool> isRefusal || isRefusal())
+                    Ledger.Refuse(path, first);
                 break;
             case OpCode.Use:
                 Ledger.Use(path, first, instruction.Get<UseKind>());
@@ -170,6 +171,9 @@ internal static class Interpreter
                 break;
             case OpCode.Abandon:
                 Escapes.Escape(path, path.Arguments(), path.DoubtHere(instruction.Get<string>()));
+                break;
+            case OpCode.MayBeEmpty:
+                path.State.CopiesIn(first).ForEach(copy => path.State.Flag(copy, CopyFlags.MayBeEmpty));
                 break;
             case OpCode.Doubt:
                 path.Doubt(instruction.Get<string>());

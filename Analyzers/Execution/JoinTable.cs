@@ -11,6 +11,9 @@ internal sealed class JoinTable(Explorer explorer)
     private readonly Dictionary<ulong, PathNode> _nodes = [];
     private readonly Dictionary<ulong, Group> _groups = [];
 
+    /// <summary>How often a search for proof has seen each status of a copy at each place.</summary>
+    private readonly Dictionary<(ulong Place, ulong Status), int> _seen = [];
+
     public void Arrive(PathRun path)
     {
         foreach (var check in path.Checks)
@@ -18,6 +21,7 @@ internal sealed class JoinTable(Explorer explorer)
         if (path.IsOver)
             return;
 
+        OwnedLists.LeaveElements(path);
         var print = explorer.Options.IsRough ? Lifetimes.CollectRoughly(path) : Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
@@ -27,6 +31,34 @@ internal sealed class JoinTable(Explorer explorer)
             return;
         }
 
+        if (explorer.Options.SeeksProof)
+            Select(path, print);
+        else
+            Generalize(path, print);
+    }
+
+    /// <summary>Keeps a path as it is if it has a copy in a status that few others had here, and otherwise cuts it off.</summary>
+    private void Select(PathRun path, Fingerprint print)
+    {
+        var isNew = false;
+        foreach (var status in print.Statuses.Append(0ul).Distinct())
+        {
+            _seen.TryGetValue((print.Place, status), out var count);
+            _seen[(print.Place, status)] = count + 1;
+            isNew |= count < explorer.Options.StatesPerJoin;
+        }
+        if (!isNew)
+        {
+            path.Effort.Take(Shortcuts.Pruned);
+            path.Cut();
+            return;
+        }
+        _nodes[print.Whole] = path.StartNode();
+        explorer.Pending.Add(path);
+    }
+
+    private void Generalize(PathRun path, Fingerprint print)
+    {
         var details = print.SortedDetails();
         if (!_groups.TryGetValue(print.Essence, out var group))
             _groups[print.Essence] = group = new([.. details]);

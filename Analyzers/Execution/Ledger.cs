@@ -28,6 +28,10 @@ internal static class Ledger
             how.IsDisposal || value is Symbol { Role: InputRole.This }
                 ? [.. new[] { path.State.Unwrap(value) }.OfType<Symbol>()]
                 : path.State.Contents(value);
+        var givesCopy =
+            path.Instruction is { Op: OpCode.Transfer, Args.Length: > 1 } && objects.Exists(path.State.IsOpen);
+        if (givesCopy && path.Argument(1) is Symbol receiver)
+            Owners.Fill(path, receiver, how);
         foreach (var symbol in objects)
             AccountFor(path, symbol, value, how);
         if (!how.IsDisposal)
@@ -50,13 +54,21 @@ internal static class Ledger
     }
 
     /// <summary>The disposal of an owner meets all obligations of a copy.</summary>
-    public static void Complete(PathRun path, Symbol copy) => Note(path, copy, Progress.Reported | Progress.Released);
+    public static void Complete(PathRun path, Symbol copy)
+    {
+        foreach (var check in path.Checks)
+            check.OnComplete(path, copy);
+        Note(path, copy, Progress.Reported | Progress.Released);
+    }
 
     public static void Reserve(PathRun path, Value amount)
     {
         foreach (var check in path.Checks)
             check.OnReserve(path, amount);
     }
+
+    /// <summary>Whether the current <see cref="OpCode.Reserve"/> instruction has got no reservation.</summary>
+    public static bool IsRefused(PathRun path) => path.State.IsNull(path.State.Referent(path.Argument(1)));
 
     public static void Refuse(PathRun path, Value value)
     {
@@ -163,7 +175,9 @@ internal static class Ledger
             path.Copies.FirstReleases.Add((path.SiteFor(path.State.ObligationAround(part)), path.Node));
         foreach (var check in path.Checks)
             check.OnRelease(path, part, how);
-        Note(path, part, Progress.Released);
+        var isSubtracted =
+            path.State.ObligationAround(part).Has(CopyFlags.AsNumber) && how.SubtractsSize?.Invoke() == true;
+        Note(path, part, Progress.Released | (isSubtracted ? Progress.Subtracted : Progress.None));
     }
 
     public static void Transfer(PathRun path, Symbol part, Accounting how)

@@ -36,7 +36,7 @@ internal static class Lifetimes
             print.Read(path.State);
         foreach (var copy in print.Unreachable)
         {
-            if (path.State.IsOpen(copy) && !IsLostByEarlierIteration(path.State, copy))
+            if (path.State.IsOpen(copy) && !IsFateKnown(path.State, copy))
                 path.State.Flag(copy, CopyFlags.Unreachable);
             else
                 Judge(path, copy, null);
@@ -147,12 +147,18 @@ internal static class Lifetimes
             Judge(path, copy, null);
     }
 
-    /// <summary>Each element that a loop takes out and drops would add states. No later number can make up for its release.</summary>
-    private static bool IsLostByEarlierIteration(State state, Symbol copy) =>
-        state[copy].Obligation is { IsContent: true, RemovedAt: not null, Layout.NeedsRelease: true } element
-        && element.Has(CopyFlags.Unreachable)
-        && !element.Has(CopyFlags.NeedsNumber)
-        && state.Frame.Function.Liveness.IsLoopHead(state.Frame.Position);
+    /// <summary>Whether the rest of the path cannot matter to a copy that nothing refers to. It would only keep states apart.</summary>
+    private static bool IsFateKnown(State state, Symbol copy)
+    {
+        var lost = state[copy].Obligation!;
+        // No later number can make up for the release of an element that an iteration has taken out and dropped.
+        var isDroppedElement =
+            lost is { IsContent: true, RemovedAt: not null, Layout.NeedsRelease: true }
+            && lost.Has(CopyFlags.Unreachable)
+            && !lost.Has(CopyFlags.NeedsNumber);
+        return lost.Has(CopyFlags.Refused)
+            || (isDroppedElement && state.Frame.Function.Liveness.IsLoopHead(state.Frame.Position));
+    }
 
     private static bool IsUntouchedContent(State state, Symbol copy) =>
         copy is { Parent: { } owner, Field: { Owned.IsRented: true } field }

@@ -146,6 +146,7 @@ internal static class Lists
                 .With(Field.Count, length);
             state.HasChangedOwner |= list.OwnerField is not null;
             CountedCollections.NoteSampledChange(path, new(list, null, null, value));
+            CountedCollections.NoteLength(path, list, length.Plus(-1));
         }
         else
         {
@@ -249,6 +250,7 @@ internal static class Lists
         if (added is not null)
             Escapes.EscapeInto(path, list, added);
         state.HasChangedOwner |= list.OwnerField is { Owned: null };
+        var old = state[list][Field.Count];
         var length = items.IsEmpty
             ? Value.Zero
             : Length(path, list).Plus(items.Length - (state[list].Items?.Length ?? 0));
@@ -257,5 +259,6 @@ internal static class Lists
         else
             state.Heap[list] = state[list] with { Items = items };
         Fields.RaiseStore(path, new(list, null, removed, added));
+        CountedCollections.NoteLength(path, list, old);
     }
 }

@@ -10,6 +10,9 @@ namespace MemTrace.Analyzers.Execution;
 /// </summary>
 internal static class Owners
 {
+    /// <summary>The field that stands for what an owner has got through its annotated methods.</summary>
+    private const string SomeContent = "<content>";
+
     public static bool IsNew(Value owner) => owner is Symbol { Source: SymbolSource.Created };
 
     /// <summary>The copies in the owned fields of an object.</summary>
@@ -42,6 +45,22 @@ internal static class Owners
         taken.Any(value => path.State.CopiesIn(value).Concat(path.State.CarriedBy(value)).Any(path.State.IsOpen))
             ? Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
             : owner;
+
+    /// <summary>Notes that a new disposable owner has taken over a copy through an annotated method, which does not run.</summary>
+    public static void Fill(PathRun path, Symbol owner, Accounting transfer)
+    {
+        var isEmpty = IsNewOwner(owner) && path.State[owner].Escape is null && path.State.CarriedBy(owner).Count == 0;
+        if (
+            !isEmpty
+            || !owner.Has(TypeTraits.Disposable)
+            || transfer.Keeper?.Invoke()?.Owned is not { IsRented: false } field
+        )
+            return;
+        var layout = new CopyLayout(owner.Type!, NeedsRelease: true, Disposal.Completes, IsWrapper: false);
+        var source = new Acquisition(AcquisitionKind.Call, path.Site, $"{owner.Type}", Portion.None, layout);
+        var content = new Field(SomeContent, owner.Type) { Kind = FieldKind.ReadOnly, Owned = field };
+        path.State.Set(owner, content, Acquiring.Acquire(path, source));
+    }
 
     /// <summary>Leaves the content of all owners that existed before to them, because the member is over.</summary>
     public static void KeepForAll(State state) => KeepForDeadOwners(state, _ => false);
@@ -115,10 +134,9 @@ internal static class Owners
     {
         if (!getsOtherCopies)
             PresumeFilled(path, owner, contract);
-        if (
-            contract.Whole.HasFlag(Effect.Empties | Effect.Fills)
-            && path.State.CarriedBy(owner).Exists(path.State.IsOpen)
-        )
+        var isUnseen = IsFilledUnseen(path.State, owner) && contract.Has(Effect.Settles | Effect.Changes);
+        var mayEmpty = isUnseen || contract.Whole.HasFlag(Effect.Empties | Effect.Fills);
+        if (mayEmpty && path.State.CarriedBy(owner).Exists(path.State.IsOpen))
             Doubt(path.State, owner, path.DoubtHere("it is not known whether this call empties it"));
     }
 
@@ -174,6 +192,8 @@ internal static class Owners
     public static void Doubt(State state, Symbol owner, Doubt doubt) =>
         state.Heap[owner] = state[owner] with { OwnerDoubt = state[owner].OwnerDoubt ?? doubt };
 
+    public static bool IsFilledUnseen(State state, Value owner) => state[owner][new(SomeContent)] is not null;
+
     private static bool IsNewOwner(Symbol symbol) => IsNew(symbol) && symbol.Has(TypeTraits.Owner);
 
     private static IEnumerable<Symbol> NewOwnersIn(State state, Value value) =>
@@ -190,6 +210,15 @@ internal static class Owners
         if (call.OnlyBorrows)
             return (path.Explorer.Options.Flows!.OfArgument(call.Callee, argument).Whole & Effect.Lends) != 0;
 
+        // An annotated method that only adds to the owner leaves it with its creator.
+        var isKnown =
+            call.Callee.Has(CalleeTraits.Annotated)
+            && !call.Callee.Has(CalleeTraits.Virtual | CalleeTraits.Constructor);
+        if (isKnown && call.Arguments[argument] == call.Receiver && call.Callee.Body is not null)
+            return (
+                    path.Explorer.Options.Flows!.OfArgument(call.Callee, argument).Whole
+                    & ~(Effect.Changes | Effect.Fills)
+                ) != 0;
         // A base class of the .NET libraries, such as Stream, does not pass on the object that it constructs.
         var isBaseConstructor = argument == 0 && call.Callee.IsLibrary && call.Callee.Has(CalleeTraits.Constructor);
         return !call.Callee.Has(CalleeTraits.Pure) && !isBaseConstructor;
@@ -214,7 +243,11 @@ internal static class Owners
     private static bool Keep(State state, Field field, Value value, HashSet<Symbol> seen)
     {
         var contents = state.Contents(value);
-        var parts = contents.FindAll(part => part.CarriesBytes());
+
+        // An owner that is followed as one copy does not keep itself.
+        var parts = contents.FindAll(part =>
+            part.CarriesBytes() && !part.Holders.Any(holder => holder.Field == field && holder.Parent?.Copy is not null)
+        );
         foreach (var part in parts)
         {
             state.Update(part.Copy!, copy =>

@@ -46,7 +46,7 @@ internal static class Sampling
 
         if (state[list].Items is { } known)
             return known;
-        var count = ChooseCount(path, Lists.Length(path, list));
+        var count = ChooseCount(path, Lists.Length(path, list), (state[list].Behavior as CopySource)?.Bound ?? Bound);
 
         // The owner may know how long its array is.
         if (
@@ -67,13 +67,13 @@ internal static class Sampling
         return items;
     }
 
-    private static int ChooseCount(PathRun path, Value length)
+    private static int ChooseCount(PathRun path, Value length, int bound)
     {
         if (path.Facts.RangeOf(length) is { IsPoint: true, Min: >= 0 and <= MaxLength } exact)
             return (int)exact.Min;
         path.Effort.Take(Shortcuts.Sampled);
         path.Facts.Assume(length, Interval.AtLeast(0));
-        for (var count = 0; count < Bound; count++)
+        for (var count = 0; count < bound; count++)
         {
             if (path.IsZero(length.Plus(-count)))
                 return count;
@@ -81,9 +81,9 @@ internal static class Sampling
 
         if (length.Terms is [(var symbol, 1)])
             path.Facts.All[symbol] = path.Facts.About(symbol) with { IsSampled = true };
-        else if (path.Facts.RangeOf(length).Contains(Bound))
-            path.Facts.Assume(length, Interval.Point(Bound));
-        return path.Facts.RangeOf(length).Min is > Bound and <= ShortenedLength and var least ? (int)least : Bound;
+        else if (path.Facts.RangeOf(length).Contains(bound))
+            path.Facts.Assume(length, Interval.Point(bound));
+        return path.Facts.RangeOf(length).Min is > Bound and <= ShortenedLength and var least ? (int)least : bound;
     }
 
     private static Value NewElement(PathRun path, Symbol list) =>
@@ -91,6 +91,13 @@ internal static class Sampling
         {
             { Behavior: CopySource source } => Acquiring.Create(path, source.Layout.Element, source.Origin, list),
             { Unread: Unread.Default } when list.Type?.Element is { } element => Fields.Default(path.State, element),
+            _ when path.State.Unwrap(list) is Symbol { IsLent: true, LendsItems: false } bytes && bytes != list =>
+                new Symbol(SymbolSource.Input, list.Type?.Element)
+                {
+                    // A sequence that shares borrowed bytes has them in its elements.
+                    Parent = bytes,
+                    Field = Field.Lent,
+                },
             var content => new Symbol(SymbolSource.Input, list.Type?.Element)
             {
                 Parent = path.State.Unwrap(list) is Symbol { LendsItems: true } lender ? lender : list,

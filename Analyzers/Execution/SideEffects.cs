@@ -221,7 +221,9 @@ internal static class SideEffects
             var hasRoom = !(items.IsEmpty && target.Has(TypeTraits.Array));
             var canChange = hasRoom && (isNew || target == call.Receiver || target.Has(TypeTraits.Resizable));
             if (canChange && state.CopiesBehind(items).Count == 0)
-                state.Heap[target] = content.WithoutItems(isForResults ? null : doubt);
+                state.Heap[target] = content
+                    .WithoutItems(isForResults ? null : doubt)
+                    .With(Field.Count, target.Has(TypeTraits.Array) ? content[Field.Count] : null);
         }
         else if (content.Unread == Unread.Default || (target.Has(TypeTraits.Owner) && !call.OnlyBorrows))
         {
@@ -233,6 +235,11 @@ internal static class SideEffects
                     ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
                     : content.Doubt,
             };
+        }
+        else if (isNew && !call.Callee.IsLibrary && target.Has(TypeTraits.Growing))
+        {
+            // The same holds for a new buffer, which may get any number of bytes.
+            state.Heap[target] = content with { Doubt = null };
         }
     }
 

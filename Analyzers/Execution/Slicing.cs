@@ -129,7 +129,7 @@ internal static class Slicing
         path
             .State.Reach(values, entersOwner: false)
             .Exists(symbol =>
-                path.Explorer.Options.Counter?.CollectionOf(path.State, symbol) is not null
+                path.Explorer.Options.Counter?.MayDecideCount(path.State, symbol) == true
                 || symbol.LeadsToCopy()
                 || Views.ShownBy(path.State, symbol).Count > 0
                 || symbol.Root.Role == InputRole.Borrowed

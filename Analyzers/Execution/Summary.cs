@@ -14,6 +14,11 @@ internal sealed record Summary(bool LeavesCopies, IReadOnlyList<SummaryCase> Cas
 
     public bool IsUnfinished { get; private init; }
 
+    /// <summary>As <see cref="LeavesCopies"/>, without those that owe nothing and stay in the fields of its own object.</summary>
+    public bool LeavesCopiesToOtherTypes { get; init; } = LeavesCopies;
+
+    public BorrowUse BorrowUse { get; init; } = BorrowUse.Any;
+
     /// <summary>What the slots get that some case fills.</summary>
     public Dictionary<Slot, Acquisition> NewCopies { get; init; } = [];
 }
@@ -39,7 +44,13 @@ internal readonly record struct Slot(int Argument, Field? Field = null)
 }
 
 /// <summary>An argument that is a copy at some call. The exploration for a summary passes such a copy too.</summary>
-internal readonly record struct CopyArgument(int Argument, Portion Unreported, CopyLayout Layout);
+internal readonly record struct CopyArgument(int Argument, Portion Unreported, CopyLayout Layout)
+{
+    public Loan Loan { get; init; }
+
+    /// <summary>The argument is a borrow from such a copy, and not the copy itself.</summary>
+    public bool IsLent { get; init; }
+}
 
 internal enum Ending
 {

@@ -135,7 +135,7 @@ internal sealed class UnknownCall
             .Select(argument => state[argument])
             .FirstOrDefault(content => content is { Obligation.Layout.IsWrapper: true, Doubt: not null });
         if (hasEscaped)
-            Escapes.Escape(path, Arguments.Where(argument => argument is not Symbol { Role: InputRole.This }), Doubt);
+            Escapes.Escape(path, Arguments.Where((_, position) => CanEscape(path, position)), Doubt);
         foreach (var copy in Copies.Count > 0 && CanKeepReference(path) ? Copies : [])
             path.Copies.Lend(state[copy].Obligation!.Origin.Source, Doubt);
         if (Copies.Count > 0)
@@ -143,6 +143,22 @@ internal sealed class UnknownCall
 
         var mayComputeAmount = Sizes.Count > 0 && ResultType?.Has(TypeTraits.Boolean) != true;
         return hasEscaped || mayComputeAmount ? Doubt : wrapper?.Doubt;
+    }
+
+    /// <summary>Whether a callback, or a container without a model, can get an argument.</summary>
+    private bool CanEscape(PathRun path, int position)
+    {
+        // A span of borrowed bytes cannot be kept, and does not lead to their lender.
+        var isLentSpan =
+            Arguments[position] is not Symbol { Source: SymbolSource.Copy }
+            && Callee.TypeOfArgument(position) is { } parameter
+            && parameter.Has(TypeTraits.Span)
+            && parameter.Has(TypeTraits.ByteBuffer);
+        var isOnlyReadOwner =
+            OnlyBorrows
+            && Arguments[position].Has(TypeTraits.Owner)
+            && path.Explorer.Options.Flows?.OfArgument(Callee, position).Has(Effect.Invokes | Effect.Escapes) == false;
+        return Arguments[position] is not Symbol { Role: InputRole.This } && !isLentSpan && !isOnlyReadOwner;
     }
 
     /// <summary>The simple helpers of the .NET libraries have no state. They can pass a reference on only through their results.</summary>

@@ -29,12 +29,17 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
 
         // Any implementation may be the one that runs, so one that keeps a borrow is a fault.
         var borrows = ArgumentsThat(argument => Borrows.HasBorrow(path.State, argument));
-        foreach (
-            var target in IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct()
-        )
-            Fork(target, null);
+        var keeping = IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct();
+        foreach (var target in keeping.Where(target => !IsRunning(target)))
+        {
+            if (!BorrowingCall.TrySkip(path, target, arguments, BorrowUse.Counts))
+                Fork(target, null);
+        }
         return false;
     }
+
+    /// <summary>An implementation that passes its bytes on to another instance of its type does nothing new there.</summary>
+    private bool IsRunning(Callee target) => path.State.Frame.Stack.Any(frame => frame.Function == target.Body);
 
     private bool IsOwedAsObject(Symbol copy) =>
         path.State[copy].Obligation is { IsBorrow: false } && path.State.IsOpen(copy);

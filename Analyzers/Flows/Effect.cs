@@ -38,7 +38,7 @@ internal enum Effect
     /// <summary>Puts something into such a field that may be a copy.</summary>
     Fills = 2048,
 
-    /// <summary>Some function meets the obligations of its content, and does not fill it again.</summary>
+    /// <summary>Some function meets the obligations of its content or clears an owned field, and does not fill it again.</summary>
     Empties = 4096,
 
     /// <summary>Calls a virtual method of it, which is followed only if the type of the object is known.</summary>

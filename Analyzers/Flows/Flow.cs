@@ -65,10 +65,10 @@ internal sealed class Flow
     {
         get
         {
-            var isPassedOn = (Whole & ~(Effect.Borrows | Effect.Changes | Effect.Fills | Effect.Empties)) != 0;
+            var isPassedOnOrEmptied = (Whole & ~(Effect.Borrows | Effect.Changes | Effect.Fills)) != 0;
             var touchesContent =
                 (Whole & Effect.Changes) != 0 || ((Parts | Length) & ~(Effect.Borrows | Effect.Measures)) != 0;
-            return isPassedOn || (touchesContent && (Whole & Effect.Fills) == 0);
+            return isPassedOnOrEmptied || (touchesContent && (Whole & Effect.Fills) == 0);
         }
     }
 

@@ -186,6 +186,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                     ? instruction.Get<Accounting>().Portion
                     : Portion.None;
                 break;
+            case OpCode.Transfer:
+                break;
             case OpCode.Reserve when argument == 0:
                 Note(Effect.TakesBytes, Relation.Part);
                 break;
@@ -295,12 +297,17 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         var onlyShowsBuffer = field.Type?.Has(TypeTraits.View) == true && !Facts.IsOwned(field);
         var isFilled = !IsEmpty(value) && !onlyShowsBuffer;
         Note(isFilled ? Effect.Changes | Effect.Fills : Effect.Changes, relation);
+        if (Facts.IsOwned(field) && relation == Relation.Whole && !function.Code.Any(FillsField))
+            Note(Effect.Empties, relation);
         var acquires = function.Code.Any(instruction =>
             instruction.Op == OpCode.Acquire
             || (instruction.Data is Callee callee && callee.Has(CalleeTraits.MakesCopies))
         );
         if (isFilled && acquires && field.Owned is not null && relation == Relation.Whole)
             flow.Refilled.Add(field);
+
+        bool FillsField(Instruction store) =>
+            store.Op == OpCode.Store && store.Data == field && !IsEmpty(store.Args[1]);
     }
 
     /// <summary>Whether a register has only null, or a new or shared empty object.</summary>

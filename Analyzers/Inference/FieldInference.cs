@@ -87,6 +87,11 @@ internal sealed class FieldInference(
                 found.SettledFields.Add(field);
             else if (!IsLink(field) && !facts.IsPassedOn)
                 found.UnsettledFields.Add(field);
+            if (
+                found.UnsettledFields.Contains(field)
+                || facts is { IsSettled: true } and ({ IsIndex: true } or { IsReleased: false })
+            )
+                found.FollowedFields.Add(field);
         }
     }
 
@@ -142,6 +147,16 @@ internal sealed class FieldInference(
         context.Shapes.Of(field.HeldType()).HasCopies
         || HasOwnStruct(field.HeldType())
         || IsSpanOrMemory(field.HeldType());
+
+    /// <summary>Whether the elements of a collection own a copy by an attribute. Disposable ones must be the type's own.</summary>
+    private bool HoldsDeclaredOwners(ISymbol field, FieldFacts facts) =>
+        IsSystem(field.HeldType())
+        && field.HeldType() is INamedTypeSymbol { TypeArguments: [.., var element] }
+        && element.GetMembers().Any(IsWritten)
+        && (!context.TypeOf(element).Has(TypeTraits.Disposable) || IsComposed(field, facts));
+
+    private static bool IsComposed(ISymbol field, FieldFacts facts) =>
+        facts.IsDisposedByOwnType && facts.Fillers.All(filler => IsInOwnType(filler, field));
 
     private bool IsForCopiesWithByteCount(ISymbol field) =>
         context.Contracts.IsReportable(context.Shapes.Of(field.HeldType()).Innermost.Type);
@@ -232,13 +247,12 @@ internal sealed class FieldInference(
             (HoldsCopies(field) && !IsArrayOfObjects(field.HeldType()))
             || facts.IsSettledAsCopy
             || facts.IsSettledByLength
+            || HoldsDeclaredOwners(field, facts)
         )
             return true;
 
         var isOneObject = !field.IsStatic && context.Fields.Of(field).Type?.Element is null;
-        var isComposed =
-            isOneObject && facts.IsDisposedByOwnType && facts.Fillers.All(filler => IsInOwnType(filler, field));
-        return isComposed && found.ObjectFields.Add(field);
+        return isOneObject && IsComposed(field, facts) && found.ObjectFields.Add(field);
     }
 
     /// <summary>Code that creates an owner which fills itself must release it. Code that fills another owner has a copy anyway.</summary>

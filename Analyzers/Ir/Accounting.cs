@@ -28,6 +28,12 @@ internal sealed record Accounting(Portion Portion, ArgumentForm Form, IrType? Ty
     /// <summary>A flag such as <c>leaveOpen</c> may leave the release to the caller.</summary>
     public bool MayLeaveOpen { get; init; }
 
+    /// <summary>Whether the release is a member of the calling class that subtracts a number, and so the size of its argument.</summary>
+    public Func<bool>? SubtractsSize { get; init; }
+
+    /// <summary>The owned field of the receiver that a transfer fills, if its source shows one.</summary>
+    public Func<Field?>? Keeper { get; init; }
+
     /// <summary>The counter that the number is added to.</summary>
     public Field? Counter { get; init; }
 

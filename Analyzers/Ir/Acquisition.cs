@@ -12,6 +12,12 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
 {
     public Loan Loan { get; init; }
 
+    /// <summary>What the class that copies the payload does with byte counts. That need not be the analyzed class.</summary>
+    public Func<IrType, SizeUses>? SizeUses { get; init; }
+
+    /// <summary>It is payload that an encoding has made longer.</summary>
+    public bool IsExpanded { get; init; }
+
     /// <summary>The field has no attribute. It is owned because the project reports or releases its content.</summary>
     public bool IsInferred { get; init; }
 

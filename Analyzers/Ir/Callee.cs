@@ -43,11 +43,17 @@ internal abstract class Callee(string name, CalleeKind kind)
         _neverThrows ??=
             Has(CalleeTraits.NeverThrows)
             || (
-                IsFollowable
-                && Has(CalleeTraits.HandlesCopies)
+                Has(CalleeTraits.HandlesCopies)
+                && (IsFollowable || MayRefuse)
                 && HasOnlySafeCalls
                 && !CallTree.Contains(Body!, instruction => instruction.Op == OpCode.Throw, _ => false)
             );
+
+    /// <summary>An annotated member that says by its result whether there was room is no placeholder either.</summary>
+    private bool MayRefuse => !Has(CalleeTraits.Virtual) && Body?.Code.Any(step => step.Op == OpCode.Refuse) == true;
+
+    /// <summary>It does I/O, or its source throws for another reason than a wrong call. Asking this lowers it.</summary>
+    public virtual bool CanFail => false;
 
     /// <summary>The overrides and implementations in this project that a virtual call may run.</summary>
     public virtual IReadOnlyList<Callee> Implementations => [];

@@ -154,7 +154,7 @@ internal enum OpCode
     /// <summary>(collection, operands). Works on a collection that a counter measures. Data: the name of the operation.</summary>
     Tally,
 
-    /// <summary>(value). A conditional report did not happen.</summary>
+    /// <summary>(value). A conditional report did not happen. Data: null, or a function that says whether there was one.</summary>
     Refuse,
 
     /// <summary>(value, trace). The trace is optional. Data: <see cref="Accounting"/>.</summary>
@@ -186,6 +186,9 @@ internal enum OpCode
 
     /// <summary>(values). Their copies are undecided. Data: the reason.</summary>
     Abandon,
+
+    /// <summary>(value). An assertion that is compiled out may say that there is no copy in it.</summary>
+    MayBeEmpty,
 
     /// <summary>The rest of the path may be impossible. Data: the reason.</summary>
     Doubt,

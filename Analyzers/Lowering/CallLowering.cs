@@ -12,9 +12,9 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class CallLowering(BodyBuilder code)
 {
     public int Invocation(IInvocationOperation call) =>
-        CompiledOut.Is(call) || IsConstructorOfObject(call.TargetMethod)
-            ? code.Null()
-            : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false, IsAwaited(call));
+        CompiledOut.Is(call) ? Assertion(call)
+        : IsConstructorOfObject(call.TargetMethod) ? code.Null()
+        : WithArguments(call.TargetMethod, call.Instance, call.Arguments, isCreation: false, IsAwaited(call));
 
     /// <summary>A function pointer is called like a delegate whose target is not known.</summary>
     public int ThroughPointer(IFunctionPointerInvocationOperation call)
@@ -122,6 +122,27 @@ internal sealed class CallLowering(BodyBuilder code)
         if (contract.ChangesReceiver && call.Operands is [var changed, ..])
             code.Do(OpCode.Change, [changed]);
         return payload.LowerEnd(SelfCountingObjects.Acquire(code, call, result));
+    }
+
+    /// <summary>A call that is compiled out does nothing. But it may state that a field is empty before the member overwrites it.</summary>
+    private int Assertion(IInvocationOperation call)
+    {
+        var fields = call.Descendants()
+            .OfType<IFieldReferenceOperation>()
+            .Where(read => read.Instance is IInstanceReferenceOperation && MayBeNullIn(read.Parent))
+            .Where(read => code.Context.Fields.AssignedValues(read.Field).Any(code.Member.Declaration.Contains));
+        foreach (var read in fields)
+            code.Do(OpCode.MayBeEmpty, [code.Load(code.This, code.Context.Fields.Of(read.Field))]);
+        return code.Null();
+
+        static bool MayBeNullIn(IOperation? use) =>
+            use switch
+            {
+                IConversionOperation => MayBeNullIn(use.Parent),
+                IBinaryOperation test => test.OperatorKind == BinaryOperatorKind.Equals,
+                IIsPatternOperation test => test.Pattern is IConstantPatternOperation,
+                _ => use is IArgumentOperation,
+            };
     }
 
     /// <summary>It does nothing. As an unknown call, it could change the fields that the initializers have just set.</summary>

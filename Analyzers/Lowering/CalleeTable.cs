@@ -111,6 +111,8 @@ internal sealed class CalleeTable(LoweringContext context)
 internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, LoweringContext context)
     : Callee(MemberWords.Of(method), kind)
 {
+    private bool? _canFail;
+
     public IMethodSymbol Method => method;
 
     public SyntaxNode? Declaration { get; } = context.Callees.DeclarationOf(method);
@@ -123,6 +125,12 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
                 .Index.ImplementationsOf(method)
                 .Select(target => context.Callees.Of(target, CalleeKind.Source, CalleeTraits.None)),
         ];
+
+    public override bool CanFail =>
+        _canFail ??= IsLibrary
+            ? ModelTable.Shipped.HasTag("fails", method.ContainingType.Name, method.Name)
+            : Body is { } body
+                && CallTree.Contains(body, IsFailure, inner => inner.Kind is CalleeKind.Helper or CalleeKind.Source);
 
     /// <summary>Whether it may use <c>this</c> as a value or dispose it, directly or through other members.</summary>
     public bool MayUseItsObject =>
@@ -155,6 +163,14 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             .ContainingType.SelfAndBases()
             .Skip(Has(CalleeTraits.Constructor) ? 0 : 1)
             .Any(part => SymbolFacts.Same(part.OriginalDefinition, declarer));
+
+    private static bool IsFailure(Instruction instruction) =>
+        instruction is { Data: Callee { IsLibrary: true, CanFail: true } }
+        || (
+            instruction is { Op: OpCode.New, Type: SourceType { Symbol: var made } }
+            && made.IsException()
+            && !made.SelfAndBases().Any(kind => ModelTable.Shipped.HasTag("misuse", kind.Name, "*"))
+        );
 
     private bool Reaches(string name) =>
         Declaration is { } declaration && context.NamesAround(method).Reaches(declaration, name);

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using MemTrace.Analyzers.Symbols;
@@ -18,6 +19,10 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         call.IsCreation
         && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Disposable)
         && _method.Parameters.Any(flag => flag.Type.SpecialType == SpecialType.System_Boolean);
+
+    /// <summary>The caller sees the private code of the callee's type, so that runs where it matters.</summary>
+    private bool IsNearby =>
+        _method.IsPrivateCode() || SymbolFacts.Same(_method.OutermostType(), code.Member.Method.OutermostType());
 
     public static int Enumerated(FunctionBuilder code, LoweringContext context, int value, ITypeSymbol? type) =>
         type is not null && TypeShapes.IsLazy(type) && !PlainTypes.IsPlain(type)
@@ -283,20 +288,57 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 () => code.Do(OpCode.Refuse, [value])
             );
         if (part.Owns is { } owns)
-            Offer(owns.When, () =>
-                code.Do(
-                    OpCode.Transfer,
-                    [value],
-                    how with
-                    {
-                        Portion = (Portion)owns.Portion,
-                        MayLeaveOpen = MayLeaveOpen,
-                    }
-                )
+            Offer(
+                owns.When,
+                () =>
+                    code.Do(
+                        OpCode.Transfer,
+                        operands,
+                        how with
+                        {
+                            Portion = (Portion)owns.Portion,
+                            MayLeaveOpen = MayLeaveOpen,
+                            Keeper = parameter is null || call.IsCreation ? null : () => KeeperOf(parameter),
+                        }
+                    ),
+                owns.Portion == MemoryPortion.None
+                    ? null
+                    : () => code.Do(OpCode.Refuse, [value], (Func<bool>)AsksForRoom)
             );
         else if (part.Releases)
-            code.Do(OpCode.Release, operands, how);
+            code.Do(OpCode.Release, operands, how with { SubtractsSize = IsOwnSubtraction });
     }
+
+    /// <summary>The bodies that the call may run. Asking this lowers them, so it has to wait until this member is lowered.</summary>
+    private IEnumerable<Function> Bodies() =>
+        code.Context.Callees.Of(_method, _method) is var callee && callee.Body is { } body
+            ? [body]
+            : callee.Implementations.Select(target => target.Body).OfType<Function>();
+
+    /// <summary>A member that makes a conditional report declines a copy because its trace has refused that.</summary>
+    private bool AsksForRoom() =>
+        Bodies()
+            .Any(body =>
+                CallTree.Contains(
+                    body,
+                    step => step is { Op: OpCode.Reserve } or { Op: OpCode.Refuse, Data: null },
+                    callee => callee.Kind == CalleeKind.Helper
+                )
+            );
+
+    private bool IsOwnSubtraction() =>
+        IsNearby && Bodies().Any(body => body.Code.Any(step => step.Data is Accounting { Form: ArgumentForm.Number }));
+
+    /// <summary>The owned field of the receiver into which the member stores a parameter.</summary>
+    private Field? KeeperOf(IParameterSymbol parameter) =>
+        _method.IsStatic || IsNearby || code.Context.Callees.Lower(_method) is not { } member
+            ? null
+            : code
+                .Context.Flows.Of(member.Body, new FlowStart.Parameter(parameter.Ordinal + 1))
+                .Fields.Cast<ISymbol>()
+                .Where(field => SymbolFacts.Same(field.ContainingType, _method.ContainingType))
+                .Select(field => code.Context.Fields.Of(field))
+                .FirstOrDefault(field => field.Owned is not null);
 
     /// <summary>The same as <see cref="When"/>, for an argument that the call may refuse. A finding names the refusal.</summary>
     private void Offer(bool? accepted, Action effect, Action? refusal = null) =>

@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Lowering;
 
-/// <summary>Lowers a write to a channel that drops an element when it is full, and has no callback for that.</summary>
+/// <summary>Lowers a write to a channel that drops an element when it is full.</summary>
 /// <remarks>
 /// A path seldom sees the creation of a channel, so that is looked up in the source. The new element stands for the one that is
 /// dropped, because every element was new once.
@@ -19,7 +19,12 @@ internal static class DroppingChannels
     public static int? Lower(BodyBuilder code, CallSite call)
     {
         var isWrite = call.Method is { Name: "TryWrite" or "WriteAsync", ContainingType.Name: "ChannelWriter" };
-        if (!isWrite || !call.Method.IsLibrary() || call.Instance is not { } writer || !Drops(code.Context, writer))
+        if (!isWrite || !call.Method.IsLibrary() || call.Instance is not { } writer)
+            return null;
+        if (DroppingCreation(code.Context, writer) is not { } creation)
+            return null;
+        var callback = creation.Arguments is [_, var given] ? CallbackIn(code, given.Value) : _ => { };
+        if (callback is null)
             return null;
 
         var isFull = MayMakeRoom(writer)
@@ -30,14 +35,39 @@ internal static class DroppingChannels
         int Drop()
         {
             code.Do(OpCode.Overflow, [call.Operands[1]]);
+            callback(call.Operands[1]);
             return call.Method.ReturnType.IsTask() ? code.Box(Field.Result, code.Null()) : code.Const(1);
         }
     }
 
-    private static bool Drops(LoweringContext context, IOperation writer) =>
+    /// <summary>What calls the callback for a dropped element. Null unless that is code of the object which writes.</summary>
+    private static Action<int>? CallbackIn(BodyBuilder code, IOperation argument)
+    {
+        var owner = argument.SemanticModel!.GetEnclosingSymbol(argument.Syntax.SpanStart);
+        if (code.Member.Method.IsStatic || !SymbolFacts.Same(owner?.ContainingType, code.Member.Method.ContainingType))
+            return null;
+        var target = (argument.WithoutConversions() as IDelegateCreationOperation)?.Target;
+        if (
+            target is IMethodReferenceOperation { Instance: null or IInstanceReferenceOperation, Method: var method }
+            && !method.IsNested()
+        )
+            return item => code.Calls.Call(new(method, method.IsStatic ? [item] : [code.This, item]));
+        var member = owner as IMethodSymbol ?? owner!.ContainingType.InstanceConstructors[0];
+        var lambda = code
+            .Context.Callees.Lower(member)
+            ?.Nested.Find(nested =>
+                nested.Symbol.DeclaringSyntaxReferences.Any(source => source.GetSyntax() == target?.Syntax)
+            );
+        return lambda is null ? null : item => code.Emit(OpCode.Call, [code.This, .. Captures(), item], lambda.Callee);
+
+        IEnumerable<int> Captures() =>
+            Enumerable.Range(0, lambda.CaptureCount).Select(_ => code.Emit(OpCode.Input, [], InputRole.Captured));
+    }
+
+    private static IInvocationOperation? DroppingCreation(LoweringContext context, IOperation writer) =>
         CreationOf(context, writer)
-            is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var only] }
-        && CreationOf(context, only.Value) is IObjectCreationOperation { Initializer: { } options }
+            is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var first, ..] } creation
+        && CreationOf(context, first.Value) is IObjectCreationOperation { Initializer: { } options }
         && options.Initializers.Any(option =>
             // The value zero is 'Wait'.
             option
@@ -46,7 +76,9 @@ internal static class DroppingChannels
                     Target: IPropertyReferenceOperation { Property.Name: "FullMode" },
                     Value.ConstantValue: { HasValue: true, Value: not 0 },
                 }
-        );
+        )
+            ? creation
+            : null;
 
     /// <summary>A member that also looks at the reader may write only while there is room.</summary>
     private static bool MayMakeRoom(IOperation write) =>

@@ -22,7 +22,21 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         var self = code.Owner(member.ContainingType, RoleOfReceiver(member, nested));
         if (member.MethodKind == MethodKind.StaticConstructor && nested is null)
             code.Emit(OpCode.Statics, [], true);
-        if (nested is null)
+        if (
+            nested is null
+            && context.Contracts.HasReports
+            && !member.EndsOwner(context)
+            && member.MethodKind != MethodKind.Constructor
+        )
+            code.Try(
+                () => code.Call(member, self),
+                exception =>
+                {
+                    code.Do(OpCode.Check, [self, exception], member.BoundaryAfter(context));
+                    code.Do(OpCode.Unwind, [exception]);
+                }
+            );
+        else if (nested is null)
             code.Call(member, self);
         else
             code.Call(
@@ -201,20 +215,22 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         );
     }
 
-    private Acquisition? CopyFor(IParameterSymbol parameter) =>
+    private CopyArgument? CopyFor(IParameterSymbol parameter) =>
         CopyArguments
             ?.Where(copy => copy.Argument == parameter.Ordinal + (parameter.ContainingSymbol.IsStatic ? 0 : 1))
-            .Select(copy => new Acquisition(
-                AcquisitionKind.Parameter,
-                Site!,
-                parameter.Name,
-                copy.Unreported,
-                copy.Layout
-            )
-            {
-                IsOfCaller = true,
-            })
+            .Cast<CopyArgument?>()
             .FirstOrDefault();
+
+    private int Pass(CopyArgument copy, IParameterSymbol parameter)
+    {
+        var source = new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, copy.Unreported, copy.Layout)
+        {
+            IsOfCaller = true,
+            Loan = copy.Loan,
+        };
+        var whole = Emit(OpCode.Acquire, [], source);
+        return copy.IsLent ? Emit(OpCode.Lend, [whole], type: context.TypeOf(parameter.Type)) : whole;
+    }
 
     private static Boundary BoundaryOf(Boundary exit, bool lends) =>
         lends && exit == Boundary.Exposed ? Boundary.Lent : exit;
@@ -290,7 +306,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, (Portion)owns.Portion, layout)
             );
         if (CopyFor(parameter) is { } given)
-            return Emit(OpCode.Acquire, [], given);
+            return Pass(given, parameter);
         if (IsSetting(parameter))
             return Emit(
                 OpCode.Unknown,

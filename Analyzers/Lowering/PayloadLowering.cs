@@ -143,7 +143,11 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         var type = IsBytesOrText(ResultType)
             ? ResultType
             : compilation.CreateArrayTypeSymbol(compilation.GetSpecialType(SpecialType.System_Byte));
-        return ContractLowering.Loaned(code, MemberWords.Of(_method), type, loan);
+        return ContractLowering.Loaned(code, MemberWords.Of(_method), type, loan) with
+        {
+            IsExpanded = HasRow("expands"),
+            SizeUses = copy => code.Context.SizeFlowsOf(code.Member.Method.ContainingType).Of(copy),
+        };
     }
 
     private bool HasRow(string tag) =>

@@ -12,6 +12,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
 {
     private readonly Dictionary<ISymbol, List<IOperation>> _assigned = new(SymbolEqualityComparer.Default);
     private readonly List<(IOperation Amount, bool IsRelease)> _amounts = [];
+    private readonly List<SizeUse> _transfers = [];
     private List<SizeUse>? _uses;
     private bool? _usesPool;
 
@@ -64,6 +65,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         // Code that subtracts a copy and then adds it again only corrects its size.
         return
         [
+            .. _transfers,
             .. found.Where(
                 (use, at) =>
                     use.Uses == SizeUses.Reports
@@ -103,6 +105,15 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                     operation.SemanticModel!.GetEnclosingSymbol(operation.Syntax.SpanStart, context.Cancellation),
                     value
                 );
+                break;
+            // Whoever takes over only the release of a copy that has no release of its own will subtract its size.
+            case IArgumentOperation { Parent: IInvocationOperation taker, Parameter: { } owning, Value.Type: { } given }
+                when context.Contracts.For(taker.TargetMethod).Parameter(owning.Ordinal).Owns?.Portion
+                    == MemoryPortion.None
+                    && context.Contracts.IsReportable(given)
+                    && !context.Contracts.HasReleaseHalf(given)
+                    && !context.TypeOf(given).Has(TypeTraits.Disposable):
+                _transfers.Add(new(context.TypeOf(given), null, SizeUses.Releases));
                 break;
             case IArgumentOperation { Parent: IInvocationOperation call, Parameter: { } parameter, Value: var value }
                 when NumericTypes.IsNumeric(value.Type):

@@ -112,6 +112,7 @@ internal sealed class ModelTable
             or "stores"
             or "closes"
             or "readonly":
+            case "expands" or "fails" or "misuse":
             case "copies" or "writes" or "parses" or "grows" or "holds" or "resizes" or "wraps" or "reads":
             case "encodes" or "feeds":
             case "moves" or "counts" or "views":

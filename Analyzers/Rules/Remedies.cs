@@ -65,6 +65,11 @@ internal static class Remedies
             "Annotate only one of the counters, or put both updates in a method with [ReportsMemory]",
             ["in more than one place", "several shares"]
         ),
+        (
+            "Keep the bytes counted until the task ends, and subtract them in a finally block",
+            ["nothing is known to count"]
+        ),
+        ("Add the size of an element directly after its insertion", ["only after other code"]),
         ("Put the test and the addition in one method with [ReportsMemory(When = true)]", ["compared with a limit"]),
         (
             "Subtract the old size before the change, and add the new size after it",
@@ -76,6 +81,7 @@ internal static class Remedies
                 "subtract",
                 "running total",
                 "may be its size",
+                "longer than its source",
                 "reported as a number",
                 "size is used as",
                 "size of a slice",

@@ -12,8 +12,18 @@ internal static class ByteHolders
         if (type is null || !IsSystem(type))
             return false;
         var hasLength = type is IArrayTypeSymbol || ModelTable.Shipped.HasTag("holds", type.Name, "*");
-        return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element));
+        return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element) || IsPlainStruct(element));
     }
+
+    /// <summary>A struct of numbers, such as a sample or a pixel. One with a method or an attribute may be a handle for other bytes.</summary>
+    private static bool IsPlainStruct(ITypeSymbol type) =>
+        type is INamedTypeSymbol { TypeKind: TypeKind.Struct, IsUnmanagedType: true, IsGenericType: false }
+        && type.GetMembers()
+            .All(member =>
+                member.IsStatic
+                || member.IsImplicitlyDeclared
+                || (member is not IMethodSymbol { MethodKind: MethodKind.Ordinary } && member.GetAttributes().IsEmpty)
+            );
 
     /// <summary>The type itself, or the one inside its collections, tasks and tuples. Null if there is none, or several.</summary>
     public static ITypeSymbol? In(ITypeSymbol type) =>

@@ -7,6 +7,8 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Decides whether the violations of one copy prove a fault, and otherwise names the doubt that the fault depends on.</summary>
 internal sealed class FaultDoubts(Run run, ExecutionOptions options)
 {
+    public const string OtherPaths = "the paths that do the work are not understood";
+
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
 
     private Certainty Certainty => field ??= new(run.Exploration.Start);
@@ -19,7 +21,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ("no fork matters", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("the path has an inexact fork", HasInexactFork),
-            ("the paths that do the work are not understood", HasDoubtOnOtherPaths),
+            (OtherPaths, HasDoubtOnOtherPaths),
             ("the path assumes a state of the owner", AssumesStateOfOwner),
         ];
 
@@ -65,8 +67,10 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         IsRepeatedAtOnce(fault.Example!, violations) || IsNeverMet(fault.Example!) ? fault : null;
 
     private static Verdict? MayBeEmpty(Verdict fault, List<Violation> violations) =>
-        violations.TrueForAll(loss => loss.Kind == ViolationKind.Unreleased && loss.Copy.Has(CopyFlags.MayBeEmpty))
-            ? fault.Doubted("one of its flags may say that it holds nothing")
+        violations.TrueForAll(loss =>
+            loss.Kind is ViolationKind.Unreleased or ViolationKind.NotDisposed && loss.Copy.Has(CopyFlags.MayBeEmpty)
+        )
+            ? fault.Doubted("one of its flags, or an assertion, may say that it holds nothing")
             : null;
 
     private Verdict? HasInexactFork(Verdict fault, List<Violation> violations) =>
@@ -104,7 +108,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         violation.Kind is ViolationKind.Unreported or ViolationKind.Unreleased;
 
     /// <summary>Something was left undone, or was done to an element that may be another one.</summary>
-    private static bool IsOmission(Violation violation) =>
+    public static bool IsOmission(Violation violation) =>
         IsLoss(violation)
         || violation
             is { Kind: ViolationKind.NotDisposed }
@@ -154,7 +158,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool HasSeenAll()
     {
         return run.Copies.Abandoned.Count == 0
-            && !run.Effort.RanOutOfBudget
+            && !run.Effort.Took(Shortcuts.OutOfBudget | Shortcuts.Pruned)
             && Gaps.FirstUnreached(run, MayDealWithCopy) is null;
 
         bool MayDealWithCopy(Instruction instruction, Function _) =>
@@ -192,11 +196,12 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         if (unconditional.Count == 0)
             return true;
         var wasInOwner = example.Copy.IsContent || example.Copy.RemovedAt is not null;
-        if (
-            !wasInOwner
-            || (example.Copy.Origin.Source.IsChannel && IsLoss(example))
-            || (example.IsSelfContained && !MayHoldOtherValues(example))
-        )
+        var isOfReader =
+            example.Copy.Origin.Source.IsChannel
+            && (IsLoss(example) || example is { StaysInOwner: false, Copy.RemovedAt: not null });
+        // Whatever the state is, the lender is released some day.
+        var isKeptBorrow = example.Kind == ViolationKind.BorrowKept && !example.Copy.Origin.Source.IsRented;
+        if (!wasInOwner || isOfReader || isKeptBorrow || (example.IsSelfContained && !MayHoldOtherValues(example)))
             return false;
         return Certainty.Obstacle(NodesOf(unconditional), [], node =>
             node.Doubt is not null || AssumesOtherField(node, example)

@@ -18,6 +18,18 @@ internal static class Gaps
                 }
             );
 
+    /// <summary>No caller can make up for what a member does between two of its own statements.</summary>
+    public static IEnumerable<Verdict> OwnDoubts(Run run, Site member) =>
+        run
+            .Copies.Doubts.GroupBy(use => use.Doubt.Site, (_, same) => same.First())
+            .Select(use =>
+                Verdict.Undecided(use.Origin, use.Doubt, member) with
+                {
+                    Variable = run.Copies.NameOf(use.Origin),
+                    IsManifest = true,
+                }
+            );
+
     /// <summary>The verdict for code that no path has run. Null if there is none that matters.</summary>
     public static Verdict? UnexploredCode(Run run, Site member) =>
         run.Effort.RanOutOfBudget ? Verdict.Undecided(null, Doubt.OutOfBudget(member), member)

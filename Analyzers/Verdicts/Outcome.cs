@@ -45,6 +45,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
                 Doubt = doubt,
             }),
             .. Gaps.AbandonedCopies(run, member),
+            .. Gaps.OwnDoubts(run, member),
         ];
         if (
             (
@@ -79,10 +80,27 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
                     Copy: { IsPayload: true } or { Origin.Source.Kind: not AcquisitionKind.Call }
                 }
         );
-        return RanOutOfBudget ? Summary.Unfinished
-            : Runs is [{ Copies.FillsArgument: false } only] && !hasLatentFault ? only.Checks.Summary.ToSummary()
-            : new(leavesCopies, []);
+        if (RanOutOfBudget)
+            return Summary.Unfinished;
+        var summary =
+            Runs is [{ Copies.FillsArgument: false } only] && !hasLatentFault
+                ? only.Checks.Summary.ToSummary()
+                : new(leavesCopies, []);
+        return summary with
+        {
+            LeavesCopiesToOtherTypes = Runs.Any(run =>
+                run.Checks.Summary.LeavesCopiesToOtherTypes || run.Copies.FillsArgument
+            ),
+            BorrowUse = FindBorrowUse(),
+        };
     }
+
+    /// <summary>A caller may rule out a fault by its arguments, so it has to run a member that has one.</summary>
+    private BorrowUse FindBorrowUse() =>
+        Runs is [{ Copies.FillsArgument: false } run]
+        && !Verdicts.Exists(verdict => verdict is { IsAboutBorrowedBytes: true, IsSuggestion: false, Doubt: null })
+            ? run.Checks.Summary.BorrowUse
+            : BorrowUse.Any;
 
     public string? NameOf(Origin origin) =>
         Runs.Select(run => run.Copies.NameOf(origin)).FirstOrDefault(name => name is not null);

@@ -84,7 +84,7 @@ internal sealed class Refinement
     )
     {
         var refinement = new Refinement(entry, member, options, isWanted);
-        var outcome = refinement.Refine();
+        var outcome = refinement.WithProofs(refinement.Refine());
         outcome.Attempts.AddRange(refinement._attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
         return outcome;
@@ -145,6 +145,74 @@ internal sealed class Refinement
 
         var scaled = UnreachedLimits() is { Count: > 0 } limits ? Again(_options with { Limits = limits }) : null;
         return scaled?.Faults >= _outcome.Faults ? scaled : _outcome;
+    }
+
+    /// <summary>A fault needs only one exact path. So where too many paths leave a doubt, a few of them are followed in full.</summary>
+    private Outcome WithProofs(Outcome outcome)
+    {
+        if (
+            !_isPatient
+            || _options.Focus is { Kind: AcquisitionKind.Call }
+            || !outcome.Verdicts.Exists(IsForLackOfSteps)
+        )
+            return outcome;
+        var search = SeekProof();
+        var proven = search.Verdicts.FindAll(fault =>
+            fault is { Doubt: null, Example: not null } && !outcome.Verdicts.Exists(known => Outweighs(known, fault))
+        );
+        var others = outcome.Verdicts.Where(known => !proven.Exists(fault => IsSame(known, fault)));
+        return proven.Count == 0 ? outcome : new([.. proven, .. others], [.. outcome.Runs, .. search.Runs]);
+
+        // The search may have left out the paths on which the copy is lost from sight.
+        static bool Outweighs(Verdict known, Verdict fault) =>
+            known.Doubt is null
+                ? IsSame(known, fault)
+                : !known.Doubt.IsShortcut
+                    && (known.Kind == FindingKind.Undecided || known.ChangedBy.Contains(FaultDoubts.OtherPaths))
+                    && known.Origin?.Source == fault.Origin?.Source
+                    && FaultDoubts.IsOmission(fault.Example!);
+
+        static bool IsSame(Verdict one, Verdict other) =>
+            one.Origin?.Site == other.Origin?.Site
+            && one.Example?.Kind == other.Example?.Kind
+            && one.IsSuggestion == other.IsSuggestion;
+    }
+
+    /// <summary>Keeps more paths each time, until it proves a fault, has left out none, or has used its budget.</summary>
+    private Outcome SeekProof()
+    {
+        var options = _options with
+        {
+            SeeksProof = true,
+            IsRough = false,
+            IsSliced = false,
+            Reach = _options.Reach == Reach.Near ? Reach.Far : _options.Reach,
+            StatesPerJoin = FewStates,
+            Steps = 4 * FirstSteps,
+        };
+        while (true)
+        {
+            var search = Run(options);
+            var effort = search.Runs[0].Effort;
+            var hasProof = search.Verdicts.Exists(verdict => verdict is { Doubt: null, IsSuggestion: false });
+            if (hasProof || !effort.Took(Shortcuts.Pruned) || 3 * effort.Steps > options.Steps)
+                return search;
+            options = options with { StatesPerJoin = 4 * options.StatesPerJoin, Steps = options.Steps - effort.Steps };
+        }
+    }
+
+    private bool IsForLackOfSteps(Verdict verdict)
+    {
+        var hasSkippedCode = _options.Reach == Reach.Near || Effort.Took(Shortcuts.Sliced);
+        return _isWanted(verdict)
+            && verdict
+                is { Doubt: { } doubt }
+                    and ({ IsSuggestion: false } or { Kind: FindingKind.NotReleasedOnException })
+            && (
+                doubt.IsShortcut
+                || doubt.Kind == DoubtKind.OutOfBudget
+                || (hasSkippedCode && verdict.Example is not null)
+            );
     }
 
     private bool MayGainFromMoreStates =>

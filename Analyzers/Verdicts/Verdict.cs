@@ -58,6 +58,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
                 or FindingKind.PayloadCopied
                 or FindingKind.ReportedAsNumber;
 
+    /// <summary>It is about a borrow or a copy of one. The member's own check knows neither, if that borrow is an argument.</summary>
+    public bool IsAboutBorrowedBytes => Origin?.Source is { IsOfCaller: true } or { Loan: Loan.Payload or Loan.Parsed };
+
     /// <summary>It is worth a retry, and is not shown.</summary>
     public bool IsDoubtedSuggestion => IsSuggestion && Doubt is not null;
 

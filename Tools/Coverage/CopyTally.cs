@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Coverage;
@@ -89,6 +90,7 @@ internal sealed class CopyTally(SkippedCode skipped)
     private void AddRevealedPlaces(GroupCheck group)
     {
         var outcomes = group.Checks.ConvertAll(check => check.Outcome);
+        outcomes.AddRange([.. outcomes.SelectMany(group.Members.BorrowersIn).Select(borrower => borrower.Outcome)]);
         var made = outcomes
             .SelectMany(outcome => outcome.Runs)
             .SelectMany(run => run.Copies.Sources)
@@ -113,7 +115,11 @@ internal sealed class CopyTally(SkippedCode skipped)
     {
         foreach (var check in group.Checks)
         {
-            foreach (var verdict in check.Outcome.Verdicts)
+            var ofBorrowers = group
+                .Members.BorrowersIn(check.Outcome)
+                .SelectMany(borrower => borrower.Outcome.Verdicts)
+                .Where(verdict => verdict.Kind == FindingKind.PayloadCopied);
+            foreach (var verdict in check.Outcome.Verdicts.Concat(ofBorrowers))
             {
                 if (verdict.Origin is { } origin && verdict.InOwnCode(check.Method) is null)
                     _unshown.TryAdd(

@@ -18,7 +18,7 @@ internal sealed class VerdictSubjects(GroupCheck group, IReadOnlyList<FoundPlace
             _ when group.IsLeftToCounter(found.Verdict) => [],
 
             // The two differ if a member without attributes has returned the copy.
-            { Origin: { } origin } => [origin.Site, origin.Source.Site],
+            { Origin: { } origin } => [origin.Site, origin.Source.Site, .. FieldsInside(origin.Source)],
             { Doubt: not null, Report: null } when found.Check is { } check => OfWholeCheck(check, found.Verdict),
             { Doubt: not null, Variable: null, Site: SourceSite type } => FieldsOf(type),
             _ => [],
@@ -33,6 +33,16 @@ internal sealed class VerdictSubjects(GroupCheck group, IReadOnlyList<FoundPlace
             own.Contains(doubt.Site) && check.Outcome.Runs.Any(run => Gaps.Unreached(run) == doubt.Site);
         return isUnreachedPlace ? [doubt.Site] : own.Concat(reached.Select(source => source.Site));
     }
+
+    /// <summary>The owned fields of the elements of an owned collection. Their copies are lost with those elements.</summary>
+    private IEnumerable<Site> FieldsInside(Acquisition source) =>
+        source is { Kind: AcquisitionKind.Field, Layout: ListLayout { Element: var element } }
+            ? ((element as ObjectLayout)?.Parts.Select(part => part.Layout) ?? [])
+                .Append(element)
+                .SelectMany(layout => group.Context.Fields.OwnedBy((layout.Type as SourceType)?.Symbol))
+                .Select(field => group.Context.Fields.Of(field).Owned?.Site)
+                .OfType<Site>()
+            : [];
 
     private static bool IsIn(MemberCheck check, FoundPlace place) =>
         SymbolFacts.Same(place.Member, check.Method)

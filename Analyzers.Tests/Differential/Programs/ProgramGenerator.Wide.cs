@@ -101,7 +101,7 @@ internal sealed partial class ProgramGenerator
             1 => $"trace.ReportDangling({x}); if ({x} != null) trace.Add({x}.NonDanglingBytes);",
             2 => $"long {sum} = 0; if ({x} != null) {sum} += {x}.DanglingBytes; {Noise(surroundings, x)} if ({x} != null) {sum} += {x}.NonDanglingBytes; trace.Add({sum});",
             3 => $"long {sum} = {x}?.TotalBytes ?? 0; {Noise(surroundings, x)} trace.Add({sum});",
-            _ => $"new {Owner()}(trace).Put({x});",
+            _ => $"{{ using var owner = new {Owner()}(trace); owner.Put({x}); }}",
         };
     }
 

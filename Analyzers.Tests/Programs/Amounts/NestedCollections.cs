@@ -597,3 +597,257 @@ namespace FullListMovesToAQueue.Correct
         }
     }
 }
+
+namespace LengthOfAListIsTheSize.Faulty
+{
+    public sealed class Head(int limit)
+    {
+        private readonly Dictionary<string, List<long>> _open = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(string series, long sample)
+        {
+            if (!_open.TryGetValue(series, out var value))
+                return;
+            value.Add(sample); // MT2008
+        }
+
+        public void AppendLast(string series, long sample)
+        {
+            if (!_open.TryGetValue(series, out var value))
+                return;
+            value.Add(sample);
+            _bytes += 8;
+            if (value.Count != limit)
+                return;
+            _open.Remove(series);
+            _bytes -= 8 * value.Count;
+        }
+
+        public void Delete(string series)
+        {
+            if (_open.Remove(series, out var value))
+                _bytes -= 8 * value.Count;
+        }
+    }
+}
+
+namespace LengthOfAListIsTheSize.Correct
+{
+    public sealed class Head(int limit)
+    {
+        private readonly Dictionary<string, List<long>> _open = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(string series, long sample)
+        {
+            if (!_open.TryGetValue(series, out var value))
+                return;
+            value.Add(sample);
+            _bytes += 8;
+        }
+
+        public void AppendLast(string series, long sample)
+        {
+            if (!_open.TryGetValue(series, out var value))
+                return;
+            value.Add(sample);
+            _bytes += 8;
+            if (value.Count != limit)
+                return;
+            _open.Remove(series);
+            _bytes -= 8 * value.Count;
+        }
+
+        public void Delete(string series)
+        {
+            if (_open.Remove(series, out var value))
+                _bytes -= 8 * value.Count;
+        }
+    }
+}
+
+namespace ListOfNumbersIsCountedByItsLength.Faulty
+{
+    public sealed class Index
+    {
+        private readonly Dictionary<string, List<int>> _postings = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public void Add(string key, int id)
+        {
+            if (!_postings.TryGetValue(key, out var ids))
+            {
+                ids = new List<int>();
+                _postings.Add(key, ids);
+                _bytes += 2 * key.Length;
+            }
+            ids.Add(id);
+            _bytes += 4;
+        }
+
+        public void Remove(string key)
+        {
+            if (_postings.Remove(key, out var value))
+                _bytes -= 2 * key.Length + 4 * value.Count;
+        }
+
+        public void Purge(string key) => _postings.Remove(key); // MT2008
+    }
+}
+
+namespace ListOfNumbersIsCountedByItsLength.Correct
+{
+    public sealed class Index
+    {
+        private readonly Dictionary<string, List<int>> _postings = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public void Add(string key, int id)
+        {
+            if (!_postings.TryGetValue(key, out var ids))
+            {
+                ids = new List<int>();
+                _postings.Add(key, ids);
+                _bytes += 2 * key.Length;
+            }
+            ids.Add(id);
+            _bytes += 4;
+        }
+
+        public void Remove(string key)
+        {
+            if (_postings.Remove(key, out var value))
+                _bytes -= 2 * key.Length + 4 * value.Count;
+        }
+
+        public void Purge(string key) => Remove(key);
+    }
+}
+
+namespace ListsAreReachedThroughTheValues.Faulty
+{
+    public sealed class Hints
+    {
+        private readonly Dictionary<int, List<byte[]>> _byPeer = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public void Add(int peer, byte[] hint)
+        {
+            if (!_byPeer.TryGetValue(peer, out var hints))
+                _byPeer[peer] = hints = [];
+            hints.Add(hint);
+            _bytes += hint.Length;
+        }
+
+        public void Take(int peer)
+        {
+            var hints = _byPeer[peer];
+            _bytes -= hints[0].Length;
+            hints.RemoveAt(0);
+        }
+
+        public void DropAll()
+        {
+            foreach (var hints in _byPeer.Values)
+            {
+                hints.Clear(); // MT2008
+            }
+        }
+    }
+}
+
+namespace ListsAreReachedThroughTheValues.Correct
+{
+    public sealed class Hints
+    {
+        private readonly Dictionary<int, List<byte[]>> _byPeer = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public void Add(int peer, byte[] hint)
+        {
+            if (!_byPeer.TryGetValue(peer, out var hints))
+                _byPeer[peer] = hints = [];
+            hints.Add(hint);
+            _bytes += hint.Length;
+        }
+
+        public void Take(int peer)
+        {
+            var hints = _byPeer[peer];
+            _bytes -= hints[0].Length;
+            hints.RemoveAt(0);
+        }
+
+        public void DropAll()
+        {
+            foreach (var hints in _byPeer.Values)
+            {
+                _bytes -= hints.Sum(hint => hint.Length);
+                hints.Clear();
+            }
+        }
+    }
+}
+
+namespace CopyIsCountedInTheQueueOfANewElement.Undecided
+{
+    public sealed class Page(byte[] data)
+    {
+        [MemoryBytes]
+        public long Bytes => data.Length;
+    }
+
+    public interface IPages
+    {
+        [TracksMemory]
+        Page Fetch();
+    }
+
+    public sealed class Scrolls(IPages pages)
+    {
+        private readonly Dictionary<int, Scroll> _open = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public void Open(int id)
+        {
+            var scroll = new Scroll();
+            _open.Add(id, scroll);
+            var page = pages.Fetch(); // MT5001
+            scroll.Pages.Enqueue(page);
+            _bytes += page.Bytes;
+        }
+
+        [TracksMemory]
+        public Page Take(int id)
+        {
+            var page = _open[id].Pages.Dequeue();
+            _bytes -= page.Bytes;
+            return page;
+        }
+
+        private sealed class Scroll
+        {
+            public Queue<Page> Pages { get; } = new();
+        }
+    }
+}

@@ -346,3 +346,345 @@ namespace ResetAndRecountOfTheOtherCollection.Correct
         }
     }
 }
+
+namespace NodeStaysInItsList.Faulty
+{
+    public sealed class Pages
+    {
+        private readonly Dictionary<int, LinkedListNode<Page>> _index = [];
+        private readonly LinkedList<Page> _recent = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(int id, byte[] data)
+        {
+            Remove(id);
+            _index[id] = _recent.AddFirst(new Page { Id = id, Data = data });
+            _bytes += data.Length;
+        }
+
+        public void Remove(int id)
+        {
+            if (!_index.Remove(id, out var value))
+                return;
+            _recent.Remove(value);
+            _bytes -= value.Value.Data.Length;
+        }
+
+        public void Invalidate(int id)
+        {
+            if (!_index.Remove(id, out var value)) // MT2008
+                return;
+            _bytes -= value.Value.Data.Length;
+        }
+
+        private sealed class Page
+        {
+            public int Id { get; init; }
+            public byte[] Data { get; set; } = [];
+        }
+    }
+}
+
+namespace NodeStaysInItsList.Correct
+{
+    public sealed class Pages
+    {
+        private readonly Dictionary<int, LinkedListNode<Page>> _index = [];
+        private readonly LinkedList<Page> _recent = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(int id, byte[] data)
+        {
+            Remove(id);
+            _index[id] = _recent.AddFirst(new Page { Id = id, Data = data });
+            _bytes += data.Length;
+        }
+
+        public void Remove(int id)
+        {
+            if (!_index.Remove(id, out var value))
+                return;
+            _recent.Remove(value);
+            _bytes -= value.Value.Data.Length;
+        }
+
+        public void Invalidate(int id)
+        {
+            if (!_index.Remove(id, out var value))
+                return;
+            _recent.Remove(value);
+            _bytes -= value.Value.Data.Length;
+        }
+
+        private sealed class Page
+        {
+            public int Id { get; init; }
+            public byte[] Data { get; set; } = [];
+        }
+    }
+}
+
+namespace ElementOfBothCollectionsGrows.Faulty
+{
+    public sealed class Pages
+    {
+        private readonly Dictionary<int, LinkedListNode<Page>> _index = [];
+        private readonly LinkedList<Page> _recent = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(int id, byte[] data)
+        {
+            Remove(id);
+            _index[id] = _recent.AddFirst(new Page { Id = id, Data = data });
+            _bytes += data.Length;
+        }
+
+        public void Remove(int id)
+        {
+            if (!_index.Remove(id, out var value))
+                return;
+            _recent.Remove(value);
+            _bytes -= value.Value.Data.Length;
+        }
+
+        public void Refresh(int id, byte[] data)
+        {
+            if (!_index.TryGetValue(id, out var value))
+                return;
+            value.Value.Data = data; // MT2008
+        }
+
+        private sealed class Page
+        {
+            public int Id { get; init; }
+            public byte[] Data { get; set; } = [];
+        }
+    }
+}
+
+namespace ElementOfBothCollectionsGrows.Correct
+{
+    public sealed class Pages
+    {
+        private readonly Dictionary<int, LinkedListNode<Page>> _index = [];
+        private readonly LinkedList<Page> _recent = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(int id, byte[] data)
+        {
+            Remove(id);
+            _index[id] = _recent.AddFirst(new Page { Id = id, Data = data });
+            _bytes += data.Length;
+        }
+
+        public void Remove(int id)
+        {
+            if (!_index.Remove(id, out var value))
+                return;
+            _recent.Remove(value);
+            _bytes -= value.Value.Data.Length;
+        }
+
+        public void Refresh(int id, byte[] data)
+        {
+            if (!_index.TryGetValue(id, out var value))
+                return;
+            _bytes += data.Length - value.Value.Data.Length;
+            value.Value.Data = data;
+        }
+
+        private sealed class Page
+        {
+            public int Id { get; init; }
+            public byte[] Data { get; set; } = [];
+        }
+    }
+}
+
+namespace HelperLeavesASubtractedNodeInTheList.Faulty
+{
+    public sealed class Pages(long capacity)
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Id, byte[] Data)>> _nodes = new();
+        private readonly LinkedList<(int Id, byte[] Data)> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Write(int id, byte[] data)
+        {
+            Drop(id);
+            _nodes.Add(id, _order.AddFirst((id, data)));
+            _bytes += data.Length;
+            Shrink();
+        }
+
+        private void Drop(int id)
+        {
+            if (!_nodes.Remove(id, out var node)) // MT2008
+                return;
+            _bytes -= node.Value.Data.Length;
+        }
+
+        private void Shrink()
+        {
+            while (_bytes > capacity && _order.Last is { } last)
+            {
+                _order.RemoveLast();
+                _nodes.Remove(last.Value.Id);
+                _bytes -= last.Value.Data.Length;
+            }
+        }
+    }
+}
+
+namespace HelperLeavesASubtractedNodeInTheList.Correct
+{
+    public sealed class Pages(long capacity)
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Id, byte[] Data)>> _nodes = new();
+        private readonly LinkedList<(int Id, byte[] Data)> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Write(int id, byte[] data)
+        {
+            Drop(id);
+            _nodes.Add(id, _order.AddFirst((id, data)));
+            _bytes += data.Length;
+            Shrink();
+        }
+
+        private void Drop(int id)
+        {
+            if (!_nodes.Remove(id, out var node))
+                return;
+            _order.Remove(node);
+            _bytes -= node.Value.Data.Length;
+        }
+
+        private void Shrink()
+        {
+            while (_bytes > capacity && _order.Last is { } last)
+            {
+                _order.RemoveLast();
+                _nodes.Remove(last.Value.Id);
+                _bytes -= last.Value.Data.Length;
+            }
+        }
+    }
+}
+
+namespace ElementIsAddedOnlyAfterAnAwait.Faulty
+{
+    public sealed class Window(Stream link)
+    {
+        private readonly Queue<byte[]> _frames = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public async Task SendAsync(byte[] frame)
+        {
+            _frames.Enqueue(frame); // MT5001
+            await link.WriteAsync(frame);
+            _bytes += frame.Length;
+        }
+
+        public void Acknowledge() => _bytes -= _frames.Dequeue().Length;
+    }
+}
+
+namespace ElementIsAddedOnlyAfterAnAwait.Correct
+{
+    public sealed class Window(Stream link)
+    {
+        private readonly Queue<byte[]> _frames = new();
+
+        [CountsMemory]
+        private long _bytes;
+        public long Bytes => _bytes;
+
+        public async Task SendAsync(byte[] frame)
+        {
+            _frames.Enqueue(frame);
+            _bytes += frame.Length;
+            await link.WriteAsync(frame);
+        }
+
+        public void Acknowledge() => _bytes -= _frames.Dequeue().Length;
+    }
+}
+
+namespace OnlyOneOfTwoRemovalsLeavesTheIndex.Faulty
+{
+    public sealed class Pages(long capacity)
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Id, byte[] Data)>> _nodes = new();
+        private readonly LinkedList<(int Id, byte[] Data)> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Write(int id, byte[] data)
+        {
+            if (_nodes.TryGetValue(id, out var old))
+                Unlink(old);
+            _nodes[id] = _order.AddFirst((id, data));
+            _bytes += data.Length;
+            while (_bytes > capacity && _order.Last is { } last)
+            {
+                _order.RemoveLast(); // MT2008
+                _bytes -= last.Value.Data.Length;
+            }
+        }
+
+        private void Unlink(LinkedListNode<(int Id, byte[] Data)> node)
+        {
+            _order.Remove(node);
+            _nodes.Remove(node.Value.Id);
+            _bytes -= node.Value.Data.Length;
+        }
+    }
+}
+
+namespace OnlyOneOfTwoRemovalsLeavesTheIndex.Correct
+{
+    public sealed class Pages(long capacity)
+    {
+        private readonly Dictionary<int, LinkedListNode<(int Id, byte[] Data)>> _nodes = new();
+        private readonly LinkedList<(int Id, byte[] Data)> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Write(int id, byte[] data)
+        {
+            if (_nodes.TryGetValue(id, out var old))
+                Unlink(old);
+            _nodes[id] = _order.AddFirst((id, data));
+            _bytes += data.Length;
+            while (_bytes > capacity && _order.Last is { } last)
+            {
+                Unlink(last);
+            }
+        }
+
+        private void Unlink(LinkedListNode<(int Id, byte[] Data)> node)
+        {
+            _order.Remove(node);
+            _nodes.Remove(node.Value.Id);
+            _bytes -= node.Value.Data.Length;
+        }
+    }
+}

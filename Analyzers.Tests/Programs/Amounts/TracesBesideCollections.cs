@@ -122,3 +122,275 @@ namespace CloseLeavesItsElements.Correct
         }
     }
 }
+
+namespace KeyIsParsedFromAnArgument.Faulty
+{
+    public static class Command
+    {
+        public static string KeyOf(byte[] command) => Convert.ToHexString(command, 0, 4);
+    }
+
+    public sealed class Table(MemoryTrace trace)
+    {
+        private readonly Dictionary<string, byte[]> _rows = [];
+
+        public void Apply(byte[] command) => Set(Command.KeyOf(command), command);
+
+        public void Drop(string key)
+        {
+            if (_rows.Remove(key, out var old))
+                trace.Subtract(old.Length);
+        }
+
+        private void Set(string key, byte[] value)
+        {
+            _rows[key] = value; // MT2008
+            trace.Add(value.Length);
+        }
+    }
+}
+
+namespace KeyIsParsedFromAnArgument.Correct
+{
+    public static class Command
+    {
+        public static string KeyOf(byte[] command) => Convert.ToHexString(command, 0, 4);
+    }
+
+    public sealed class Table(MemoryTrace trace)
+    {
+        private readonly Dictionary<string, byte[]> _rows = [];
+
+        public void Apply(byte[] command) => Set(Command.KeyOf(command), command);
+
+        public void Drop(string key)
+        {
+            if (_rows.Remove(key, out var old))
+                trace.Subtract(old.Length);
+        }
+
+        private void Set(string key, byte[] value)
+        {
+            Drop(key);
+            _rows[key] = value;
+            trace.Add(value.Length);
+        }
+    }
+}
+
+namespace InternalClassDropsAnElement.Faulty
+{
+    internal sealed class Letters(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _letters = new();
+
+        public void Park(byte[] letter)
+        {
+            trace.Add(letter.Length);
+            _letters.Enqueue(letter);
+        }
+
+        public void Settle(bool isAccepted)
+        {
+            var letter = _letters.Dequeue(); // MT2008
+            if (isAccepted)
+                trace.Subtract(letter.Length);
+        }
+    }
+
+    public static class Operator
+    {
+        public static void Run(MemoryTrace trace, bool isAccepted)
+        {
+            var letters = new Letters(trace);
+            letters.Park([1]);
+            letters.Settle(isAccepted);
+        }
+    }
+}
+
+namespace InternalClassDropsAnElement.Correct
+{
+    internal sealed class Letters(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _letters = new();
+
+        public void Park(byte[] letter)
+        {
+            trace.Add(letter.Length);
+            _letters.Enqueue(letter);
+        }
+
+        public void Settle(bool isAccepted)
+        {
+            var letter = _letters.Dequeue();
+            trace.Subtract(letter.Length);
+        }
+    }
+
+    public static class Operator
+    {
+        public static void Run(MemoryTrace trace, bool isAccepted)
+        {
+            var letters = new Letters(trace);
+            letters.Park([1]);
+            letters.Settle(isAccepted);
+        }
+    }
+}
+
+namespace TotalOfAHelperIsSubtractedAgain.Faulty
+{
+    public sealed class Letters(MemoryTrace trace)
+    {
+        private readonly List<byte[]> _letters = [];
+
+        public void Add(byte[] letter)
+        {
+            _letters.Add(letter);
+            trace.Add(letter.Length);
+        }
+
+        private long RemoveFirst()
+        {
+            long size = _letters[0].Length;
+            _letters.RemoveAt(0);
+            trace.Subtract(size);
+            return size;
+        }
+
+        public long Evict(long bytes)
+        {
+            long freed = 0;
+            while (freed < bytes && _letters.Count > 0)
+                freed += RemoveFirst();
+            trace.Subtract(freed); // MT2008
+            return freed;
+        }
+    }
+}
+
+namespace TotalOfAHelperIsSubtractedAgain.Correct
+{
+    public sealed class Letters(MemoryTrace trace)
+    {
+        private readonly List<byte[]> _letters = [];
+
+        public void Add(byte[] letter)
+        {
+            _letters.Add(letter);
+            trace.Add(letter.Length);
+        }
+
+        private long RemoveFirst()
+        {
+            long size = _letters[0].Length;
+            _letters.RemoveAt(0);
+            trace.Subtract(size);
+            return size;
+        }
+
+        public long Evict(long bytes)
+        {
+            long freed = 0;
+            while (freed < bytes && _letters.Count > 0)
+                freed += RemoveFirst();
+
+            return freed;
+        }
+    }
+}
+
+namespace ElementIsClaimedAndSettledByTwoHelpers.Faulty
+{
+    public sealed class Letters(MemoryTrace trace)
+    {
+        private readonly List<byte[]> _letters = [];
+
+        public void Add(byte[] letter)
+        {
+            _letters.Add(letter);
+            trace.Add(letter.Length);
+        }
+
+        private long RemoveFirst()
+        {
+            long size = _letters[0].Length;
+            _letters.RemoveAt(0);
+            trace.Subtract(size);
+            return size;
+        }
+
+        public void Drop() => RemoveFirst();
+
+        public void Send(Func<byte[], bool> send)
+        {
+            if (Claim() is { } letter)
+                Settle(letter, send(letter));
+        }
+
+        private byte[]? Claim()
+        {
+            if (_letters.Count == 0)
+                return null;
+            var claimed = _letters[0];
+            _letters.RemoveAt(0); // MT2008
+            return claimed;
+        }
+
+        private void Settle(byte[] letter, bool isSent)
+        {
+            if (isSent)
+                trace.Subtract(letter.Length);
+            else
+                Add(letter);
+        }
+    }
+}
+
+namespace ElementIsClaimedAndSettledByTwoHelpers.Correct
+{
+    public sealed class Letters(MemoryTrace trace)
+    {
+        private readonly List<byte[]> _letters = [];
+
+        public void Add(byte[] letter)
+        {
+            _letters.Add(letter);
+            trace.Add(letter.Length);
+        }
+
+        private long RemoveFirst()
+        {
+            long size = _letters[0].Length;
+            _letters.RemoveAt(0);
+            trace.Subtract(size);
+            return size;
+        }
+
+        public void Drop() => RemoveFirst();
+
+        public void Send(Func<byte[], bool> send)
+        {
+            if (Claim() is { } letter)
+                Settle(letter, send(letter));
+        }
+
+        private byte[]? Claim()
+        {
+            if (_letters.Count == 0)
+                return null;
+            var claimed = _letters[0];
+            _letters.RemoveAt(0);
+            return claimed;
+        }
+
+        private void Settle(byte[] letter, bool isSent)
+        {
+            if (isSent)
+                trace.Subtract(letter.Length);
+            else
+                _letters.Insert(0, letter);
+        }
+    }
+}

@@ -221,7 +221,7 @@ namespace SpilledAfterRefusal.Correct
                 return;
             byte[] body = entry.Data.ToArray();
             if (!trace.TryReserve(body.Length, out var room))
-                await File.WriteAllBytesAsync("spill", body);
+                await File.WriteAllBytesAsync("spill", body); // MT5001
             room?.Dispose();
         }
     }

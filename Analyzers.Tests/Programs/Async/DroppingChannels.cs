@@ -100,3 +100,69 @@ namespace WriterMakesRoom.Undecided
         }
     }
 }
+
+namespace CallbackOnlyCountsTheDrops.Faulty
+{
+    using System.Threading.Channels;
+
+    public sealed class Session : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _backlog;
+
+        public Session()
+        {
+            var options = new BoundedChannelOptions(4) { FullMode = BoundedChannelFullMode.DropOldest };
+            _backlog = Channel.CreateBounded<CachedEntries>(options, dropped => Dropped++);
+        }
+
+        public int Dropped { get; private set; }
+
+        public void Offer(EntryCache cache, MemoryTrace trace)
+        {
+            var batch = cache.CopyRange(1, 9); // MT2001
+            trace.Report(batch);
+            if (!_backlog.Writer.TryWrite(batch))
+                batch.Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_backlog.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}
+
+namespace CallbackOnlyCountsTheDrops.Correct
+{
+    using System.Threading.Channels;
+
+    public sealed class Session : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _backlog;
+
+        public Session()
+        {
+            var options = new BoundedChannelOptions(4) { FullMode = BoundedChannelFullMode.DropOldest };
+            _backlog = Channel.CreateBounded<CachedEntries>(options, dropped => dropped.Dispose());
+        }
+
+        public int Dropped { get; private set; }
+
+        public void Offer(EntryCache cache, MemoryTrace trace)
+        {
+            var batch = cache.CopyRange(1, 9);
+            trace.Report(batch);
+            if (!_backlog.Writer.TryWrite(batch))
+                batch.Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_backlog.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}

@@ -450,3 +450,59 @@ namespace CompletionSource_TrySetResultIgnored.Faulty
         }
     }
 }
+
+namespace TaskOfADisposedOwnerIsReturned.Faulty
+{
+    public sealed class Page([OwnsMemory(MemoryPortion.None)] CachedEntries entries) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly CachedEntries _entries = entries;
+
+        public async Task SendAsync(Stream peer)
+        {
+            await peer.FlushAsync();
+            await peer.WriteAsync(_entries[0].Data);
+        }
+
+        public void Dispose() => _entries.Dispose();
+    }
+
+    public sealed class Portal(EntryCache cache, MemoryTrace trace)
+    {
+        public Task DownloadAsync(long index, Stream peer)
+        {
+            var entries = cache.CopyRange(index, index + 1);
+            trace.Report(entries);
+            using var page = new Page(entries);
+            return page.SendAsync(peer); // MT2005
+        }
+    }
+}
+
+namespace TaskOfADisposedOwnerIsReturned.Correct
+{
+    public sealed class Page([OwnsMemory(MemoryPortion.None)] CachedEntries entries) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly CachedEntries _entries = entries;
+
+        public async Task SendAsync(Stream peer)
+        {
+            await peer.FlushAsync();
+            await peer.WriteAsync(_entries[0].Data);
+        }
+
+        public void Dispose() => _entries.Dispose();
+    }
+
+    public sealed class Portal(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task DownloadAsync(long index, Stream peer)
+        {
+            var entries = cache.CopyRange(index, index + 1);
+            trace.Report(entries);
+            using var page = new Page(entries);
+            await page.SendAsync(peer);
+        }
+    }
+}

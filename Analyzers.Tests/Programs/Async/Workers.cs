@@ -244,3 +244,178 @@ namespace DroppedTaskSignalsThroughAChannel.Correct
         }
     }
 }
+
+namespace JobOwnsItsTicket.Faulty
+{
+    using System.Threading.Channels;
+
+    public sealed class Engine(MemoryTrace trace)
+    {
+        private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(4);
+
+        public async Task SubmitAsync(CancellationToken token)
+        {
+            var ticket = await trace.ReserveAsync(100, token);
+            if (!_jobs.Writer.TryWrite(new Job(ticket, token)))
+                ticket.Dispose();
+        }
+
+        public async Task WorkAsync()
+        {
+            await foreach (var job in _jobs.Reader.ReadAllAsync()) // MT2001
+            {
+                if (job.Token.IsCancellationRequested)
+                    continue;
+                using (job.Ticket)
+                    await Task.Yield();
+            }
+        }
+
+        private sealed record Job(
+            [property: OwnsMemory(MemoryPortion.None)] MemoryReservation Ticket,
+            CancellationToken Token
+        );
+    }
+}
+
+namespace JobOwnsItsTicket.Correct
+{
+    using System.Threading.Channels;
+
+    public sealed class Engine(MemoryTrace trace)
+    {
+        private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(4);
+
+        public async Task SubmitAsync(CancellationToken token)
+        {
+            var ticket = await trace.ReserveAsync(100, token);
+            if (!_jobs.Writer.TryWrite(new Job(ticket, token)))
+                ticket.Dispose();
+        }
+
+        public async Task WorkAsync()
+        {
+            await foreach (var job in _jobs.Reader.ReadAllAsync())
+            {
+                using (job.Ticket)
+                    await Task.Yield();
+            }
+        }
+
+        private sealed record Job(
+            [property: OwnsMemory(MemoryPortion.None)] MemoryReservation Ticket,
+            CancellationToken Token
+        );
+    }
+}
+
+namespace ReservationIsReleasedOnceItIsQueued.Faulty
+{
+    using System.Threading.Channels;
+
+    public sealed class Ingest(MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Request> _requests = Channel.CreateBounded<Request>(4);
+
+        public async Task PublishAsync()
+        {
+            var room = await trace.ReserveAsync(100);
+            var isQueued = _requests.Writer.TryWrite(new Request(room));
+            room.Dispose(); // MT2003
+        }
+
+        public void Dispose()
+        {
+            while (_requests.Reader.TryRead(out var request))
+                request.Room.Dispose();
+        }
+
+        private sealed record Request([property: OwnsMemory(MemoryPortion.None)] MemoryReservation Room);
+    }
+}
+
+namespace ReservationIsReleasedOnceItIsQueued.Correct
+{
+    using System.Threading.Channels;
+
+    public sealed class Ingest(MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<Request> _requests = Channel.CreateBounded<Request>(4);
+
+        public async Task PublishAsync()
+        {
+            var room = await trace.ReserveAsync(100);
+            var isQueued = _requests.Writer.TryWrite(new Request(room));
+            if (!isQueued)
+                room.Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_requests.Reader.TryRead(out var request))
+                request.Room.Dispose();
+        }
+
+        private sealed record Request([property: OwnsMemory(MemoryPortion.None)] MemoryReservation Room);
+    }
+}
+
+namespace BatchIsTakenAtShutdown.Faulty
+{
+    using System.Threading.Channels;
+
+    public sealed class Applier(CancellationTokenSource stop) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _inbox = Channel.CreateBounded<CachedEntries>(4);
+
+        public async Task RunAsync()
+        {
+            while (await _inbox.Reader.WaitToReadAsync())
+            {
+                if (!_inbox.Reader.TryRead(out var batch)) // MT2001
+                    continue;
+                if (stop.IsCancellationRequested)
+                    break;
+                batch.Dispose();
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_inbox.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}
+
+namespace BatchIsTakenAtShutdown.Correct
+{
+    using System.Threading.Channels;
+
+    public sealed class Applier(CancellationTokenSource stop) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _inbox = Channel.CreateBounded<CachedEntries>(4);
+
+        public async Task RunAsync()
+        {
+            while (await _inbox.Reader.WaitToReadAsync())
+            {
+                if (stop.IsCancellationRequested)
+                    break;
+                if (!_inbox.Reader.TryRead(out var batch))
+                    continue;
+                batch.Dispose();
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_inbox.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}

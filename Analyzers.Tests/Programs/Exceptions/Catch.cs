@@ -695,3 +695,52 @@ namespace RetryHelper_ResultDropped.Faulty
         }
     }
 }
+
+namespace PlainConstructorIsCalledUnderTheTryOfACaller.Undecided
+{
+    public interface IStore
+    {
+        [TracksMemory]
+        byte[] Load();
+    }
+
+    public sealed class Lease : IDisposable
+    {
+        private readonly MemoryTrace _trace;
+
+        [OwnsMemory(MemoryPortion.None)]
+        private byte[] _data;
+
+        [TracksMemory(MemoryPortion.None)]
+        public Lease([OwnsMemory] byte[] data, MemoryTrace trace)
+        {
+            trace.Add(data.Length);
+            (_data, _trace) = (data, trace);
+        }
+
+        [ReleasesMemory]
+        public void Dispose()
+        {
+            _trace.Subtract(_data.Length);
+            _data = [];
+        }
+    }
+
+    public sealed class Reader(IStore store, MemoryTrace trace)
+    {
+        public bool TryRead()
+        {
+            try
+            {
+                using var lease = Take();
+                return true;
+            }
+            catch (IOException)
+            {
+                return false;
+            }
+        }
+
+        private Lease Take() => new(store.Load(), trace); // MT5001
+    }
+}

@@ -741,3 +741,69 @@ namespace ConcurrentTryAdd_LeaseLoserLeaks.Faulty
         }
     }
 }
+
+namespace RemovedOwnerIsOnlyRead.Faulty
+{
+    public sealed class Draft([OwnsMemory(MemoryPortion.None)] MemoryReservation hold) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        public MemoryReservation Hold { get; } = hold;
+
+        public void Dispose() => Hold.Dispose();
+    }
+
+    public sealed class Pastes : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Dictionary<string, Draft> _drafts = [];
+
+        public bool Commit(string author)
+        {
+            if (!_drafts.Remove(author, out var draft)) // MT2001
+                return false;
+            if (!draft.Hold.TryResize(100))
+                return false;
+            draft.Dispose();
+            return true;
+        }
+
+        public void Dispose()
+        {
+            foreach (var draft in _drafts.Values)
+                draft.Dispose();
+            _drafts.Clear();
+        }
+    }
+}
+
+namespace RemovedOwnerIsOnlyRead.Correct
+{
+    public sealed class Draft([OwnsMemory(MemoryPortion.None)] MemoryReservation hold) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        public MemoryReservation Hold { get; } = hold;
+
+        public void Dispose() => Hold.Dispose();
+    }
+
+    public sealed class Pastes : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Dictionary<string, Draft> _drafts = [];
+
+        public bool Commit(string author)
+        {
+            if (!_drafts.Remove(author, out var draft))
+                return false;
+            using (draft)
+                return draft.Hold.TryResize(100);
+        }
+
+        public void Dispose()
+        {
+            foreach (var draft in _drafts.Values)
+                draft.Dispose();
+            _drafts.Clear();
+        }
+    }
+}

@@ -702,3 +702,62 @@ namespace ChainedToAPrimaryConstructorThatFillsTheField.Faulty
         }
     }
 }
+
+namespace FieldIsClearedUnlessAnArgumentEqualsAnotherField.Faulty
+{
+    public sealed class Cursor(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _ahead;
+        private long _position;
+
+        public void ReadAhead()
+        {
+            _ahead?.Dispose();
+            _ahead = null;
+            var next = cache.CopyRange(_position, _position + 8);
+            trace.Report(next);
+            _ahead = next;
+        }
+
+        public void Seek(long index)
+        {
+            if (index == _position)
+                return;
+            _ahead = null; // MT2001
+            _position = index;
+        }
+
+        public void Dispose() => _ahead?.Dispose();
+    }
+}
+
+namespace FieldIsClearedUnlessAnArgumentEqualsAnotherField.Correct
+{
+    public sealed class Cursor(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _ahead;
+        private long _position;
+
+        public void ReadAhead()
+        {
+            _ahead?.Dispose();
+            _ahead = null;
+            var next = cache.CopyRange(_position, _position + 8);
+            trace.Report(next);
+            _ahead = next;
+        }
+
+        public void Seek(long index)
+        {
+            if (index == _position)
+                return;
+            _ahead?.Dispose();
+            _ahead = null;
+            _position = index;
+        }
+
+        public void Dispose() => _ahead?.Dispose();
+    }
+}

@@ -710,3 +710,68 @@ namespace TryWrite_FullChannelLoses.Faulty
         }
     }
 }
+
+namespace RequeuedAndReleasedByFinally.Faulty
+{
+    public sealed class Review(Stream moderator) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _open = new();
+
+        public async Task NextAsync()
+        {
+            if (!_open.TryDequeue(out var next))
+                return;
+            try
+            {
+                await moderator.FlushAsync();
+            }
+            catch
+            {
+                _open.Enqueue(next);
+                throw;
+            }
+            finally
+            {
+                next.Dispose(); // MT2003
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryDequeue(out var next))
+                next.Dispose();
+        }
+    }
+}
+
+namespace RequeuedAndReleasedByFinally.Correct
+{
+    public sealed class Review(Stream moderator) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _open = new();
+
+        public async Task NextAsync()
+        {
+            if (!_open.TryDequeue(out var next))
+                return;
+            try
+            {
+                await moderator.FlushAsync();
+            }
+            catch
+            {
+                _open.Enqueue(next);
+                throw;
+            }
+            next.Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryDequeue(out var next))
+                next.Dispose();
+        }
+    }
+}

@@ -475,3 +475,15 @@ namespace LeaseReportedInBothAndOwned.Faulty
         }
     }
 }
+
+namespace OwnedParameterGoesToTheChannelOfTheCaller.Undecided
+{
+    public static class Dispatch
+    {
+        public static void Send(ChannelWriter<CachedEntries> jobs, [OwnsMemory(MemoryPortion.None)] CachedEntries job) // MT5001
+        {
+            if (!jobs.TryWrite(job))
+                job.Dispose();
+        }
+    }
+}

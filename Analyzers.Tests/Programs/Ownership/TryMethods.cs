@@ -481,3 +481,59 @@ namespace TryResultStoredAndAnotherConditionAdded.Faulty
         }
     }
 }
+
+namespace OwnerIsReadAndThenRefused.Faulty
+{
+    public sealed class Job([OwnsMemory(MemoryPortion.None)] CachedEntries mail) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly CachedEntries _mail = mail;
+        public ReadOnlyMemory<byte> Record => _mail[0].Data;
+
+        public void Dispose() => _mail.Dispose();
+    }
+
+    public interface IBoard
+    {
+        bool TryLease([OwnsMemory(MemoryPortion.None, When = true)] Job job);
+    }
+
+    public sealed class Delivery(IBoard board)
+    {
+        public void Attempt([OwnsMemory(MemoryPortion.None)] Job job) // MT2001
+        {
+            if (job.Record.Length == 1)
+                job.Dispose();
+            else
+                board.TryLease(job);
+        }
+    }
+}
+
+namespace OwnerIsReadAndThenRefused.Correct
+{
+    public sealed class Job([OwnsMemory(MemoryPortion.None)] CachedEntries mail) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly CachedEntries _mail = mail;
+        public ReadOnlyMemory<byte> Record => _mail[0].Data;
+
+        public void Dispose() => _mail.Dispose();
+    }
+
+    public interface IBoard
+    {
+        bool TryLease([OwnsMemory(MemoryPortion.None, When = true)] Job job);
+    }
+
+    public sealed class Delivery(IBoard board)
+    {
+        public void Attempt([OwnsMemory(MemoryPortion.None)] Job job)
+        {
+            if (job.Record.Length == 1)
+                job.Dispose();
+            else if (!board.TryLease(job))
+                job.Dispose();
+        }
+    }
+}

@@ -398,7 +398,7 @@ namespace HelperSwapsTheBufferInALoop.Faulty
                 Put(ref page, ref used, next);
                 if (twice)
                     Put(ref page, ref used, next);
-                if (next == 10) // MT5001
+                if (next == 10)
                     Put(ref page, ref used, 13);
                 if (next > 127)
                     Put(ref page, ref used, 0);
@@ -407,7 +407,7 @@ namespace HelperSwapsTheBufferInALoop.Faulty
 
         private static void Put(ref byte[] page, ref int used, int value)
         {
-            if (used == page.Length)
+            if (used == page.Length) // MT5001
             {
                 var larger = ArrayPool<byte>.Shared.Rent(2 * used);
                 page.CopyTo(larger, 0);
@@ -475,6 +475,299 @@ namespace MergeForgetsThatNoTraceWasChosen.Faulty
             var batch = cache.Take(); // MT1002
             var chosen = isUrgent ? hot : null;
             chosen?.Report(batch);
+        }
+    }
+}
+
+namespace FlagOfTheInnerStructSkipsItsDisposal.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    // Dispose skips the inner struct only when that struct says it holds nothing.
+
+    public struct Bits : IDisposable
+    {
+        private IMemoryOwner<char>? owner;
+
+        public Bits(int size)
+        {
+            owner = MemoryPool<char>.Shared.Rent(size);
+        }
+
+        public bool Closed => owner == null;
+
+        public void Dispose()
+        {
+            if (!Closed)
+            {
+                owner?.Dispose();
+                owner = null;
+            }
+        }
+    }
+
+    public sealed class Row : IDisposable
+    {
+        private readonly Bits seen;
+
+        private Row(Bits bits)
+        {
+            seen = bits;
+        }
+
+        public static Row Create(int size) => new Row(new Bits(size));
+
+        public bool Closed => seen.Closed;
+
+        public void Dispose() // MT5001
+        {
+            if (!Closed)
+                seen.Dispose();
+        }
+    }
+}
+
+namespace EmptinessIsAssertedInDebugOnly.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    // Fill requires an empty struct, which a conditional helper asserts. Every caller keeps that rule.
+
+    public struct Block : IDisposable
+    {
+        private byte[]? bytes;
+
+        public void Fill(int size)
+        {
+            Require.Null(bytes);
+            bytes = ArrayPool<byte>.Shared.Rent(size); // MT5001
+        }
+
+        public void Dispose()
+        {
+            if (bytes != null)
+                ArrayPool<byte>.Shared.Return(bytes);
+            bytes = null;
+        }
+    }
+
+    public static class Require
+    {
+        [System.Diagnostics.Conditional("CHECKS")]
+        public static void Null(object? value)
+        {
+            if (value != null)
+                throw new InvalidOperationException();
+        }
+
+        public static void Use()
+        {
+            var block = new Block();
+            block.Fill(600);
+            block.Dispose();
+        }
+    }
+}
+
+namespace LengthTellsThePlaceholderApart.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    // The field holds a one-byte placeholder or a rented array of 16 or more. The length tells which.
+
+    public sealed class Label : IDisposable
+    {
+        private static readonly byte[] Placeholder = [0];
+        private byte[] text = Placeholder;
+
+        public void Reserve(int extra)
+        {
+            byte[] previous = text;
+            text = ArrayPool<byte>.Shared.Rent(16 + Math.Abs(extra));
+            if (previous.Length > 1) // MT5001
+                ArrayPool<byte>.Shared.Return(previous);
+        }
+
+        public void Dispose()
+        {
+            if (text != Placeholder)
+                ArrayPool<byte>.Shared.Return(text);
+            text = Placeholder;
+        }
+    }
+}
+
+namespace OwnerIsInAGenericSlot.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    // The owner is kept in a generic one-field struct. The class takes it out again and disposes it.
+
+    public struct Slot<T>
+        where T : class
+    {
+        private T? item;
+        public bool Filled => item != null;
+        public T Item
+        {
+            get => item ?? throw new InvalidOperationException();
+            set => item = value;
+        }
+    }
+
+    public sealed class Scratch : IDisposable
+    {
+        private Slot<IMemoryOwner<char>> slot;
+
+        public void Prepare()
+        {
+            if (!slot.Filled)
+                slot.Item = MemoryPool<char>.Shared.Rent(64); // MT5001
+        }
+
+        public void Dispose()
+        {
+            if (slot.Filled)
+                slot.Item.Dispose();
+            slot = default;
+        }
+    }
+}
+
+namespace DisposalKeepsItsObjectAsASpare.Undecided
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Writer : IDisposable
+    {
+        private static Writer? s_spare;
+        private byte[] _buffer = [];
+
+        public static Writer Create() => Interlocked.Exchange(ref s_spare, null) ?? new();
+
+        public void Grow(int size)
+        {
+            var old = _buffer;
+            _buffer = ArrayPool<byte>.Shared.Rent(size);
+            if (old.Length != 0)
+                ArrayPool<byte>.Shared.Return(old);
+        }
+
+        public void Dispose() // MT5001
+        {
+            if (Interlocked.CompareExchange(ref s_spare, this, null) is null)
+                return;
+            var old = _buffer;
+            _buffer = [];
+            if (old.Length != 0)
+                ArrayPool<byte>.Shared.Return(old);
+        }
+    }
+}
+
+namespace LastCallMayGrowTheBufferAndReturnsIt.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Builder
+    {
+        private byte[]? _bytes;
+        private int _length;
+
+        public void Start()
+        {
+            if (_bytes is not null)
+                ArrayPool<byte>.Shared.Return(_bytes);
+            _bytes = ArrayPool<byte>.Shared.Rent(16);
+            _length = 0;
+        }
+
+        public void Add(byte value)
+        {
+            if (_length == _bytes!.Length)
+            {
+                var old = _bytes;
+                _bytes = ArrayPool<byte>.Shared.Rent(2 * _length);
+                old.CopyTo(_bytes, 0);
+                ArrayPool<byte>.Shared.Return(old);
+            }
+            _bytes[_length++] = value;
+        }
+
+        public byte[] Finish()
+        {
+            Add(0);
+            var result = _bytes!.AsSpan(0, _length).ToArray();
+            ArrayPool<byte>.Shared.Return(_bytes!);
+            _bytes = null;
+            return result;
+        }
+    }
+
+    public static class Values
+    {
+        public static void Write(Stream output)
+        {
+            var builder = new Builder();
+            builder.Start(); // MT2001
+            output.WriteByte(0);
+        }
+    }
+}
+
+namespace LastCallMayGrowTheBufferAndReturnsIt.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Builder
+    {
+        private byte[]? _bytes;
+        private int _length;
+
+        public void Start()
+        {
+            if (_bytes is not null)
+                ArrayPool<byte>.Shared.Return(_bytes);
+            _bytes = ArrayPool<byte>.Shared.Rent(16);
+            _length = 0;
+        }
+
+        public void Add(byte value)
+        {
+            if (_length == _bytes!.Length)
+            {
+                var old = _bytes;
+                _bytes = ArrayPool<byte>.Shared.Rent(2 * _length);
+                old.CopyTo(_bytes, 0);
+                ArrayPool<byte>.Shared.Return(old);
+            }
+            _bytes[_length++] = value;
+        }
+
+        public byte[] Finish()
+        {
+            Add(0);
+            var result = _bytes!.AsSpan(0, _length).ToArray();
+            ArrayPool<byte>.Shared.Return(_bytes!);
+            _bytes = null;
+            return result;
+        }
+    }
+
+    public static class Values
+    {
+        public static void Write(Stream output)
+        {
+            var builder = new Builder();
+            builder.Start();
+            output.Write(builder.Finish());
         }
     }
 }

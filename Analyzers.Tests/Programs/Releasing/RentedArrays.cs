@@ -428,3 +428,38 @@ namespace ElementsAreCopiedIntoARentedArray.Faulty
         }
     }
 }
+
+namespace StringIsMadeFromTheArray.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Text
+    {
+        public static string Repeat(char letter, int count)
+        {
+            var letters = ArrayPool<char>.Shared.Rent(count); // MT2001
+            letters.AsSpan().Fill(letter);
+            var text = new string(letters, 0, count);
+            return text;
+        }
+    }
+}
+
+namespace StringIsMadeFromTheArray.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Text
+    {
+        public static string Repeat(char letter, int count)
+        {
+            var letters = ArrayPool<char>.Shared.Rent(count);
+            letters.AsSpan().Fill(letter);
+            var text = new string(letters, 0, count);
+            ArrayPool<char>.Shared.Return(letters);
+            return text;
+        }
+    }
+}
