@@ -45,6 +45,7 @@ internal sealed class ApplyQueue : IAsyncDisposable
         return _progress.SpinWaitAsync(isReached, token).AsTask();
     }
 
+    [SuppressMessage("MemTrace", "MT5001", Justification = "The table counts each key that it decodes and keeps.")]
     private async Task RunAsync(KeyValueTable table)
     {
         try
