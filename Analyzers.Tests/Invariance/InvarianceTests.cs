@@ -1,3 +1,4 @@
+using System.Globalization;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -9,6 +10,9 @@ namespace MemTrace.Analyzers.Tests.Invariance;
 /// <summary>How a program is written down changes no verdict. The seed picks the stored programs and their rewrites.</summary>
 public class InvarianceTests
 {
+    /// <summary>A known limit: an owned field is overwritten without being read, and another type may know that it is empty.</summary>
+    private const string MayBeRecycled = "MT5001 for an overwritten field";
+
     private const string Position = "position";
     private const int ProgramsPerRewrite = 80;
 
@@ -68,6 +72,7 @@ public class InvarianceTests
                 from verdict in before.Split(", ", StringSplitOptions.RemoveEmptyEntries).Except(after.Split(", "))
                 where verdict[..6] is not ("MT3001" or "MT3005" or "MT5001")
                 where verdict[..6] != mayBecomeDoubt || !after.Contains("MT5001", StringComparison.Ordinal)
+                where verdict[..6] != "MT2001" || !after.Contains(MayBeRecycled, StringComparison.Ordinal)
                 select $"{program.Name}: {verdict} is not in [{after}]"
             );
         }
@@ -129,7 +134,12 @@ public class InvarianceTests
             ", ",
             findings
                 .Select(finding =>
-                    finding.Id == "MT5001" ? finding.Id : $"{finding.Id} in line {LineOf(finding.Location)}"
+                    finding.Id != "MT5001" ? $"{finding.Id} in line {LineOf(finding.Location)}"
+                    : finding
+                        .GetMessage(CultureInfo.InvariantCulture)
+                        .Contains("holds at each call", StringComparison.Ordinal)
+                        ? MayBeRecycled
+                    : finding.Id
                 )
                 .Distinct()
                 .Order(StringComparer.Ordinal)

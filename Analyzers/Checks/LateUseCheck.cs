@@ -30,7 +30,11 @@ internal sealed class LateUseCheck : Check
         var given = call.Arguments.Where(argument => argument != call.Receiver).SelectMany(state.Contents);
         if (given.FirstOrDefault(part => state[part][s_uncounted] is not null) is { } bytes && !path.IsOver)
         {
-            var doubt = path.DoubtHere("bytes go to a task while nothing is known to count them");
+            var doubt = new Doubt(
+                path.Site,
+                "bytes go to a task while nothing is known to count them",
+                DoubtKind.LateUse
+            );
             path.Copies.Doubts.Add((state[bytes].Obligation?.Origin, doubt));
         }
     }

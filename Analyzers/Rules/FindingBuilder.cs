@@ -89,11 +89,14 @@ internal static class FindingBuilder
                 Reason = ": " + exposed.Reason,
                 Properties = finding.Properties.Add(FindingProperties.LacksTracks, "true"),
             },
-            { Doubt: { Kind: DoubtKind.IdleCounter } idle } => finding with
+            { Doubt: { Kind: DoubtKind.IdleCounter or DoubtKind.LateUse } minor } => finding with
             {
                 Kind = FindingKind.Undecided,
-                Reason = ": " + idle.Reason,
-                Properties = finding.Properties.Add(FindingProperties.IdleCounter, "true"),
+                Reason = ": " + minor.Reason,
+                Properties = finding.Properties.Add(
+                    minor.Kind == DoubtKind.LateUse ? FindingProperties.LateUse : FindingProperties.IdleCounter,
+                    "true"
+                ),
             },
             { Doubt: { } doubt } => finding with
             {
