@@ -55,6 +55,12 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
                 _state.CopiesBehind([amount]).Where(copy => _state.Unreported(copy) != Portion.None),
                 path.DoubtHere("a constant is subtracted from its size")
             );
+        // Unless the path has added other numbers, nothing explains why less than a size is subtracted.
+        var isReduced = amount.Terms.Any(term => term is { Factor: < 0, Symbol.Source: not SymbolSource.Size });
+        var subtracted = amount.Terms.Where(term => term is { Factor: > 0, Symbol.IsSizeOfCopy: true });
+        if (_isRelease && isReduced && _state.Totals == TotalFlags.None)
+            path.Abandon(subtracted.Select(term => term.Symbol.Copy!), path.DoubtHere(PlainAmount.MayDiffer));
+
         var summands = amount.Terms.Where(term => term.Factor == 1).Select(term => term.Symbol);
         if (!_isRelease && summands.Any(old => IsRunningTotal(old) || IsTotalUnderKey(old)))
             path.Abandon(

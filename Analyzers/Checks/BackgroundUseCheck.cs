@@ -19,10 +19,7 @@ internal sealed class BackgroundUseCheck : Check
         {
             var depth = state[copy].Obligation!.Origin.Depth;
             if (state.Frame.Stack.LastOrDefault(frame => frame.HasSuspended && frame.Depth > depth) is { } started)
-            {
-                var caller = started.Caller!.Stack.First(frame => frame.Instruction.Site is not null);
-                Start(state, copy, caller.Instruction.Site!, IsResultDropped(caller));
-            }
+                StartAtCallOf(state, copy, started);
         }
     }
 
@@ -44,11 +41,11 @@ internal sealed class BackgroundUseCheck : Check
                     state.Unwrap(argument) is Symbol { Copy: { } copy } passed
                     && (passed == copy || passed.Has(TypeTraits.View))
                 )
-                    Start(state, copy, path.Site);
+                    Start(state, copy, path.Site, MayRunOn(call.Callee) && IsUnwatched(state.Frame));
 
                 var lenders = argument == call.Receiver ? [] : Borrows.LendersIn(state, argument);
                 if (lenders.Count > 0 && MayRunOn(call.Callee))
-                    lenders.ForEach(lender => Start(state, lender, path.Site, IsResultDropped(state.Frame)));
+                    lenders.ForEach(lender => Start(state, lender, path.Site, IsUnwatched(state.Frame)));
             }
         }
     }
@@ -69,9 +66,23 @@ internal sealed class BackgroundUseCheck : Check
         var state = path.State;
         foreach (var copy in state.Copies)
         {
-            if (state[copy].Obligation!.LaterUse is { } call && !IsInside(state, call))
-                state.Update(copy, obligation => obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = null });
+            if (state[copy].Obligation is not { LaterUse: { } call } used || IsInside(state, call))
+                continue;
+            state.Update(copy, _ => used.Without(CopyFlags.InDroppedTask) with { LaterUse = null });
+
+            // While a callee awaits that work, its own task has the copy.
+            var isCallee =
+                state.Frame is { Function: { IsAsync: true, Kind: not FunctionKind.Synthetic }, Enumerator: null }
+                && state.Frame.Depth > used.Origin.Depth;
+            if (isCallee && used is { IsContent: false, Origin.Source.IsRented: false })
+                StartAtCallOf(state, copy, state.Frame);
         }
+    }
+
+    private static void StartAtCallOf(State state, Symbol copy, Frame callee)
+    {
+        var caller = callee.Caller!.Stack.First(frame => frame.Instruction.Site is not null);
+        Start(state, copy, caller.Instruction.Site!, IsUnwatched(caller));
     }
 
     public override void OnRelease(PathRun path, Symbol part, Accounting how)
@@ -116,7 +127,7 @@ internal sealed class BackgroundUseCheck : Check
         }
     }
 
-    private static Site? PendingUse(PathRun path, Obligation copy) =>
+    public static Site? PendingUse(PathRun path, Obligation copy) =>
         copy.LaterUse is { } call && !IsInside(path.State, call) && path.Trail?.Step != TrailStep.Exception
             ? call
             : null;
@@ -124,33 +135,39 @@ internal sealed class BackgroundUseCheck : Check
     /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
     private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
 
-    private static bool IsResultDropped(Frame caller) => IsDroppedTask(caller.Function, caller.Instruction);
+    private static bool IsUnwatched(Frame caller) =>
+        caller.Instruction.Type?.Has(TypeTraits.Task) == true
+        && IsOnlyAwaited(caller.Function, caller.Instruction.Result, []);
 
-    /// <summary>A model such as <c>AsTask</c> only passes the task on.</summary>
-    private static bool IsDroppedTask(Function function, Instruction call) =>
-        call.Type?.Has(TypeTraits.Task) == true
-        && function
-            .Registers.Readers[call.Result]
+    /// <summary>Whether nothing but an await can tell that a task has ended. A model such as <c>AsTask</c> only passes it on.</summary>
+    private static bool IsOnlyAwaited(Function function, int task, HashSet<int> seen) =>
+        !seen.Add(task)
+        || function
+            .Registers.Readers[task]
             .Select(reader => function.Code[reader.Position])
-            .Where(read => read.Op != OpCode.Use)
             .All(read =>
-                read.Op == OpCode.Move
-                    ? !function.Registers.Readers[read.Result].Any()
-                    : read.Data is Callee { Kind: CalleeKind.Inline, Body.Kind: FunctionKind.Synthetic }
-                        && IsDroppedTask(function, read)
+                read.Op is OpCode.Use or OpCode.Suspend or OpCode.Await
+                || (IsPassedOn(read) && IsOnlyAwaited(function, read.Result, seen))
             );
 
+    private static bool IsPassedOn(Instruction read) =>
+        read.Op == OpCode.Move
+        || (
+            read.Data is Callee { Kind: CalleeKind.Inline, Body.Kind: FunctionKind.Synthetic }
+            && read.Type?.Has(TypeTraits.Task) == true
+        );
+
     /// <summary>Code that drops a task with a rented buffer may know that the task completes at once, so that stays undecided.</summary>
-    private static void Start(State state, Symbol copy, Site call, bool isDropped = false) =>
+    private static void Start(State state, Symbol copy, Site call, bool isUnwatched = false) =>
         state.Update(copy, obligation =>
         {
             // The task of the running method lasts longer than one that it starts and awaits.
             var isPartOfTask =
-                !isDropped && obligation.LaterUse is { } outer && outer != call && IsInside(state, outer);
-            if (isPartOfTask || obligation.Layout is { NeedsRelease: false, IsPlain: false })
+                !isUnwatched && obligation.LaterUse is { } outer && outer != call && IsInside(state, outer);
+            if (isPartOfTask || obligation.Layout is { NeedsRelease: false, IsPlain: false, IsOnlyCounted: false })
                 return obligation;
             var started = obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = call };
-            return isDropped && !obligation.Origin.Source.IsRented ? started.With(CopyFlags.InDroppedTask) : started;
+            return isUnwatched && !obligation.Origin.Source.IsRented ? started.With(CopyFlags.InDroppedTask) : started;
         });
 
     private static bool IsInside(State state, Site call) =>

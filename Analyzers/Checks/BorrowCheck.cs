@@ -9,22 +9,18 @@ internal sealed class BorrowCheck : Check
 {
     private const string Held = "held across an await or yield";
 
-    public override void OnCount(PathRun path, Value amount, Accounting how) =>
-        NoteCounted(
-            path,
-            [
-                .. amount.Terms.Where(term =>
-                    path.Instruction.Op == OpCode.Release == term.Factor < 0 && !IsExactSize(path.State, term)
-                ),
-            ],
-            isReservation: false
-        );
+    public override void OnCount(PathRun path, Value amount, Accounting how)
+    {
+        var added = path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount;
+        var terms = added.Terms.Where(term => term.Factor > 0 && !IsExactSize(path.State, term));
+        NoteCounted(path, [.. terms, .. LengthsUpTo(path, added)], isReservation: false);
+    }
 
     public override void OnReserve(PathRun path, Value amount)
     {
         var ignoresRefusal = path.Instruction.Data is true && Ledger.IsRefused(path);
         if (!ignoresRefusal)
-            NoteCounted(path, amount.Terms, isReservation: true);
+            NoteCounted(path, [.. amount.Terms, .. LengthsUpTo(path, amount)], isReservation: true);
     }
 
     /// <summary>What becomes of the borrows is not known. A copy that has lent them is still checked.</summary>
@@ -167,6 +163,19 @@ internal sealed class BorrowCheck : Check
             Fail(path, copy, kept);
     }
 
+    /// <summary>The lengths of borrows that the path has tested, and knows to be at most the amount. A limit counts those bytes too.</summary>
+    private static IEnumerable<(Symbol Symbol, double Factor)> LengthsUpTo(PathRun path, Value amount) =>
+        from tested in path.State.Copies.IsEmpty ? [] : path.Facts.All.Keys.ToList()
+        let lengths = Array.FindAll(tested.Terms, term => IsLengthOfBorrow(path.State, term.Symbol))
+        let total = lengths.Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol))
+        let mayHaveBytes = path.Facts.RangeOf(total).Max > 0
+        where mayHaveBytes && path.Facts.RangeOf(amount.Minus(total)).Min >= 0
+        from term in lengths
+        select (term.Symbol, 1.0);
+
+    private static bool IsLengthOfBorrow(State state, Symbol number) =>
+        number.Field == Field.Count && number.Parent is { } bytes && Borrows.HasBorrow(state, bytes);
+
     /// <summary>An amount from the length of copied payload is its size, which has to be released again.</summary>
     private static bool IsExactSize(State state, (Symbol Symbol, double Factor) term) =>
         term.Symbol is { IsSizeOfCopy: true, Copy: { } copy } && state[copy].Obligation!.IsPayload;
@@ -184,8 +193,10 @@ internal sealed class BorrowCheck : Check
             var isSource =
                 part.IsLent
                 || state[part].Obligation is { } lender && (lender.IsBorrow || (isReservation && !lender.IsPayload));
-            if (isSource)
-                state.Flag(part.Copy!, CopyFlags.BorrowsCounted);
+
+            // A refusal excuses the copies that exist, and none that the path makes afterwards.
+            if (isSource && !(isReservation && Ledger.IsRefused(path)))
+                state.Flag(part.Copy!, FlagsForCounted(state, part.Copy!, isReservation));
             if (isSource && terms is [({ Source: SymbolSource.Input }, 1 or -1)])
                 path.Abandon(
                     unreported.Where(copy => state[copy].Obligation!.Origin.Source.IsExpanded),
@@ -195,6 +206,14 @@ internal sealed class BorrowCheck : Check
                 state.Flag(copy, CopyFlags.Exempt);
             PayloadCopies.NoteCounted(state, part);
         }
+    }
+
+    /// <summary>Only the reservations of the analyzed member are watched. A callee that reserves has a check of its own.</summary>
+    private static CopyFlags FlagsForCounted(State state, Symbol lender, bool isReservation)
+    {
+        var isInMember = state.Frame.Stack.Count(frame => frame.Function.Kind != FunctionKind.Synthetic) == 1;
+        var isOnlyReserved = isReservation && isInMember && !state[lender].Obligation!.Has(CopyFlags.BorrowsCounted);
+        return CopyFlags.BorrowsCounted | (isOnlyReserved ? CopyFlags.BorrowsReserved : CopyFlags.None);
     }
 
     /// <summary>A task holds the value from now on. Where a copy has lent it, the task matters only at the release of that copy.</summary>

@@ -7,6 +7,9 @@ namespace MemTrace.Analyzers.Checks;
 /// <summary>What a member returns and does with its parameters matches its attributes (MT3001, MT3004, MT3005).</summary>
 internal sealed class ContractCheck : Check
 {
+    private readonly HashSet<Acquisition> _releasedOnFailure = [];
+    private readonly List<Violation> _rejections = [];
+
     /// <summary>The parameters without an attribute that are reported, and where.</summary>
     public Dictionary<Site, Site> ReportedParameters { get; } = [];
 
@@ -60,9 +63,31 @@ internal sealed class ContractCheck : Check
         )
             return;
 
-        if (state.Achieved(copy) == Progress.None && !parameter.Has(CopyFlags.Used))
-            state.Flag(copy, CopyFlags.Exempt);
+        if (state.Achieved(copy) != Progress.None || parameter.Has(CopyFlags.Used))
+            return;
+        if (exception.IsFromOtherCode && state.AwaitsRelease(copy) && !parameter.Origin.Source.IsOfCaller)
+            _rejections.Add(
+                path.Violation(ViolationKind.Unreleased, parameter, parameter.LossSite) with
+                {
+                    Exception = exception,
+                }
+            );
+        state.Flag(copy, CopyFlags.Exempt);
     }
+
+    public override void OnRelease(PathRun path, Symbol part, Accounting how) => OnComplete(path, part);
+
+    public override void OnComplete(PathRun path, Symbol copy)
+    {
+        if (path.Trail?.Step == TrailStep.Exception)
+            _releasedOnFailure.Add(path.State.ObligationAround(copy).Origin.Source);
+    }
+
+    /// <summary>A member that releases its parameter after one failure has callers that rely on that after any other.</summary>
+    public override void OnExplored(Exploration exploration) =>
+        exploration.Violations.AddRange(
+            _rejections.Where(loss => _releasedOnFailure.Contains(loss.Copy.Origin.Source))
+        );
 
     /// <summary>Records a violation that ends the checks of a copy.</summary>
     public static void Fail(PathRun path, Symbol copy, ViolationKind kind)

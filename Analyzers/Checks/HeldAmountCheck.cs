@@ -46,21 +46,23 @@ internal sealed class HeldAmountCheck : Check
 
     public override void OnExplored(Exploration exploration)
     {
-        foreach (var addition in _additions.Values.Where(one => one is { IsHeldForWork: true, IsUnclear: false }))
+        foreach (var addition in _additions.Values.Where(one => one.IsJudged))
         {
             var normal = addition.Losses.FindAll(loss => loss.Violation.Exception is not { IsExplicit: false });
             var origin = addition.Duty.Origin;
             exploration.Copies.Settle(origin.Source, Progress.Subtracted);
             exploration.Copies.Acquisitions.AddRange(addition.Nodes.Select(node => (origin.Source, node)));
-            if (normal.TrueForAll(loss => FollowsException(loss.Violation)))
+            if (addition.Mismatches.Count > 0)
+                exploration.Violations.AddRange(addition.Mismatches);
+            else if (normal.TrueForAll(loss => HasCaught(loss.Violation.Copy.Start, loss.Violation.Trail)))
                 exploration.Violations.AddRange(addition.Losses.Select(loss => loss.Violation));
             else if (addition.IsSubtractedInFinally)
                 JudgeEarlyExits(exploration, origin, normal);
         }
     }
 
-    private static bool FollowsException(Violation loss) =>
-        Trail.Between(loss.Copy.Start, loss.Trail).Exists(step => step.Step == TrailStep.Exception);
+    private static bool HasCaught(Trail? start, Trail? end) =>
+        Trail.Between(start, end).Exists(step => step.Step == TrailStep.Exception);
 
     private static void JudgeEarlyExits(
         Exploration exploration,
@@ -91,11 +93,10 @@ internal sealed class HeldAmountCheck : Check
 
     /// <summary>Whether an operand of the current instruction is an object, or is computed from the amount.</summary>
     private static bool MayStandFor(PathRun path, int operand, HeldAmount held) =>
-        path.Argument(operand)
-            .Terms.Any(term =>
-                term.Symbol.Type?.Has(TypeTraits.Scalar) == false
-                || held.Amount.Terms.Any(part => part.Symbol.Inputs.Intersect(term.Symbol.Inputs).Any())
-            );
+        path.Argument(operand) is var value
+        && (
+            value.Terms.Any(term => term.Symbol.Type?.Has(TypeTraits.Scalar) == false) || ShareInput(held.Amount, value)
+        );
 
     private void Add(PathRun path, HeldAmount held, IrType type)
     {
@@ -105,15 +106,22 @@ internal sealed class HeldAmountCheck : Check
             var source = new Acquisition(AcquisitionKind.Call, held.Site, "", Portion.None, layout)
             {
                 IsForeign = true,
+                IsHeldAmount = true,
             };
             _additions[held.Site] = addition = new(new(new(source, held.Site, 1), layout));
         }
         addition.Nodes.Add(path.Node);
-        // A loop that adds again and again may subtract a total.
-        if (path.State.HeldAmounts.Any(earlier => earlier.Site == held.Site))
+        // A loop that adds again and again may subtract a total. One that retries after an exception has skipped the subtraction.
+        var earlier = path.State.HeldAmounts.FirstOrDefault(one => one.Site == held.Site);
+        if (earlier is not null && (earlier.Since == Activity.Store || !HasCaught(earlier.Start, path.Trail)))
+        {
             addition.IsUnclear = true;
-        else
-            path.State.HeldAmounts = path.State.HeldAmounts.Add(held);
+            return;
+        }
+
+        if (earlier is not null)
+            NoteLoss(path, earlier, exception: null, path.Trail);
+        path.State.HeldAmounts = [.. path.State.HeldAmounts.Where(one => one != earlier), held];
     }
 
     private void Subtract(PathRun path, TraceId trace, Value amount)
@@ -123,7 +131,8 @@ internal sealed class HeldAmountCheck : Check
         var isForgotten = amount.Terms.Any(term =>
             term.Symbol.Inputs.Any(input => input.Doubt is { IsShortcut: true })
         );
-        if (candidates.FindLast(held => isForgotten || path.Facts.Is(held.Amount.Minus(amount), 0)) is { } same)
+        var equal = candidates.FindLast(held => path.Facts.Is(held.Amount.Minus(amount), 0));
+        if ((equal ?? candidates.FindLast(_ => isForgotten)) is { } same)
         {
             var (addition, isInFinally) = (_additions[same.Site], path.Instruction.Region.Finally is not null);
             addition.IsHeldForWork |=
@@ -132,33 +141,61 @@ internal sealed class HeldAmountCheck : Check
             path.State.HeldAmounts = path.State.HeldAmounts.Remove(same);
             return;
         }
-        if (path.State.CopiesBehind([amount]).Count > 0)
+        if (path.State.CopiesBehind([amount]).Count > 0 || IsCalleesOwn(path, amount, candidates))
             return;
         // A 'finally' block is there to undo what came just before it.
-        if (candidates is [{ Since: Activity.Work } only] && path.Instruction.Region.Finally is not null)
-            path.Copies.Doubts.Add((_additions[only.Site].Duty.Origin, path.DoubtHere(PlainAmount.MayDiffer)));
+        if (path.Instruction.Region.Finally is not null)
+            JudgeWrongUndo(path, candidates, amount);
         candidates.ForEach(held => _additions[held.Site].IsUnclear = true);
         path.State.HeldAmounts = path.State.HeldAmounts.RemoveRange(candidates);
     }
+
+    /// <summary>A callee's cleanup that subtracts a number of its own takes back what that callee has added.</summary>
+    private static bool IsCalleesOwn(PathRun path, Value amount, List<HeldAmount> held) =>
+        path is { SourceFrame.Depth: > 1, Instruction.Region.Finally: not null }
+        && !held.Exists(one => ShareInput(one.Amount, amount));
+
+    private static bool ShareInput(Value one, Value other) =>
+        one.Terms.Any(term => other.Terms.Any(part => part.Symbol.Inputs.Intersect(term.Symbol.Inputs).Any()));
+
+    /// <summary>A cleanup subtracts an amount that is none of those which its trace has got.</summary>
+    private void JudgeWrongUndo(PathRun path, List<HeldAmount> ofTrace, Value amount)
+    {
+        var meant = ofTrace is [] ? [.. path.State.HeldAmounts.Where(held => held.Amount.Equals(amount))] : ofTrace;
+        if (meant is not [{ Since: Activity.Work } only])
+            return;
+        var addition = _additions[only.Site];
+        if (ofTrace is [])
+            path.Copies.Doubts.Add((addition.Duty.Origin, path.DoubtHere("it may be subtracted from another trace")));
+        else if (MixesCapacityAndLength(only.Amount, amount))
+            addition.Mismatches.Add(Loss(path, only) with { Reason = "a capacity and a length of one buffer differ" });
+        else
+            path.Copies.Doubts.Add((addition.Duty.Origin, path.DoubtHere(PlainAmount.MayDiffer)));
+    }
+
+    private static bool MixesCapacityAndLength(Value added, Value subtracted) =>
+        (added, subtracted) is (Symbol { Field: { } one } first, Symbol { Field: { } other } second)
+        && first.Parent == second.Parent
+        && one.IsCapacity != other.IsCapacity;
 
     private void NoteLosses(PathRun path, Thrown? exception, Trail? trail)
     {
         if (path.IsOver || path.State.Totals.HasFlag(TotalFlags.SwitchedOff))
             return;
         foreach (var held in path.State.HeldAmounts.Where(held => !path.Facts.Is(held.Amount, 0)))
-        {
-            var addition = _additions[held.Site];
-            var duty = addition.Duty with { Start = held.Start };
-            addition.IsUnclear |= held.Since == Activity.Store && exception is null;
-            if (held.Since != Activity.Store)
-                addition.Losses.Add(
-                    (
-                        new(ViolationKind.Unreleased, duty, held.Site, path.Node, trail) { Exception = exception },
-                        held.Since
-                    )
-                );
-        }
+            NoteLoss(path, held, exception, trail);
     }
+
+    private void NoteLoss(PathRun path, HeldAmount held, Thrown? exception, Trail? trail)
+    {
+        var addition = _additions[held.Site];
+        addition.IsUnclear |= held.Since == Activity.Store && exception is null;
+        if (held.Since != Activity.Store)
+            addition.Losses.Add((Loss(path, held) with { Exception = exception, Trail = trail }, held.Since));
+    }
+
+    private Violation Loss(PathRun path, HeldAmount held) =>
+        path.Violation(ViolationKind.Unreleased, _additions[held.Site].Duty with { Start = held.Start }, held.Site);
 
     /// <summary>What all paths have shown about one place that adds.</summary>
     private sealed class Addition(Obligation duty)
@@ -167,6 +204,9 @@ internal sealed class HeldAmountCheck : Check
         public List<PathNode> Nodes { get; } = [];
         public List<(Violation Violation, Activity Since)> Losses { get; } = [];
 
+        /// <summary>The paths that certainly subtract another amount.</summary>
+        public List<Violation> Mismatches { get; } = [];
+
         /// <summary>Some path subtracts the amount once its work has succeeded.</summary>
         public bool IsHeldForWork { get; set; }
 
@@ -174,5 +214,7 @@ internal sealed class HeldAmountCheck : Check
 
         /// <summary>Some path subtracts another amount, or leaves the subtraction to other code.</summary>
         public bool IsUnclear { get; set; }
+
+        public bool IsJudged => (IsHeldForWork && !IsUnclear) || Mismatches.Count > 0;
     }
 }

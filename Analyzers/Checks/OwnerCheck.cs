@@ -37,6 +37,10 @@ internal sealed class OwnerCheck : Check
                 path.DoubtHere("it is stored in an element of an owned array that is not tracked")
             );
 
+        // An owner that is followed as one copy answers for what its own fields get.
+        if (store is { New: { } content, Holder.Copy: not null } && OwnedFieldInCopy(store) is { } keeper)
+            Owners.Keep(state, keeper, content);
+
         var isPlainNewObject = store.Holder.Source == SymbolSource.Created && !store.Holder.Has(TypeTraits.Disposable);
         var field = isPlainNewObject ? FieldOfNewCollection(state, store) : store.DeclaredField;
         if (store.New is not null && field?.Owned is null && (!isPlainNewObject || field is not null))
@@ -134,6 +138,12 @@ internal sealed class OwnerCheck : Check
         store.Field is null && state.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) is { } self
             ? state[self].Fields.FirstOrDefault(entry => entry.Value == store.Holder).Field
             : null;
+
+    private static Field? OwnedFieldInCopy(Store store) =>
+        store
+            .Holder.Holders.Where(holder => holder.Parent?.Copy is not null)
+            .Select(holder => holder.Field)
+            .FirstOrDefault(field => field?.Owned is not null);
 
     /// <summary>Where arrays are rented, an owned array is one copy, and what its elements hold is not known.</summary>
     private static bool IsElementOfOwnedArray(Symbol holder) =>
@@ -279,8 +289,8 @@ internal sealed class OwnerCheck : Check
             var isInTwoSlots = isHeldTwice && field.Owned.Layout is ListLayout { Element.MayBeNull: true };
             var wasInOwner = obligation.IsContent || obligation.RemovedAt is not null;
 
-            // A flag or an index that this call has set may tell the owner to skip the copy.
-            var mayBeSkipped = state.HasChangedOwner && (stays || wasInOwner || isInTwoSlots);
+            // A flag or an index that this call has set may tell the owner to skip the copy. The reader of a channel skips none.
+            var mayBeSkipped = state.HasChangedOwner && !field.Owned.IsChannel && (stays || wasInOwner || isInTwoSlots);
 
             // A field without an attribute may be a variable that no later call reads before it writes it.
             var mayBeScratch = field.Owned is { IsInferred: true, Layout: not ListLayout } && !obligation.IsContent;

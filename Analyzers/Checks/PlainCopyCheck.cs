@@ -21,7 +21,17 @@ internal sealed class PlainCopyCheck : Check
         var (layout, options) = (path.State[copy].Obligation!.Layout, path.Explorer.Options);
         if (layout.MayBePlain && options.SizeUses(copy.Type!) != SizeUses.None && !options.UsesPool())
             path.State.Update(copy, obligation => obligation with { Layout = CopyLayout.Plain(copy.Type!) });
+
+        // Code often computes the size of a result in advance, and reserves that.
+        var isResult = path.State[copy].Obligation is { Layout.IsPlain: true, IsPayload: false, IsContent: false };
+        if (isResult && path.State.Copies.Any(room => IsReservedInAdvance(path.State, room)))
+            path.State.Flag(copy, CopyFlags.MayBeCounted);
     }
+
+    private static bool IsReservedInAdvance(State state, Symbol room) =>
+        state.IsOpenReservation(room)
+        && state[room].Obligation is { KeptPortion: null, IsContent: false }
+        && !state.Copies.Any(copy => state[copy].Obligation!.Has(CopyFlags.Reserved));
 
     /// <summary>The reservation stands for the bytes from now on, and is checked as a copy of its own.</summary>
     public override void OnReserve(PathRun path, Value amount)

@@ -44,6 +44,10 @@ internal sealed class ReleaseCheck : Check
             UsedAfterRelease(path, part);
         else if (IsReleasedByNewOwner(copy) && how.Portion == Portion.None)
             ReleasedTwice(path, part);
+        else if (how.Form == ArgumentForm.Result && FieldThatAlsoKeeps(copy) is { } keeper)
+            path.Copies.Doubts.Add((copy.Origin, new(copy.LastEvent, CountedForAWhile(keeper))));
+        else if (how.Portion == Portion.None && copy.Has(CopyFlags.AsNumber) && !copy.Has(CopyFlags.AddedTwice))
+            path.State.Flag(part, CopyFlags.SubtractedByOwner);
     }
 
     public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
@@ -108,6 +112,13 @@ internal sealed class ReleaseCheck : Check
             MayEndHere(path, path.State.CopiesIn(element));
     }
 
+    private static string CountedForAWhile(Field keeper) =>
+        $"it is stored in {keeper.Words}, and its caller counts it only for a while";
+
+    /// <summary>The field that still has the bytes of a new copy after its caller has subtracted them.</summary>
+    private static Field? FieldThatAlsoKeeps(Obligation result) =>
+        result is { Layout.IsOnlyCounted: true, IsContent: false } ? result.StoredIn : null;
+
     private static void MayEndHere(PathRun path, List<Symbol> pending)
     {
         var state = path.State;
@@ -133,9 +144,19 @@ internal sealed class ReleaseCheck : Check
             where frame.Instruction.Region.Handler is not null
             from register in frame.Function.Liveness.At(frame.Instruction.Region.Handler!.Position)
             where frame.Registers.ContainsKey(register)
-            select frame.Registers[register];
+            from value in SeenByCleanup(state, frame.Registers[register])
+            select value;
         return ofHandlers.Concat(state.Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true }));
     }
+
+    /// <summary>An iterator that is stopped runs only its <c>finally</c> blocks.</summary>
+    private static IEnumerable<Value> SeenByCleanup(State state, Value value) =>
+        state[value].Behavior is Iterator { Frame: { Instruction: { Op: OpCode.Yield, Target: { } cleanup } } stopped }
+            ? stopped
+                .Function.Liveness.At(cleanup.Position)
+                .Where(stopped.Registers.ContainsKey)
+                .Select(register => stopped.Registers[register])
+            : [value];
 
     private static bool IsHeldOnlyHere(State state, Symbol copy)
     {
@@ -155,7 +176,7 @@ internal sealed class ReleaseCheck : Check
         copy.Layout.Disposal == Disposal.Completes && (copy.IsContent || copy.Origin.Source.IsNewOwner);
 
     private static bool IsReleasedByNewOwner(Obligation copy) =>
-        copy.Has(CopyFlags.Transferred) && copy.Layout.NeedsRelease;
+        copy.Has(CopyFlags.Transferred) && (copy.Layout.NeedsRelease || copy.Has(CopyFlags.SubtractedByOwner));
 
     /// <summary>The fields of a copy are reported with that copy, by other code.</summary>
     private static void ReleasedUnreported(PathRun path, Symbol part)

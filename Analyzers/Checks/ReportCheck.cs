@@ -13,7 +13,12 @@ internal sealed class ReportCheck : Check
     public override void OnTransfer(PathRun path, Symbol part, Accounting how)
     {
         var copy = path.State.ObligationAround(part);
-        var portion = how.Portion & copy.Reportable;
+        if (copy.Has(CopyFlags.Exempt))
+            return;
+
+        // Bytes that were subtracted may be reported again.
+        var subtracted = copy.Layout.NeedsRelease ? Portion.None : Balance.SubtractedIn(path.State[part].Progress);
+        var portion = how.Portion & copy.Reportable & ~subtracted;
         var isPromisedUnreported = how.Form == ArgumentForm.Result && copy.Origin.Source.Portion != Portion.None;
         if (portion != Portion.None && copy.LastAmount is { IsByCallee: true } && !part.Has(TypeTraits.Reportable))
         {

@@ -57,11 +57,18 @@ internal sealed class UncountedCopyCheck : Check
     public override void OnRelease(PathRun path, Symbol part, Accounting how)
     {
         var state = path.State;
-        var open = state.Copies.Where(room => IsOpenReservation(state, room));
-        if (!IsOpenReservation(state, part) || open.Any(room => room != part))
+        var open = state.Copies.Where(state.IsOpenReservation);
+        if (!state.IsOpenReservation(part) || open.Any(room => room != part))
             return;
         foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Has(CopyFlags.Reserved)))
             Uncount(path, copy);
+    }
+
+    /// <summary>The new owner counts reserved payload in its own way.</summary>
+    public override void OnTransfer(PathRun path, Symbol part, Accounting how)
+    {
+        if (path.State.ObligationOf(part.Copy) is { IsPayload: true })
+            StopWatching(path.State, [part.Copy!]);
     }
 
     /// <summary>A callee that keeps the copy, or deals with its size, may count it.</summary>
@@ -79,7 +86,7 @@ internal sealed class UncountedCopyCheck : Check
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         var state = path.State;
-        foreach (var copy in boundary == Boundary.Awaited ? values.SelectMany(state.CopiesIn) : [])
+        foreach (var copy in boundary == Boundary.Awaited ? values.SelectMany(value => BytesIn(state, value)) : [])
         {
             if (
                 state[copy].Obligation is { Kept.By: not RetainedBy.LateCall } or { Kept: null }
@@ -99,7 +106,7 @@ internal sealed class UncountedCopyCheck : Check
         var state = path.State;
 
         // A reservation that is not released here has an owner, and may go on counting the copies.
-        if (IsOpenReservation(state, copy))
+        if (state.IsOpenReservation(copy))
             StopWatching(state, state.Copies.Where(other => !IsUncounted(state, other)));
         if (!IsUncounted(state, copy) || exception is { IsExplicit: false })
             return;
@@ -113,14 +120,17 @@ internal sealed class UncountedCopyCheck : Check
             Fail(path, copy, plain.Origin.Site, "still in " + field.Words);
     }
 
+    /// <summary>The copies in a value, and the one whose bytes it shows.</summary>
+    private static IEnumerable<Symbol> BytesIn(State state, Value value) =>
+        state.Unwrap(value) is Symbol { Copy: { } whole } part && part.Has(TypeTraits.ByteBuffer)
+            ? state.CopiesIn(whole)
+            : state.CopiesIn(value);
+
     /// <summary>Whether the path has made the copy. Other members may count the content of a field, and an argument, in other ways.</summary>
     private static bool IsOwnPlainCopy(Obligation copy) =>
         copy is { Layout.NeedsRelease: false, Origin.Source.Kind: AcquisitionKind.Call }
         && (copy.Layout.IsPlain || copy.Layout.IsOnlyCounted)
         && !copy.Has(CopyFlags.Exempt);
-
-    private static bool IsOpenReservation(State state, Symbol copy) =>
-        state[copy].Obligation?.Has(CopyFlags.Reservation) == true && !state.IsReleased(copy);
 
     private static bool IsUncounted(State state, Symbol copy) =>
         state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
@@ -139,6 +149,8 @@ internal sealed class UncountedCopyCheck : Check
 
     private static void StopWatching(State state, IEnumerable<Symbol> copies)
     {
+        foreach (var lender in copies.Where(copy => state[copy].Obligation!.Has(CopyFlags.BorrowsReserved)))
+            state.Update(lender, reserved => reserved.Without(CopyFlags.BorrowsReserved));
         foreach (var copy in copies.Where(copy => state[copy].Obligation!.Has(Watched)))
         {
             // Reserved payload may be counted by its source or its destination too, so further amounts prove nothing.
@@ -159,7 +171,7 @@ internal sealed class UncountedCopyCheck : Check
         state.Update(copy, counted => counted.Without(Watched).With(CopyFlags.Uncounted));
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
-        else if (plain.LaterUse is { } call && path.Trail?.Step != TrailStep.Exception && !state.IsEmpty(copy))
+        else if (BackgroundUseCheck.PendingUse(path, plain) is { } call && !state.IsEmpty(copy))
             path.Copies.Doubts.Add(
                 (plain.Origin, new(call, "a task or callback may still have it when nothing counts it"))
             );

@@ -21,9 +21,19 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private const int MaxChanges = 6;
 
     private const string StaysCounted = "an element stays counted outside its collection";
+    private const string ClearedOnOtherPaths = "it is set to zero, and only other paths clear its elements";
     private const string CountedLate = "the element is added to it only after other code has run";
 
     private readonly List<Mismatch> _mismatches = [];
+
+    /// <summary>The mismatches at the ends of iterations. Later code may yet make up for them.</summary>
+    private readonly List<Mismatch> _lags = [];
+
+    /// <summary>Some path has made up for an earlier iteration.</summary>
+    private bool _hasCaughtUp;
+
+    /// <summary>The counter has lagged behind a loop that has a way out.</summary>
+    private bool _mayLeaveLoop;
 
     /// <summary>The changes that some path has made up for, or may have.</summary>
     private readonly HashSet<(Site Site, ChangeKind Kind)> _counted = [];
@@ -66,7 +76,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         {
             // The total of the elements is not known, so any subtraction beside the clearing is presumed to be that total.
             Events.Add((change.Site, path.Node));
-            var isSubtracted = state.Tally.Update is not null && MayBeTotal(path, state.Tally.Counted);
+            var isSubtracted =
+                state.Tally.Update is not null && MayBeTotal(path, state.Tally.Counted, change.Collection);
             state.Tally = isSubtracted ? Balance(state.Tally) : state.Tally with { Clearing = change };
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
             return;
@@ -116,6 +127,18 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             path.State.Tally = tally with { Keys = keys };
     }
 
+    /// <summary>
+    /// If no path makes up for an iteration, its fault is there at its end, whichever way the path goes on.
+    /// That also judges a loop that never ends.
+    /// </summary>
+    public override void OnExplored(Exploration exploration)
+    {
+        var final = _lags.FindAll(lag =>
+            !_mayLeaveLoop || _mismatches.Exists(found => (found.Kind, found.Site) == (lag.Kind, lag.Site))
+        );
+        _mismatches.AddRange(_hasCaughtUp || !exploration.Effort.HasSeenAllPaths ? [] : final);
+    }
+
     public override void OnUnguardedWait(PathRun path) => NoteLossOnException(path);
 
     public override void OnJoin(PathRun path)
@@ -134,6 +157,15 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         // A loop that adds up sizes for later changes only one side. Other loops have shown their fault after one iteration.
         var tally = path.State.Tally;
         var isOneSided = tally.Update is null || tally.Changes.All(change => change.Kind == ChangeKind.Refused);
+        var lag = tally.Drifts.IsEmpty
+            ? null
+            : new Reckoning(path, measures, role, _wrongSizes).Mismatch(isInLoop: true);
+        if (lag is not null)
+        {
+            AddUnlessSwitchedOff(_lags, lag, new(path));
+            _mayLeaveLoop |= path.State.Frame.Function.CanReturn;
+        }
+
         if (tally.OpenSteps > (isOneSided || wasBookedBefore ? MaxOpenSteps : 1))
             path.Cut();
     }
@@ -148,16 +180,23 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             NoteLossOnException(path);
         var getsNewValue = path.State.Tally is { Reset: null } or { Update: not null, Changes: [] };
         _mayExplainZero |= getsNewValue && path.State.Tally.Has(TallyFlags.Recounted);
-        var isUnexpected = exception is { IsExplicit: false };
+
+        // A handler that resets the counter expects the exception.
+        var isUnexpected = exception is { IsExplicit: false } && !path.State.Tally.Has(TallyFlags.ResetInHandler);
         var isJudged = !path.IsOver && !isUnexpected && !path.State.Totals.HasFlag(TotalFlags.SwitchedOff);
-        if (isJudged && new Reckoning(path, measures, role, _wrongSizes).Mismatch(isInLoop) is { } mismatch)
-            AddUnlessSwitchedOff(mismatch, new(path));
+        if (!isJudged)
+            return;
+        var mismatch = new Reckoning(path, measures, role, _wrongSizes).Mismatch(isInLoop);
+
+        _hasCaughtUp |= isInLoop && mismatch is null;
+        if (mismatch is not null)
+            AddUnlessSwitchedOff(_mismatches, mismatch, new(path));
     }
 
     protected override void Count(PathRun path, Value amount)
     {
         SettleTakenList(path);
-        if (path.State.Tally.Clearing is not null && MayBeTotal(path, amount))
+        if (path.State.Tally.Clearing is { } clearing && MayBeTotal(path, amount, clearing.Collection))
         {
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
             return;
@@ -248,18 +287,25 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             : mismatch;
 
     /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
-    private bool MayBeTotal(PathRun path, Value amount) =>
-        path.Facts.RangeOf(amount) is not { Min: >= 0, Max: > 0 } || (measures.Count > 1 && Shrunk.Count > 1);
+    private bool MayBeTotal(PathRun path, Value amount, Field cleared)
+    {
+        var mayBeSubtraction = path.Facts.RangeOf(amount) is not { Min: >= 0, Max: > 0 };
+        var isOfOneElement =
+            amount.Terms is [_, ..] terms
+            && terms.SelectMany(term => term.Symbol.Inputs).All(input => input.Root.Field == cleared);
+        return (mayBeSubtraction && !isOfOneElement && !amount.Equals(Value.Zero))
+            || (measures.Count > 1 && Shrunk.Count > 1);
+    }
 
     /// <summary>Under settings for which no member counts an element, the counter is not kept.</summary>
-    private void AddUnlessSwitchedOff(Mismatch mismatch, Settings settings)
+    private void AddUnlessSwitchedOff(List<Mismatch> found, Mismatch mismatch, Settings settings)
     {
         var possible = samples.FindAll(sample => !sample.Settings.Excludes(settings));
         var isKept = possible.Exists(sample => !sample.MayBeGuarded || sample.Changes.Exists(one => one.IsInsertion));
         if (mismatch.HasUpdate || possible.Count == samples.Count || isKept)
-            _mismatches.Add(mismatch);
+            found.Add(mismatch);
         else if (possible.Count > 0)
-            _mismatches.Add(mismatch.Undecided("a setting turns its additions off, but perhaps not its subtractions"));
+            found.Add(mismatch.Undecided("a setting turns its additions off, but perhaps not its subtractions"));
     }
 
     /// <summary>A member that sets the counter to zero is presumed to empty each collection from which it removes elements.</summary>
@@ -267,11 +313,19 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     {
         if (mismatch.EmptyAtReset is not { } empty)
             return mismatch;
-        var kept = measures.ConvertAll<Field?>(measure =>
-            measure.Collections.Except(empty.Concat(Shrunk).Except(mismatch.FilledAtReset)).FirstOrDefault()
-        );
-        var reason = $"{mismatch.Reason}, and {kept[0]?.Words} keeps its elements";
-        return _mayExplainZero || kept.Contains(null) ? null : mismatch with { Reason = reason };
+        var kept = KeptBesides(empty.Concat(Shrunk));
+        var isSurelyFilled = kept.TrueForAll(collection => mismatch.FilledAtReset.Contains(collection!));
+        if (_mayExplainZero && !isSurelyFilled)
+            return null;
+        if (!kept.Contains(null))
+            return mismatch with { Reason = $"{mismatch.Reason}, and {kept[0]!.Words} keeps its elements" };
+        return KeptBesides(empty.Concat(Drained)).Contains(null) ? null : mismatch.Undecided(ClearedOnOtherPaths);
+
+        // For each measure, a collection that still has elements, or null.
+        List<Field?> KeptBesides(IEnumerable<Field> emptied) =>
+            measures.ConvertAll<Field?>(measure =>
+                measure.Collections.Except(emptied.Except(mismatch.FilledAtReset)).FirstOrDefault()
+            );
     }
 
     /// <summary>Uses the facts that show a drift to be zero, while the path still has them.</summary>
@@ -327,6 +381,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private Tally Balance(Tally tally)
     {
         NoteCounted(tally.Changes);
+        _hasCaughtUp |= tally.OpenSteps > 0;
         if (tally.Update is { } update && tally.Changes.Any(change => MayBeCountedBy(tally.Counted, change)))
             _matched.Add((update, Reckoning.SignOf(tally.Counted.Terms)));
         return tally.Balanced();

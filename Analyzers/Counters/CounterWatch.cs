@@ -10,10 +10,15 @@ internal abstract class CounterWatch : Check
     /// <summary>The collections from which some path removes elements.</summary>
     public HashSet<Field> Shrunk { get; } = [];
 
+    /// <summary>Those of them that lose single elements.</summary>
+    protected HashSet<Field> Drained { get; } = [];
+
     public override void OnElement(PathRun path, ElementChange change)
     {
         if (change.Kind is ChangeKind.Cleared or ChangeKind.Removed)
             Shrunk.Add(change.Collection);
+        if (change.Kind == ChangeKind.Removed)
+            Drained.Add(change.Collection);
     }
 
     public sealed override void OnStore(PathRun path, Store store)
@@ -56,16 +61,20 @@ internal abstract class CounterWatch : Check
         path.State.Tally = tally with { Counted = tally.Counted.Plus(amount), Update = path.Site };
     }
 
+    private static void Recount(PathRun path, bool isReset)
+    {
+        var isInHandler = isReset && path.Trail?.Step == TrailStep.Exception;
+        var flags = TallyFlags.Recounted | (isInHandler ? TallyFlags.ResetInHandler : TallyFlags.None);
+        path.State.Tally = path.State.Tally.With(flags) with { Reset = isReset ? path.Site : null };
+    }
+
     private void Assign(PathRun path, Store store)
     {
         var (state, old, value) = (path.State, store.Old, store.New!);
         if (old is not null && old.Terms.All(value.Terms.Contains))
             Count(path, value.Minus(old));
         else
-            state.Tally = state.Tally.With(TallyFlags.Recounted) with
-            {
-                Reset = value.Equals(Value.Zero) ? path.Site : null,
-            };
+            Recount(path, isReset: value.Equals(Value.Zero));
 
         // The value of the counter does not matter, and a comparison with a limit goes both ways.
         state.Set(

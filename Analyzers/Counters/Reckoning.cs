@@ -59,7 +59,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             select _scope.CollectionOf(path.State, pair.Key);
         var filled =
             from pair in path.State.Heap
-            where pair.Value is { Items.Length: > 0, Doubt: null } && !_tally.Has(TallyFlags.HasUnseenChange)
+            where HasElements(pair.Value) && !_tally.Has(TallyFlags.HasUnseenChange)
             select _scope.CollectionOf(path.State, pair.Key);
         return Fault(reset, "it is set to zero") with
         {
@@ -68,6 +68,10 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             DependsOnCallers = true,
         };
     }
+
+    private bool HasElements(HeapObject list) =>
+        list.Doubt is null
+        && (list.Items is [_, ..] || (list[Field.Count] is { } length && path.Facts.RangeOf(length).Min >= 1));
 
     private Mismatch OfDrift(Value drift, Measure measure, bool isInLoop)
     {
@@ -157,6 +161,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             {
                 DependsOnCallers = _scope.IsNested(change.Collection) && _tally.Has(TallyFlags.HasOverhead),
                 IsReplacement = IsReplaced(change),
+                IsOfArgument = path.State.Contents(change.Entry!).Prepend(change.Entry!).Any(IsFromParameter),
                 Change = change.Kind,
                 HasUpdate = _tally.Update is not null,
             };
@@ -212,6 +217,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
 
     /// <summary>Only the counter changes, by the sizes of what the object still holds. That may end the use of a trace.</summary>
     public bool IsFromContent { get; init; }
+
+    /// <summary>The element, or a part of it, comes from the caller.</summary>
+    public bool IsOfArgument { get; init; }
 
     /// <summary>Another element has taken the place of the one that is not subtracted.</summary>
     public bool IsReplacement { get; init; }

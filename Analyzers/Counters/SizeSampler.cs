@@ -20,6 +20,9 @@ internal sealed class SizeSampler : CounterWatch
     /// <summary>The removals whose element goes into another collection.</summary>
     public HashSet<(Site Site, Field From, Field To)> Moves { get; } = [];
 
+    /// <summary>The insertions of bytes whose element has just left another collection, and was subtracted.</summary>
+    public HashSet<(Site Site, Field From, Field To)> Leftovers { get; } = [];
+
     /// <summary>The dictionaries that get the node of a linked list as a value, each with that list.</summary>
     public HashSet<(Field Index, Field List)> Indexes { get; } = [];
 
@@ -84,6 +87,14 @@ internal sealed class SizeSampler : CounterWatch
             select (left.Site, left.Collection, entered.Collection)
         );
 
+        Leftovers.UnionWith(
+            from left in tally.Counted.Terms.Any(term => term.Factor > 0) || tally.Update is null ? [] : removed
+            from entered in inserted
+            where entered.Collection != left.Collection && entered.Collection.Type?.Element is not null
+            where HasCountedBytes(path.State, entered.Entry!, tally.Counted)
+            select (entered.Site, left.Collection, entered.Collection)
+        );
+
         // An amount that only grows is not for an element that has made way for a new one.
         var onlyAdds = tally.Counted.Terms is [_, ..] terms && terms.All(term => term.Factor > 0);
         var filled = inserted.Select(one => one.Collection);
@@ -105,6 +116,16 @@ internal sealed class SizeSampler : CounterWatch
 
         path.State.Tally = tally.Balanced() with { Flags = TallyFlags.None, Reset = null };
     }
+
+    /// <summary>Whether an entry leads to an object from which the amount was measured.</summary>
+    private static bool HasCountedBytes(State state, Symbol entry, Value amount) =>
+        amount
+            .Terms.SelectMany(term => term.Symbol.Inputs)
+            .Where(number => number.Source == SymbolSource.Size || number.Field == Field.Count)
+            .Select(size => size.Parent!)
+            .Where(bytes => !bytes.Has(TypeTraits.Scalar))
+            .Intersect(state.Contents(entry))
+            .Any();
 
     private static SampledChange Explain(PathRun path, ElementChange change, Value counted)
     {

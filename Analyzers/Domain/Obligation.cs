@@ -206,6 +206,9 @@ internal enum CopyFlags
     /// <summary>It is plain, and less was subtracted for it than was added.</summary>
     PartlySubtracted = 524288,
 
+    /// <summary>Only a reservation counts the bytes that it lends, and the copies of them.</summary>
+    BorrowsReserved = 1 << 20,
+
     /// <summary>It is plain, and only a reservation counts it.</summary>
     Reserved = 1 << 22,
 
@@ -229,6 +232,9 @@ internal enum CopyFlags
 
     /// <summary>It is plain, and its size was added twice.</summary>
     AddedTwice = 1 << 29,
+
+    /// <summary>It was reported as a number, and an owner has taken over only its release.</summary>
+    SubtractedByOwner = 1 << 30,
 }
 
 /// <summary>What has happened to some bytes.</summary>

@@ -118,4 +118,7 @@ internal enum TallyFlags
 
     /// <summary>Elements may have left, or changed their size, without an event for each.</summary>
     HasUnseenChange = 8,
+
+    /// <summary>The counter was set to zero after an exception.</summary>
+    ResetInHandler = 16,
 }

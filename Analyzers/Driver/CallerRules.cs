@@ -67,11 +67,16 @@ internal sealed class CallerRules(MemberChecks members)
     /// <summary>A parameter with an attribute is a promise to every caller, and an element of a channel belongs to its reader.</summary>
     private static bool NeedsNoCaller(Suspect suspect) =>
         suspect.Check.Body is null
-        || suspect.Verdict.Origin?.Source.Kind == AcquisitionKind.Parameter
-        || (
-            !IsLeftToCaller(suspect.Verdict)
-            && (suspect.Verdict.IsManifest || suspect.Verdict.Origin?.Source.IsChannel == true)
-        );
+        || suspect.Verdict.Origin?.Source is { Kind: AcquisitionKind.Parameter } or { IsHeldAmount: true }
+        || (!IsLeftToCaller(suspect.Verdict) && HappensForAnyCaller(suspect.Verdict));
+
+    private static bool HappensForAnyCaller(Verdict verdict) =>
+        verdict is { IsManifest: true } or { Origin.Source.IsChannel: true } || IsOwnLossOnException(verdict);
+
+    /// <summary>No caller can keep an await from failing.</summary>
+    private static bool IsOwnLossOnException(Verdict verdict) =>
+        verdict.Kind == FindingKind.NotReleasedOnException
+        && verdict.Origin?.Source is { Kind: AcquisitionKind.Call, IsRented: false };
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>

@@ -22,6 +22,9 @@ internal sealed class CounterChecks
     /// <summary>The lengths of the lists inside those elements multiply the states.</summary>
     private const int NestedStatesPerJoin = 4 * ExactStatesPerJoin;
 
+    /// <summary>How many paths go on from each join, where there are too many to follow all.</summary>
+    private const int ProofStatesPerJoin = 8;
+
     private readonly INamedTypeSymbol _type;
     private readonly LoweringContext _context;
     private readonly Field _counter;
@@ -89,8 +92,9 @@ internal sealed class CounterChecks
     public bool IsUpdatedBy(IMethodSymbol member) => _users.UpdatesItself(member);
 
     /// <summary>The faults, and at most one doubt.</summary>
+    /// <param name="isMeasured">Whether any counter of the type measures a collection.</param>
     /// <param name="isIdle">Whether nothing else is checked with the counter either.</param>
-    public List<Verdict> Verdicts(Func<bool>? isIdle = null)
+    public List<Verdict> Verdicts(Func<Field, bool> isMeasured, Func<bool>? isIdle = null)
     {
         var all = (Measured.Count == 0 ? ArrayDoubts() : ShownMismatches().Concat(IndexFaults())).ToList();
         if (all is [] && Measured.Count == 0 && isIdle?.Invoke() == true)
@@ -109,6 +113,7 @@ internal sealed class CounterChecks
         });
         if (doubt is not null && IsShownDoubt(doubt))
             verdicts.Add(Undecided(new(doubt.Site, doubt.Reason)));
+        verdicts.AddRange(Leftovers(isMeasured).Take(1).Select(Undecided));
         return verdicts;
 
         Verdict Undecided(Doubt cause) => Verdict.Undecided(null, cause, cause.Site!) with { Variable = _counter.Name };
@@ -138,6 +143,16 @@ internal sealed class CounterChecks
         nestings.ForEach(nesting => collections[nesting.Outer] = nesting.Outer);
         return new(_type, _counter, collections, _context) { Nestings = nestings };
     }
+
+    /// <summary>Such a collection may be a free list, whose bytes the counter is not meant to include.</summary>
+    private IEnumerable<Doubt> Leftovers(Func<Field, bool> isMeasured) =>
+        from member in Measured.Count == 0 ? [] : _all.Updaters()
+        from kept in Sample(member, _all).Leftovers
+        where Measured.Contains(kept.From) && !isMeasured(kept.To)
+        select new Doubt(
+            kept.Site,
+            $"the bytes of a subtracted element stay in {kept.To.Words}, which no counter measures"
+        );
 
     private IEnumerable<Mismatch> IndexFaults()
     {
@@ -294,7 +309,7 @@ internal sealed class CounterChecks
     private bool MayBeHalfOfMove(IMethodSymbol helper, Mismatch mismatch) =>
         !helper.Parameters.IsEmpty
         && (
-            mismatch is { Uncounted: ChangeKind.Inserted } or { Kind: MismatchKind.InFlight }
+            mismatch is { Uncounted: ChangeKind.Inserted, IsOfArgument: true } or { Kind: MismatchKind.InFlight }
             || _users.Nestings is not []
         );
 
@@ -334,7 +349,7 @@ internal sealed class CounterChecks
         return _users.OnlyUpdates(_context.Callees.Of(helper, helper))
             || callers.Skip(1).Where(IsOwn).Any(caller => _users.UpdatesItself(caller) || PassesOnResult(caller))
             || (!callers.TrueForAll(IsOwn) && CanOtherTypesCount())
-            || (!_counter.IsCounter && callers.Skip(1).Any(_users.UpdatesItself));
+            || (!_counter.IsCounter && MayLeaveCount(helper) && callers.Skip(1).Any(_users.UpdatesItself));
 
         // The helper may give out an element that stays counted until another helper gets it.
         bool PassesOnResult(IMethodSymbol caller) =>
@@ -346,6 +361,12 @@ internal sealed class CounterChecks
                 && ResultOf(other).IsLeftToCallers
             );
     }
+
+    /// <summary>A member that counts its own changes, and tells its caller nothing about them, leaves no count to that caller.</summary>
+    private bool MayLeaveCount(IMethodSymbol member) =>
+        !_users.UpdatesItself(member)
+        || ResultTypes.Of(member) is { SpecialType: not SpecialType.System_Void }
+        || member.Parameters.Any(parameter => parameter.RefKind is RefKind.Ref or RefKind.Out);
 
     private MemberRole RoleOf(IMethodSymbol method) =>
         method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor ? MemberRole.Constructor
@@ -372,6 +393,14 @@ internal sealed class CounterChecks
         needsDetail |= found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault || mismatch.DependsOnCallers);
         if (needsDetail && Refine(ExactStatesPerJoin) && _users.Nestings is not [] && found.Exists(IsUnproven))
             Refine(NestedStatesPerJoin);
+
+        // One exact path is enough for a fault.
+        if (found.Exists(mismatch => mismatch.Kind == MismatchKind.OutOfBudget))
+        {
+            var few = options with { IsSliced = false, SeeksProof = true, StatesPerJoin = ProofStatesPerJoin };
+            found.AddRange(Run(few).Found.Where(mismatch => !IsUnproven(mismatch) && mismatch.EmptyAtReset is null));
+        }
+
         return found;
 
         // Returns whether the exploration has finished, and has merged states all the same.
@@ -410,7 +439,11 @@ internal sealed class CounterChecks
         var options = OptionsFor(users, users.OnlyUpdates, hasFreeKeys: false) with { Steps = SampleSteps };
         var entry = EntryBuilder.For(_context, method);
         if (Explorer.Explore(entry, options, [sampler]).Effort.RanOutOfBudget)
+        {
             Explorer.Explore(entry, options with { IsSliced = true, Reach = Reach.Near }, [sampler]);
+            Explorer.Explore(entry, options with { SeeksProof = true, StatesPerJoin = ProofStatesPerJoin }, [sampler]);
+        }
+
         return sampler;
     }
 

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Driver;
@@ -38,23 +38,6 @@ internal static class DisposalFlags
             .. context
                 .NamesAround(flag)
                 .Mentioning(flag.Name)
-                .Where(member =>
-                    member
-                        .DescendantNodes()
-                        .OfType<IdentifierNameSyntax>()
-                        .Any(name => name.Identifier.ValueText == flag.Name && MayBeWritten(name))
-                ),
+                .Where(member => Assignments.NamesIn(member).Contains(flag.Name)),
         ];
-
-    private static bool MayBeWritten(ExpressionSyntax use) =>
-        use.Parent switch
-        {
-            MemberAccessExpressionSyntax or MemberBindingExpressionSyntax or ParenthesizedExpressionSyntax =>
-                MayBeWritten((ExpressionSyntax)use.Parent),
-            AssignmentExpressionSyntax assignment => assignment.Left == use,
-            ArgumentSyntax argument => argument.Parent is TupleExpressionSyntax
-                || !argument.RefKindKeyword.IsKind(SyntaxKind.None),
-            PrefixUnaryExpressionSyntax unary => !unary.IsKind(SyntaxKind.LogicalNotExpression),
-            var other => other is PostfixUnaryExpressionSyntax or RefExpressionSyntax,
-        };
 }

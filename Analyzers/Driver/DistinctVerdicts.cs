@@ -28,15 +28,16 @@ internal static class DistinctVerdicts
         ];
         return all.Where(found =>
             found.Verdict.Doubt is null
-                ? !faults.Exists(fault => AlsoLeaksWithoutException(fault, found))
+                ? !faults.Exists(fault => OutweighsLossOnException(fault, found))
                 : first.Contains(found)
         );
     }
 
-    private static bool AlsoLeaksWithoutException(FoundVerdict fault, FoundVerdict found) =>
-        (fault.Verdict.Kind, found.Verdict.Kind)
-            is (FindingKind.NotReleasedOnEveryPath, FindingKind.NotReleasedOnException)
-        && fault.Verdict.Site == found.Verdict.Site;
+    /// <summary>A wrong release without an exception says more than a missing one with it.</summary>
+    private static bool OutweighsLossOnException(FoundVerdict fault, FoundVerdict found) =>
+        found.Verdict.Kind == FindingKind.NotReleasedOnException
+        && fault.Verdict.Kind is >= FindingKind.NotReleasedOnEveryPath and <= FindingKind.UsedAfterRelease
+        && Covers(fault, found);
 
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
     private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)
@@ -60,16 +61,23 @@ internal static class DistinctVerdicts
         site.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>();
 
     /// <summary>Tells the copies apart. Many members use one field, and the first doubt says that its content is not fully checked.</summary>
+    /// <remarks>A suspected fault of a counted copy says more than that, so it is shown at its own place.</remarks>
     private static object CopyOf(FoundVerdict found) =>
-        found.Verdict.Origin is { } origin
-            ? (origin.Source.Kind == AcquisitionKind.Field ? origin.Source.Site : origin.Site)
-            : found;
+        found.Verdict switch
+        {
+            { Example: not null, Origin.Source: { Kind: AcquisitionKind.Field, IsRented: false } } => found
+                .Verdict
+                .Site,
+            { Origin.Source: { Kind: AcquisitionKind.Field } field } => field.Site,
+            { Origin: { } origin } => origin.Site,
+            _ => found,
+        };
 
     /// <summary>Whether the whole member is undecided anyway, or only merged paths suggest that the value is a copy at all.</summary>
     private static bool IsImplied(FoundVerdict doubt) =>
         doubt.Check?.Outcome.RanOutOfBudget == true
             ? doubt.Verdict.Doubt!.Kind != DoubtKind.OutOfBudget
-            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source.IsForeign: true };
+            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source: { IsForeign: true, IsHeldAmount: false } };
 
     /// <summary>A copy with a fault needs no note that something else about it is undecided.</summary>
     private static bool Covers(FoundVerdict fault, FoundVerdict doubt) =>

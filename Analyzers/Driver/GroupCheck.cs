@@ -119,7 +119,9 @@ internal sealed class GroupCheck
                         .OfType<Acquisition>()
                 );
                 _sizeUpdates.UnionWith(checks.Updates);
-                var verdicts = checks.Verdicts(isIdle: () => _counters.IsIdle(type, counter, _members));
+                var verdicts = checks.Verdicts(_counters.IsMeasured, isIdle: () =>
+                    _counters.IsIdle(type, counter, _members)
+                );
                 return verdicts.Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
             });
         }

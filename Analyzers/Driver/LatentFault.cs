@@ -16,7 +16,10 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
     private readonly Verdict _verdict = suspect.Verdict;
 
     /// <summary>The helper, and the bodies between it and the fault.</summary>
-    private readonly List<Function> _bodies = [.. suspect.Callees, suspect.Check.Body!];
+    private readonly List<Function> _bodies =
+    [
+        .. (suspect.Callees is [] ? CalleesWithFault(suspect) : suspect.Callees).Append(suspect.Check.Body!).Distinct(),
+    ];
 
     private bool IsAboutContent => _verdict.Origin?.Source.Kind == AcquisitionKind.Field;
 
@@ -49,9 +52,21 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
 
         // The callers know more about the state of the owner.
         if (IsAboutContent && _verdict.Example?.IsSelfContained != true)
-            return unshown.OrderBy(repeat => repeat.Doubt is not null).FirstOrDefault();
+            return unshown.Select(KeepingProof).OrderBy(repeat => repeat.Doubt is not null).FirstOrDefault();
         return Confirmed(repeats.ConvertAll(repeat => repeat.Verdict), runs.Count) ?? Unconfirmed(unshown, runs);
     }
+
+    /// <summary>A caller that has only forgotten something on its way to the fault knows no more than the helper.</summary>
+    private Verdict KeepingProof(Verdict repeat) =>
+        repeat is { Doubt.IsShortcut: true, Origin.Source.IsRented: false } ? _verdict : repeat;
+
+    /// <summary>A caller that skips the callee in which the fault happens cannot rule it out.</summary>
+    private static IEnumerable<Function> CalleesWithFault(Suspect suspect) =>
+        suspect
+            .Check.Outcome.Runs[0]
+            .Coverage.Entered.Keys.Where(callee =>
+                callee.Kind == FunctionKind.Member && callee.Code.Any(step => step.Site == suspect.Verdict.Site)
+            );
 
     /// <summary>Names the caller that leads to the fault, if the helper may be right for others.</summary>
     private Verdict? Confirmed(List<Verdict> repeats, int callers)
@@ -93,12 +108,14 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
             select (decided with { Caller = decided.Caller ?? caller.Method }, IsShown(caller));
     }
 
-    /// <summary>What else a caller has found about the new copies from the same place.</summary>
+    /// <summary>What else a caller has found about the new copies from the same place, or about code that it has not reached.</summary>
     private IEnumerable<Verdict> OtherVerdictsIn(MemberCheck caller) =>
         caller.Outcome.Verdicts.Where(other =>
-            other is { IsSuggestion: false, Origin.Source.Kind: AcquisitionKind.Call }
-            && other.Origin.Source == _verdict.Origin?.Source
-            && other.Example?.Kind != _verdict.Example?.Kind
+            other.Origin is null
+                ? other.Kind == FindingKind.Undecided && _verdict.Origin?.Source.IsRented == false
+                : other is { IsSuggestion: false, Origin.Source.Kind: AcquisitionKind.Call }
+                    && other.Origin.Source == _verdict.Origin?.Source
+                    && other.Example?.Kind != _verdict.Example?.Kind
         );
 
     private IEnumerable<MemberCheck> ChecksThatRunHelper(IMethodSymbol caller)

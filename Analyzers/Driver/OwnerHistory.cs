@@ -72,9 +72,14 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
         var run = lives.Runs[0];
 
         // Callers that put a copy into a field without an attribute follow it there themselves, except into the disposal.
-        var isLeftToCallers = suspect.Origin!.Source.IsInferred && suspect.Example?.Kind != ViolationKind.NotDisposed;
+        // An owner in such a field is presumed to hold a copy, which a short life may not give it.
+        var isLeftToCallers =
+            suspect.Origin!.Source is { IsInferred: true } and ({ HoldsOwner: false } or { IsRented: true })
+            && suspect.Example?.Kind != ViolationKind.NotDisposed;
+
         var isComplete =
-            !lives.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
+            !DropsTakenElement(suspect)
+            && !lives.Verdicts.Exists(verdict => verdict.Kind == FindingKind.Undecided)
             && !run.Effort.Took(Shortcuts.CutAtIndex)
             && !NeverRan(lives, suspect.Site);
         return (run.Checks.Owners.HasFilledOwner || isLeftToCallers)
@@ -89,6 +94,12 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             return null;
         return _lives.TryGetValue(calls, out var known) ? known : _lives[calls] = Run(calls);
     }
+
+    /// <summary>Code that takes an element into a variable expects one there, even if only a longer life gets so far.</summary>
+    private static bool DropsTakenElement(Verdict suspect) =>
+        suspect.Example is { Kind: ViolationKind.Unreleased, Copy: var element }
+        && element is { Variable: not null, RemovedAt: not null, IsSingleContent: false }
+        && !element.Origin.Source.IsRented;
 
     /// <summary>A longer history may reach code that these did not, such as the growth of a full array.</summary>
     private static bool NeverRan(Outcome seen, Site? site)

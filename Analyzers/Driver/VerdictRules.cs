@@ -32,6 +32,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict => ("the lives of the owner decide", ByHistory(verdict, type, check)),
             verdict => ("no member reports it as a number", WithoutNumber(verdict)),
             verdict => ("not every way out of the field was followed", InFieldThatIsPassedOn(verdict, check)),
+            verdict => ("its holder has a size of its own", InMeasuredObject(verdict)),
             verdict => ("no field is known to hold it", InUnknownField(verdict, check)),
             verdict => ("an implementation has storage of its own", InImplementation(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
@@ -108,6 +109,14 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             )
             is { } keeper
             ? verdict.Doubted($"it is stored in {keeper.Words}, whose content goes to code that is not followed")
+            : verdict;
+
+    /// <summary>Code that counts an object by its <c>[MemoryBytes]</c> may mean the plain bytes which that object has taken over.</summary>
+    private Verdict InMeasuredObject(Verdict verdict) =>
+        verdict is { Doubt: null, Kind: FindingKind.NeverReported, Origin.Source.Kind: AcquisitionKind.Parameter }
+        && verdict.Example!.Copy is { Layout.NeedsRelease: false, StoredIn: { Member: ISymbol member } keeper }
+        && Context.TypeOf(member.ContainingType).Has(TypeTraits.Reportable)
+            ? verdict.Doubted($"it is stored in {keeper.Words}, whose object has a size of its own")
             : verdict;
 
     /// <summary>The copy is in an object that outlives the call, so code that inference has not found may release it.</summary>

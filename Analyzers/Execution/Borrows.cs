@@ -57,7 +57,7 @@ internal static class Borrows
                     .Where(part =>
                         state.ObligationOf(part.Copy) is { } lender
                         && !lender.Has(CopyFlags.BorrowsCounted)
-                        && (part.IsLent || (part == part.Copy && (lender.IsBorrow || lender.IsPayload)))
+                        && Lends(lender, part)
                     )
                     .Select(part => part.Copy!)
                     .Distinct(),
@@ -93,6 +93,23 @@ internal static class Borrows
     public static bool HasBorrow(State state, Value value) =>
         LendersIn(state, value).Exists(lender => !state[lender].Obligation!.IsPayload);
 
+    /// <summary>Whether a value has borrows that nothing counts but a reservation which the path still has.</summary>
+    public static bool IsOnlyReserved(State state, Value value) =>
+        state.Copies.Any(state.IsOpenReservation)
+        && state
+            .Contents(value)
+            .Any(part =>
+                state.ObligationOf(part.Copy) is { } lender
+                && lender.Has(CopyFlags.BorrowsReserved)
+                && Lends(lender, part)
+            );
+
+    public static bool IsOpenReservation(this State state, Symbol copy) =>
+        state[copy].Obligation?.Has(CopyFlags.Reservation) == true && !state.IsReleased(copy);
+
     public static bool HasReleasedLender(this State state, Symbol lender) =>
         state[lender] is { Obligation.IsPayload: false } && state.IsReleased(lender);
+
+    private static bool Lends(Obligation lender, Symbol part) =>
+        part.IsLent || (part == part.Copy && (lender.IsBorrow || lender.IsPayload));
 }

@@ -280,7 +280,10 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (copiesSpan && _state.ObligationOf(argument as Symbol) is { Layout.IsPlain: true, IsPayload: false })
             return Treatment.Borrow;
         // A buffer that is no borrow is checked only for its lifetime.
-        var isPlainBuffer = argument.Has(TypeTraits.ByteBuffer) && Borrows.LendersIn(_state, argument).Count == 0;
+        var isPlainBuffer =
+            argument.Has(TypeTraits.ByteBuffer)
+            && Borrows.LendersIn(_state, argument).Count == 0
+            && !Borrows.IsOnlyReserved(_state, argument);
         var onlyBorrows = !contract.Has(~(isPlainBuffer ? Effect.Borrows | Effect.TakesBytes : Effect.Borrows));
         return onlyBorrows ? (ShowsFaultWhenRead(argument) ? Treatment.Run : Treatment.Borrow)
             : Fits(contract) ? Treatment.Run
@@ -290,7 +293,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>Any value may be released twice, or be a parameter that must not be reported.</summary>
     private Treatment ForOtherValue(int index)
     {
-        if (IsViewThatIsPassedOn(index))
+        if (IsViewThatIsPassedOn(index) || MayGiveRoomForPayload(index))
             return Treatment.Run;
 
         if (!callee.Has(CalleeTraits.SettlesArguments))
@@ -298,6 +301,13 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         var contract = ContractOf(index);
         return contract.Has(Effect.Reports | Effect.Releases) && Fits(contract) ? Treatment.Run : Treatment.Borrow;
     }
+
+    /// <summary>Whether the callee may make or hold an array that fits borrowed payload. A write to that is a new copy.</summary>
+    private bool MayGiveRoomForPayload(int index) =>
+        !_state.Copies.IsEmpty
+        && (callee.Has(CalleeTraits.Constructor) || path.Instruction.Type?.Has(TypeTraits.ByteBuffer) == true)
+        && PayloadCopies.FitsBorrow(_state, arguments[index])
+        && callee.IsSmall;
 
     /// <summary>A view cannot release its buffer, so a callee that is too large to run leaves the buffer checked.</summary>
     private bool IsViewThatIsPassedOn(int index) =>
@@ -309,6 +319,9 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>The checks of an owner's members make sure that each leaves the owner in order. So a large one need not run.</summary>
     private Treatment ForOwner(Symbol owner, int index)
     {
+        // An owner in a field is followed as one copy, and its fields are not.
+        if (_state[owner].Obligation is { Origin.Source.HoldsOwner: true } && callee.Kind == CalleeKind.Source)
+            return Treatment.Borrow;
         var contract = ContractOf(index);
         if (IsFull(owner))
         {
@@ -401,8 +414,18 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
                 && (MayEndPath(callee.Body!) || MayUseArgumentLater(callee.Body!));
 
         return (callee.Kind == CalleeKind.Helper || AsksAnalyzedObject() || ReadsNewObject() || IsPartOfKnownObject())
-            && callee.IsSmall;
+            && callee.IsSmall
+            && !OnlyComputes(callee.Body!);
     }
+
+    /// <summary>A loop that gives no result and changes no field adds paths, and nothing that they could know.</summary>
+    private bool OnlyComputes(Function body) =>
+        !path.State.Frame.Function.Registers.IsRead(path.Instruction.Result)
+        && Enumerable.Range(0, body.Code.Length).Any(body.Liveness.IsLoopHead)
+        && !body.Code.Any(step =>
+            step is { Op: OpCode.Store or OpCode.Invoke } or { Data: Callee { IsLibrary: false } }
+        )
+        && !MayEndPath(body);
 
     private static bool IsResultOutsideSlice(PathRun path) =>
         path.State.Frame.Slice is { } slice

@@ -108,7 +108,9 @@ internal static class CallResults
     private static Doubt? ProgramDoubt(PathRun path, UnknownCall call, List<Symbol> inputs)
     {
         // A more detailed exploration follows a small helper, and must not be contradicted.
-        var couldBeFollowed = CallPolicy.MayRunForResult(path, call.Callee);
+        var isOtherWork =
+            path.Explorer.Options.Counter?.IsInvolved(call.Callee) == false && call.Callee.Body?.IsAsync == true;
+        var couldBeFollowed = !isOtherWork && CallPolicy.MayRunForResult(path, call.Callee);
         if (couldBeFollowed && path.State.Frame.Slice is not null)
             return Doubt.Sliced(path.Site);
 

@@ -64,6 +64,9 @@ internal static class Calls
         if (receiver is { Copy: null } && callee.Kind == CalleeKind.Helper && path.State[receiver].IsList)
             Escapes.Escape(path, arguments, path.DoubtHere($"'{receiver.Type}' is a collection that has no model"));
 
+        if (OwnedLists.TryStartReader(path, callee, arguments))
+            return;
+
         var policy = new CallPolicy(path, callee, arguments);
         foreach (var (owner, contract) in policy.OwnersByContract())
             Owners.ApplyContract(path, owner, contract, policy.HasCopiesBesides(owner));

@@ -95,10 +95,7 @@ internal static class Conditions
         if (!path.IsZero(one.Minus(other)))
             return false;
         if (HasIdentity(one) || HasIdentity(other))
-            path.Abandon(
-                state.CopiesBehind([one, other], entersOwner: false),
-                path.DoubtHere("it may be the same object as another value")
-            );
+            DoubtAliases(path, state.CopiesBehind([one, other], entersOwner: false));
         return true;
 
         bool HasIdentity(Symbol symbol) =>
@@ -112,6 +109,15 @@ internal static class Conditions
         bool IsNew(Symbol symbol) =>
             symbol.Source == SymbolSource.Created
             || state[symbol].Obligation is { IsContent: false } && path.LoanOf(symbol) is null;
+    }
+
+    /// <summary>An owner may be disposed twice, so its other name matters only if it is not disposed under this one.</summary>
+    private static void DoubtAliases(PathRun path, List<Symbol> copies)
+    {
+        var doubt = path.DoubtHere("it may be the same object as another value");
+        var owners = copies.FindAll(copy => path.State[copy].Obligation!.Origin.Source.HoldsOwner);
+        owners.ForEach(owner => Owners.Doubt(path.State, owner, doubt));
+        path.Abandon(copies.Except(owners), doubt);
     }
 
     public static bool IsType(this PathRun path, Value value, IrType type)

@@ -11,6 +11,9 @@ internal sealed class Effort
 
     public bool RanOutOfBudget => Took(Shortcuts.OutOfBudget);
 
+    /// <summary>No path within the bounds was left out.</summary>
+    public bool HasSeenAllPaths => !Took(Shortcuts.OutOfBudget | Shortcuts.Pruned);
+
     /// <summary>A callee has run that an exploration with <see cref="Reach.Near"/> may skip.</summary>
     public bool HasGoneFar { get; set; }
 

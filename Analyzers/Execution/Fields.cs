@@ -116,7 +116,8 @@ internal static class Fields
         var isChange = !value.Equals(old);
         if (isChange)
         {
-            state.HasChangedOwner |= field is { Owned: null, IsCounter: false } && symbol.Root.Role == InputRole.This;
+            var maySteerOwner = field is { Owned: null, IsCounter: false, IsStatistic: false };
+            state.HasChangedOwner |= maySteerOwner && symbol.Root.Role == InputRole.This;
             Escapes.EscapeInto(path, symbol, value);
         }
 

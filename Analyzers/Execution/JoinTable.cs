@@ -22,6 +22,7 @@ internal sealed class JoinTable(Explorer explorer)
             return;
 
         OwnedLists.LeaveElements(path);
+        StoredCopies.EndAtLoopHead(path);
         var print = explorer.Options.IsRough ? Lifetimes.CollectRoughly(path) : Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;

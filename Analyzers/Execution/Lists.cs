@@ -118,6 +118,7 @@ internal static class Lists
             state.Heap[list] = (state[list].WithoutItems(doubt) with { Fields = [] })
                 .With(Field.Count, Length(path, list))
                 .With(HeapObject.Target, state[list][HeapObject.Target])
+                .With(PayloadCopies.Written, state[list][PayloadCopies.Written])
                 .With(s_someItem, isBorrow ? value : null);
             if (isBorrow)
                 Fields.RaiseStore(path, new(list, null, null, value));
@@ -187,12 +188,12 @@ internal static class Lists
                 && !HoldsCopies()
                 && path.State.CopiesBehind(items).Count == 0
                 && !path.State.Reach(items, entersOwner: false).Exists(item => path.State[item].Behavior is Closure);
-        return !HoldsCopies()
-            && !(
-                content.Unread == Unread.Default
-                && position.IsConstant
-                && path.Facts.RangeOf(Length(path, list)).Min <= Sampling.MaxLength
-            );
+        return !HoldsCopies() && !(content.Unread == Unread.Default && position.IsConstant && IsShort());
+
+        // A sample of the lengths would cut off the paths that fill a header of a few bytes.
+        bool IsShort() =>
+            path.Facts.RangeOf(Length(path, list)) is { Min: <= Sampling.MaxLength } length
+            && (length.IsPoint || !list.Has(TypeTraits.ByteBuffer));
 
         bool HoldsCopies() =>
             content.Obligation is not { Origin.Source.Portion: Portion.None }
@@ -245,6 +246,7 @@ internal static class Lists
             && list.CarriesBytes()
             && list.Type?.Element?.Has(TypeTraits.HoldsCopies) == true
             && state.IsOpen(copy)
+            && state[copy].Obligation is not { Origin.Source.HoldsOwner: true }
         )
             path.Abandon([copy], path.DoubtHere("its entries are changed"));
         if (added is not null)

@@ -37,6 +37,26 @@ internal static class OwnedLists
             ? new Symbol(SymbolSource.Input) { Range = Interval.AtLeast(0), Role = InputRole.Result }
             : null;
 
+    /// <summary>
+    /// Makes a call that starts a worker on a new, empty channel. The worker has its own check, and owns what is written later.
+    /// </summary>
+    public static bool TryStartReader(PathRun path, Callee callee, Value[] arguments)
+    {
+        var state = path.State;
+        var position = Array.FindIndex(arguments, argument => state[argument].Items is [] && Owners.IsNew(argument));
+        if (
+            position < 0
+            || path.Explorer.Options.Counter is not null
+            || callee.ChannelReadFrom(position) is not { } owner
+        )
+            return false;
+        state.Set(state.Statics, owner, arguments[position]);
+        arguments[position] = new Symbol(SymbolSource.Input);
+        path.Coverage.Skipped.Add(callee);
+        UnknownCall.Run(path, callee, arguments, onlyBorrows: false);
+        return true;
+    }
+
     /// <summary>A disposal and a history have to show what becomes of the very elements that they start with.</summary>
     private static bool IsShared(PathRun path) =>
         path.Explorer.Options is { Reach: not Reach.Unlimited, IsDisposal: false, Counter: null }

@@ -136,7 +136,12 @@ internal static class Owners
             PresumeFilled(path, owner, contract);
         var isUnseen = IsFilledUnseen(path.State, owner) && contract.Has(Effect.Settles | Effect.Changes);
         var mayEmpty = isUnseen || contract.Whole.HasFlag(Effect.Empties | Effect.Fills);
-        if (mayEmpty && path.State.CarriedBy(owner).Exists(path.State.IsOpen))
+
+        // The content of an owner in a field is not followed, so only a call that moves the owner as a whole matters.
+        var mayLoseCopies = path.State[owner].Obligation is { Origin.Source.HoldsOwner: true }
+            ? (contract.Whole & (Effect.Keeps | Effect.Escapes | Effect.Settles | Effect.Empties)) != 0
+            : mayEmpty && path.State.CarriedBy(owner).Exists(path.State.IsOpen);
+        if (mayLoseCopies)
             Doubt(path.State, owner, path.DoubtHere("it is not known whether this call empties it"));
     }
 
@@ -227,6 +232,8 @@ internal static class Owners
     private static void Dispose(PathRun path, Symbol owner, List<Symbol> content)
     {
         content.ForEach(copy => Ledger.Complete(path, copy));
+        foreach (var counted in content.Where(copy => !path.State[copy].Obligation!.Layout.NeedsRelease))
+            Ledger.Note(path, counted, Progress.Subtracted);
         foreach (var (field, _) in OwnedFieldsOfNew(path.State, owner))
         {
             path.State.Set(owner, field, Value.Null);

@@ -7,18 +7,26 @@ namespace MemTrace.Analyzers.Execution;
 /// <remarks>A copy that is written to a destination is in a hidden field of that object, so it goes wherever the object goes.</remarks>
 internal static class PayloadCopies
 {
-    private static readonly Field s_payload = new("<payload>") { Kind = FieldKind.ReadOnly };
+    /// <summary>The copy that was written to a destination.</summary>
+    public static readonly Field Written = new("<payload>") { Kind = FieldKind.ReadOnly };
 
     private static readonly Field s_bounded = new("<bounded>") { Kind = FieldKind.ReadOnly };
 
     /// <summary>The stream or buffer that a writer writes to.</summary>
     private static readonly Field s_output = new("<output>") { Kind = FieldKind.ReadOnly };
 
-    /// <summary>The value of <see cref="s_payload"/> once the code has reported an amount of the destination.</summary>
+    /// <summary>The value of <see cref="Written"/> once the code has reported an amount of the destination.</summary>
     private static readonly Value s_counted = Value.Of(1);
 
     /// <summary>A new copy if a source has such bytes, and otherwise the plain result of the call.</summary>
-    public static Value Copy(PathRun path, Value result, Value[] sources) => Acquire(path, sources) ?? result;
+    public static Value Copy(PathRun path, Value result, Value[] sources)
+    {
+        // Formatted text has the characters of the strings in it, and not the bytes of other objects.
+        var isFormatted = result is Symbol { Formula.Function: "format" };
+        return Acquire(path, isFormatted ? Array.FindAll(sources, IsText) : sources) ?? result;
+
+        bool IsText(Value source) => source is Symbol { Type: { } type } && type.IsSubtypeOf(((Symbol)result).Type!);
+    }
 
     public static void Write(PathRun path, Value target, Value[] sources)
     {
@@ -30,7 +38,12 @@ internal static class PayloadCopies
             return;
         }
 
-        if (!HasUncountedBytes(state, sources) || DestinationOf(state, target) is not { } destination)
+        var isUncounted = HasUncountedBytes(state, sources);
+        if (!(isUncounted || HasReservedBytes(state, sources)) || DestinationOf(state, target) is not { } destination)
+            return;
+
+        // An older buffer outlives any reservation, and is commonly emptied for its next use.
+        if (!isUncounted && destination.Source != SymbolSource.Created)
             return;
         if (destination.Has(TypeTraits.Growing))
             ForgetSizes(state, destination);
@@ -41,8 +54,8 @@ internal static class PayloadCopies
         else if (IsNewPlace(state, destination, sources) && Acquire(path, sources) is { } written)
         {
             state.Update(written, copy => copy with { Destination = destination });
-            state.Set(destination, s_payload, written);
-            Fields.RaiseStore(path, new(destination, s_payload, null, written));
+            state.Set(destination, Written, written);
+            Fields.RaiseStore(path, new(destination, Written, null, written));
         }
     }
 
@@ -61,7 +74,7 @@ internal static class PayloadCopies
     /// <summary>A property such as <c>WrittenMemory</c> of a buffer that holds copied payload. Null for any other read.</summary>
     public static Value? ViewOf(State state, Symbol? buffer, Field property)
     {
-        if (buffer is null || state[buffer][s_payload] is not Symbol || property.Type?.Has(TypeTraits.View) != true)
+        if (buffer is null || state[buffer][Written] is not Symbol || property.Type?.Has(TypeTraits.View) != true)
             return null;
         var view = new Symbol(SymbolSource.Created, property.Type);
         state.Heap[view] = HeapObject.Empty.With(HeapObject.Target, buffer) with { Unread = Unread.Input };
@@ -93,7 +106,7 @@ internal static class PayloadCopies
         var isBounded =
             state[operands[0]][s_bounded] is not null
             || (operands is [_, var start, var end] && (end.IsConstant || end.Minus(start).IsConstant));
-        if (isBounded && Borrows.HasBorrow(state, slice))
+        if (isBounded && (Borrows.HasBorrow(state, slice) || Borrows.IsOnlyReserved(state, slice)))
             state.Set(slice, s_bounded, Value.Zero);
     }
 
@@ -101,20 +114,34 @@ internal static class PayloadCopies
     public static void NoteCounted(State state, Symbol holder)
     {
         if (holder.Has(TypeTraits.Growing))
-            state.Set(holder, s_payload, s_counted);
+            state.Set(holder, Written, s_counted);
     }
+
+    /// <summary>Whether a number, or the length of a new array, comes from a borrow.</summary>
+    public static bool FitsBorrow(State state, Value value) =>
+        (value is Symbol { Source: SymbolSource.Created } array ? state[array][Field.Count] : value) is { } length
+        && CopiesThatDecide(state, length).Any(lender => state.ObligationOf(lender) is { IsBorrow: true });
 
     private static Symbol? Acquire(PathRun path, Value[] sources)
     {
         var state = path.State;
-        var made = HasUncountedBytes(state, sources)
-            ? Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
-            : null;
+        var isReserved = !HasUncountedBytes(state, sources);
+        var made =
+            !isReserved || HasReservedBytes(state, sources)
+                ? Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
+                : null;
         if (made is not Symbol { Source: SymbolSource.Copy } copy)
             return null;
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
-        foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][s_payload]).OfType<Symbol>())
+        foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][Written]).OfType<Symbol>())
             state.Update(buffered, AfterCopy);
+        if (isReserved)
+        {
+            // The copy is followed only to see whether it outlives the reservation.
+            Ledger.Report(path, copy, Portion.All, isNumber: false);
+            state.Flag(copy, CopyFlags.Reserved);
+        }
+
         return copy;
     }
 
@@ -130,6 +157,9 @@ internal static class PayloadCopies
             .Where(source => state[source][s_bounded] is null)
             .SelectMany(source => Borrows.LendersIn(state, source))
             .Any(lender => !state[lender].Obligation!.IsPayload || state.Unreported(lender) != Portion.None);
+
+    private static bool HasReservedBytes(State state, Value[] sources) =>
+        sources.Any(source => state[source][s_bounded] is null && Borrows.IsOnlyReserved(state, source));
 
     /// <summary>The length and the capacity are new numbers after a write, so that their growth is an amount of the destination.</summary>
     private static void ForgetSizes(State state, Symbol destination)
@@ -157,7 +187,7 @@ internal static class PayloadCopies
     {
         var isCopyAlready =
             destination.Copy is not null
-            || state[destination][s_payload] is { } held
+            || state[destination][Written] is { } held
                 && (held == s_counted || state.ObligationOf(held as Symbol) is not null);
         return !isCopyAlready && (destination.Has(TypeTraits.Growing) || IsMadeToFit(state, destination, sources));
     }
@@ -171,11 +201,21 @@ internal static class PayloadCopies
             || state[array][Field.Count] is not { } length
         )
             return false;
-        var lenders = sources.SelectMany(source => Borrows.LendersIn(state, source)).ToList();
+        var lenders = sources.SelectMany(source => state.Contents(source)).Select(part => part.Copy).OfType<Symbol>();
+        var deciding = CopiesThatDecide(state, length).ToList();
+
+        // Code may measure the bytes in one pass, and borrow them again to copy them.
+        var fitsEarlierBorrows =
+            deciding is not [] && deciding.TrueForAll(earlier => Borrows.HasBorrow(state, earlier));
         return length is Symbol { Doubt.Kind: DoubtKind.SizeAsLength }
-            || length
-                .Terms.SelectMany(term => term.Symbol.Inputs)
-                .SelectMany(number => number.Holders)
-                .Any(holder => state.Unwrap(holder) is Symbol { Copy: { } copy } && lenders.Contains(copy));
+            || fitsEarlierBorrows
+            || deciding.Intersect(lenders).Any();
     }
+
+    private static IEnumerable<Symbol> CopiesThatDecide(State state, Value number) =>
+        number
+            .Terms.SelectMany(term => term.Symbol.Inputs)
+            .SelectMany(input => input.Holders)
+            .Select(holder => (state.Unwrap(holder) as Symbol)?.Copy)
+            .OfType<Symbol>();
 }

@@ -23,8 +23,7 @@ internal static class SideEffects
                 ChangeAnalyzedObject(path, call, target, doubt);
             else if (target is { Source: SymbolSource.Created, Type: null } && state[target].IsReferenceCell)
                 ChangeVariable(path, call, target, doubt);
-            // The size of an element is presumed to change only where the path sees it.
-            else if (path.Explorer.Options.Counter is null || call.Callee.Has(CalleeTraits.Constructor))
+            else if (call.Callee.Has(CalleeTraits.Constructor) || !MayDecideSize(path, target))
                 ChangeObject(path, call, target, doubt);
         }
     }
@@ -82,6 +81,18 @@ internal static class SideEffects
                 }
             );
         }
+    }
+
+    /// <summary>
+    /// The size of a counted element is presumed to change only where the path sees it.
+    /// A list that the path has filled is none, unless the counter is ahead of its collections, perhaps for those items.
+    /// </summary>
+    private static bool MayDecideSize(PathRun path, Symbol target)
+    {
+        var isScratchList =
+            Owners.IsNew(target) && path.State[target].Items is [_, ..] && path.State.Tally.Drifts.IsEmpty;
+        return path.Explorer.Options.Counter is { } scope
+            && (!isScratchList || scope.MayDecideCount(path.State, target));
     }
 
     private static bool CanBeForgotten(Field field) =>

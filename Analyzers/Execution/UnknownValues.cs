@@ -19,7 +19,7 @@ internal static class UnknownValues
         var isNewObject = type is not null && value.Source == SymbolSource.Created && state[value].Doubt is null;
         if (isNewObject || state.IsNull(value) || state.CopiesIn(value).Count > 0)
             return;
-        if (value.Holders.Any(holder => holder.Role == InputRole.OtherCopy))
+        if (value.Holders.Any(holder => holder.Role == InputRole.OtherCopy) || IsAboutOtherObject(state, value, type))
             return;
 
         if (value.Root is { Role: InputRole.Borrowed, Site: { } parameter })
@@ -38,6 +38,13 @@ internal static class UnknownValues
                 path.Abandon([copy], doubt);
         }
     }
+
+    /// <summary>A number such as a capacity describes its own .NET object, whether or not its value is known.</summary>
+    private static bool IsAboutOtherObject(State state, Symbol number, IrType? type) =>
+        type is null
+        && number
+            is { Field: { Member: null, Kind: FieldKind.Computed }, Parent: { Source: SymbolSource.Created } holder }
+        && state.CopiesBehind([holder]).Count == 0;
 
     private static bool Reports(OpCode op, Accounting how) =>
         (op == OpCode.Report && !how.IsInitial)

@@ -104,7 +104,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         instruction switch
         {
             { Op: OpCode.Acquire or OpCode.CopyPayload or OpCode.Adopt } => true,
-            { Op: OpCode.New, Type: { } type } => Facts.IsOwner(type) && (Facts.FillsItself(type) || HasCopyToGive()),
+            { Op: OpCode.New, Type: { } type } => (Facts.IsOwner(type) && (Facts.FillsItself(type) || HasCopyToGive()))
+                || (Facts.HasReports && type.CountsUntilDisposed),
 
             { Op: OpCode.Load, Data: Field field } => Facts.IsOwned(field) && MayTakeOut(field),
             _ => false,
@@ -186,7 +187,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                     ? instruction.Get<Accounting>().Portion
                     : Portion.None;
                 break;
-            case OpCode.Transfer:
+            // The other operand is the trace, the holder of the counter, or the new owner.
+            case OpCode.Report or OpCode.Release or OpCode.Transfer:
                 break;
             case OpCode.Reserve when argument == 0:
                 Note(Effect.TakesBytes, Relation.Part);

@@ -53,6 +53,7 @@ internal sealed class Slice
                 search.Events.Contains(at)
                 || IsEvent(code[at])
                 || _facts.IsEvent(code[at])
+                || MayBeMadeForPayload(code[at])
                 || (isResultRead && code[at].Op == OpCode.Return)
             )
         )
@@ -87,6 +88,12 @@ internal sealed class Slice
             { Data: Callee callee } => callee.Has(CalleeTraits.MakesCopies | CalleeTraits.SettlesArguments),
             _ => false,
         };
+
+    /// <summary>The length of a new array decides whether payload that is written to it is a new copy.</summary>
+    private bool MayBeMadeForPayload(Instruction instruction) =>
+        _facts.HasLenders
+        && instruction is { Op: OpCode.NewArray } or { Data: Callee { Kind: CalleeKind.Helper or CalleeKind.Source } }
+        && instruction.Type?.Has(TypeTraits.ByteBuffer) == true;
 
     private void AddEvent(int position, bool readsOperands = true)
     {
@@ -187,7 +194,7 @@ internal sealed class Slice
     /// <summary>Whether the exact value of an operand is worth computing.</summary>
     private bool IsDecisive(Instruction instruction, int operand)
     {
-        if (_facts.IsEvent(instruction))
+        if (_facts.IsEvent(instruction) || MayBeMadeForPayload(instruction))
             return true;
         if (instruction.Data is not Callee callee || callee.Kind == CalleeKind.Inline || instruction.Op != OpCode.Call)
             return instruction.Op is not (OpCode.Store or OpCode.Report or OpCode.Release or OpCode.Transfer)

@@ -29,10 +29,18 @@ internal sealed class FieldFacts
 
     public bool IsDisposedByOwnType { get; set; }
 
+    public bool IsFilledByOtherType { get; set; }
+
+    /// <summary>Its type makes the content for itself, and disposes it.</summary>
+    public bool IsComposed => IsDisposedByOwnType && !IsFilledByOtherType;
+
     public bool IsReleased { get; set; }
 
     /// <summary>The portions of its content that are reported.</summary>
     public Portion Reported { get; set; }
+
+    /// <summary>An object that is only disposed reports the copies in its own fields, and is no copy that must be reported.</summary>
+    public bool IsContentReported => Reported != Portion.None && (IsSettledAsCopy || !IsDisposedByOwnType);
 
     /// <summary>A field with <c>[OwnsMemory]</c> has the same copies, so this one only points to them.</summary>
     public bool IsIndex { get; set; }

@@ -36,7 +36,7 @@ internal sealed class FieldInference(
     /// <summary>The inferred fields whose content the project reports.</summary>
     public IEnumerable<(ISymbol Field, FieldFacts Facts)> Reported =>
         _fields
-            .Where(entry => entry.Value.Reported != Portion.None && found.OwnedFields.ContainsKey(entry.Key))
+            .Where(entry => entry.Value.IsContentReported && found.OwnedFields.ContainsKey(entry.Key))
             .Select(entry => (entry.Key, entry.Value));
 
     public bool IsOwned(ISymbol field) => found.OwnedFields.ContainsKey(field) || IsWritten(field);
@@ -50,8 +50,16 @@ internal sealed class FieldInference(
             .Select(parameter =>
                 flows.Of(member.Body, new FlowStart.Parameter(parameter.Ordinal + (method.IsStatic ? 0 : 1)))
             );
-        foreach (var flow in member.Functions.SelectMany(function => NewCopiesOf(function, flows)).Concat(taken))
+        foreach (var flow in taken)
             NoteStores(flow, method);
+        foreach (var function in member.Functions)
+        {
+            var ofCallees = function.Code.SelectMany(call => NewCopiesOf(call, flows).Fields);
+            NoteFillers(flows.Of(function, FlowStart.NewCopies), method, [.. ofCallees]);
+            foreach (var flow in SingleCopiesOf(function, flows))
+                NoteIndexes(flow);
+        }
+
         foreach (var field in member.Fields.Where(IsWritten))
             FactsOf(field);
     }
@@ -117,29 +125,57 @@ internal sealed class FieldInference(
         return _fields.TryGetValue(field, out var known) ? known : _fields[field] = new();
     }
 
-    /// <summary>The flows are kept apart only where that matters: if some go into a field with the attribute.</summary>
-    private IEnumerable<Flow> NewCopiesOf(Function function, FlowTable flows) =>
-        flows.Of(function, FlowStart.NewCopies) is var all
-        && all.Fields.Count > 1
-        && all.Fields.Cast<ISymbol>().Any(IsWritten)
+    /// <summary>
+    /// The flow of each copy that a function gets. That matters only if some go into a field with the attribute.
+    /// The copies that a callee keeps to itself are left out, because its one flow for all of them would mix their fields.
+    /// </summary>
+    private IEnumerable<Flow> SingleCopiesOf(Function function, FlowTable flows) =>
+        flows.Of(function, FlowStart.NewCopies).Fields.Cast<ISymbol>().Any(IsWritten)
             ? Enumerable
                 .Range(0, function.Code.Length)
-                .Where(position =>
-                    function.Code[position] is { Op: OpCode.New or OpCode.Load } or { Data: Acquisition or Callee }
-                )
+                .Where(position => MayGiveCopy(function.Code[position], flows))
                 .Select(position => flows.Of(function, new FlowStart.NewAt(position)))
-            : [all];
+            : [];
+
+    private static bool MayGiveCopy(Instruction instruction, FlowTable flows) =>
+        instruction.Data is Callee
+            ? NewCopiesOf(instruction, flows) is var made
+                && (made.Whole.HasFlag(Effect.Returns) || made.Holders.Values.Any(held => held.HasFlag(Relation.Whole)))
+            : instruction is { Op: OpCode.New or OpCode.Load } or { Data: Acquisition };
+
+    /// <summary>Where the callee of an instruction puts the copies that it makes.</summary>
+    private static Flow NewCopiesOf(Instruction call, FlowTable flows) =>
+        call.Data is Callee { IsFollowable: true } callee
+        && flows.Facts.MayGive(callee, FlowStart.NewCopies)
+        && callee.Body is { } body
+            ? flows.Of(body, FlowStart.NewCopies)
+            : Flow.None;
 
     private void NoteStores(Flow flow, IMethodSymbol filler)
     {
-        var fields = flow.Fields.Cast<ISymbol>().ToList();
-        foreach (var facts in fields.Select(FactsOf))
+        NoteFillers(flow, filler, []);
+        NoteIndexes(flow);
+    }
+
+    /// <param name="flow">Where the copies go.</param>
+    /// <param name="filler">The member that has them.</param>
+    /// <param name="ofCallees">The fields that its callees fill with copies of their own.</param>
+    private void NoteFillers(Flow flow, IMethodSymbol filler, HashSet<object> ofCallees)
+    {
+        foreach (var field in flow.Fields.Cast<ISymbol>())
         {
-            facts.Fillers.Add(filler);
-            facts.IsIndex |= fields.Exists(IsWritten);
+            FactsOf(field).Fillers.Add(filler);
+            FactsOf(field).IsFilledByOtherType |= !IsInOwnType(filler, field) && !ofCallees.Contains(field);
         }
 
         found.HoldingFields.UnionWith(flow.FieldsOfParts.Cast<ISymbol>());
+    }
+
+    private void NoteIndexes(Flow flow)
+    {
+        var fields = flow.Fields.Cast<ISymbol>().ToList();
+        foreach (var field in fields.Exists(IsWritten) ? fields : [])
+            FactsOf(field).IsIndex = true;
     }
 
     /// <summary>Whether a field is declared for a copy, or for a struct that stands for one. Any other field has an object of its own.</summary>
@@ -148,15 +184,12 @@ internal sealed class FieldInference(
         || HasOwnStruct(field.HeldType())
         || IsSpanOrMemory(field.HeldType());
 
-    /// <summary>Whether the elements of a collection own a copy by an attribute. Disposable ones must be the type's own.</summary>
+    /// <summary>Whether the elements of a collection own a copy by an attribute, or count bytes. Disposable ones must be the type's own.</summary>
     private bool HoldsDeclaredOwners(ISymbol field, FieldFacts facts) =>
         IsSystem(field.HeldType())
         && field.HeldType() is INamedTypeSymbol { TypeArguments: [.., var element] }
-        && element.GetMembers().Any(IsWritten)
-        && (!context.TypeOf(element).Has(TypeTraits.Disposable) || IsComposed(field, facts));
-
-    private static bool IsComposed(ISymbol field, FieldFacts facts) =>
-        facts.IsDisposedByOwnType && facts.Fillers.All(filler => IsInOwnType(filler, field));
+        && (element.GetMembers().Any(IsWritten) || context.TypeOf(element).CountsUntilDisposed)
+        && (!context.TypeOf(element).Has(TypeTraits.Disposable) || facts.IsComposed);
 
     private bool IsForCopiesWithByteCount(ISymbol field) =>
         context.Contracts.IsReportable(context.Shapes.Of(field.HeldType()).Innermost.Type);
@@ -247,12 +280,13 @@ internal sealed class FieldInference(
             (HoldsCopies(field) && !IsArrayOfObjects(field.HeldType()))
             || facts.IsSettledAsCopy
             || facts.IsSettledByLength
-            || HoldsDeclaredOwners(field, facts)
         )
             return true;
+        if (HoldsDeclaredOwners(field, facts))
+            return !facts.IsComposed || found.ObjectFields.Add(field);
 
         var isOneObject = !field.IsStatic && context.Fields.Of(field).Type?.Element is null;
-        return isOneObject && IsComposed(field, facts) && found.ObjectFields.Add(field);
+        return isOneObject && facts.IsComposed && found.ObjectFields.Add(field);
     }
 
     /// <summary>Code that creates an owner which fills itself must release it. Code that fills another owner has a copy anyway.</summary>
@@ -265,6 +299,11 @@ internal sealed class FieldInference(
 
         if (!found.ObjectFields.Contains(field))
             found.FillingTypes.Add(type);
+        AddCreatorsOf(type);
+    }
+
+    public void AddCreatorsOf(INamedTypeSymbol type)
+    {
         if (!_createdTypes.Add(type))
             return;
         foreach (var constructor in context.Index.SelfAndDerived(type).SelectMany(made => made.InstanceConstructors))

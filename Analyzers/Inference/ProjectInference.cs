@@ -72,7 +72,10 @@ internal sealed class ProjectInference
         if (method.IsDisposal() && member.Fields.Any(Fields.IsOwned))
             Add(_context.Index.Mentioning(method, onlyOwnType: true));
 
+        if (_context.TypeOf(method.ContainingType).CountsUntilDisposed)
+            Fields.AddCreatorsOf(method.ContainingType);
         Add(SelfCountingObjects.UsersOf(method, _context));
+        Add(member.Callees.Where(callee => callee.Parameters.Any(one => ChannelReaders.MayBeRead(one, _context))));
 
         // The callers of an annotated member go by its attributes.
         if (_context.Contracts.For(method) != MemberContract.None || method.IsDisposal())

@@ -68,6 +68,9 @@ internal abstract class Callee(string name, CalleeKind kind)
     /// <summary>Where the copies would be in an awaited result of this type if the callee had <c>[TracksMemory]</c>.</summary>
     public virtual Layout? ResultLayout(IrType result, Portion portion) => null;
 
+    /// <summary>Set if an argument is a channel whose elements the callee takes out and releases. It stands for their owner.</summary>
+    public virtual Field? ChannelReadFrom(int argument) => null;
+
     /// <summary>The override or implementation that runs for an object of this type.</summary>
     public virtual Callee Resolve(IrType receiver) => this;
 

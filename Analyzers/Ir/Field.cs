@@ -5,6 +5,10 @@ internal sealed class Field(string name, IrType? type = null)
 {
     /// <summary>The content of a captured or <c>ref</c> variable, and the value of a pair.</summary>
     public static readonly Field Value = new("Value");
+
+    /// <summary>The same as <see cref="Value"/>, for a captured variable that keeps its first value.</summary>
+    public static readonly Field FixedValue = new(Value.Name) { Kind = FieldKind.ReadOnly };
+
     public static readonly Field Key = new("Key");
     public static readonly Field Result = new("Result");
     public static readonly Field Current = new("Current");
@@ -38,6 +42,12 @@ internal sealed class Field(string name, IrType? type = null)
     public Custody Custody { get; set; }
 
     public bool IsCounter { get; init; }
+
+    /// <summary>It is a number that its type only writes and shows to others, so it steers nothing there.</summary>
+    public bool IsStatistic { get; init; }
+
+    /// <summary>It is the room that a .NET buffer has, used or not.</summary>
+    public bool IsCapacity { get; init; }
 
     /// <summary>Its type has a disposal, so it is likely meant to own what it holds.</summary>
     public bool IsInDisposable { get; init; }

@@ -21,13 +21,18 @@ internal sealed class Function(string name, FunctionKind kind, int parameterCoun
 
     public Registers Registers => field ??= new Registers(Code);
 
+    public bool CanReturn => Returns.Any();
+
     /// <summary>Whether it returns what a field holds, and leaves that there.</summary>
     public bool OnlyReturnsField =>
         !Code.Any(instruction => instruction.Op == OpCode.Store)
-        && Code.Where((exit, position) => exit.Op == OpCode.Return && Liveness.HasWayIn(position))
+        && Returns
             .SelectMany(exit => Registers.Sources(exit.Args[0]))
             .All(source => source is { Op: OpCode.Const } or { Op: OpCode.Load, Data: Field { Member: not null } })
         && Code.Any(instruction => instruction.Op == OpCode.Load);
+
+    private IEnumerable<Instruction> Returns =>
+        Code.Where((exit, position) => exit.Op == OpCode.Return && Liveness.HasWayIn(position));
 
     public override string ToString() => Name;
 }

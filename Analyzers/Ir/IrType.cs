@@ -13,6 +13,9 @@ internal abstract class IrType
     /// <summary>Whether it is a channel, or one end of one.</summary>
     public virtual bool IsChannel => false;
 
+    /// <summary>Whether its disposal takes bytes out of a trace, also through other objects. Asking this lowers that disposal.</summary>
+    public virtual bool CountsUntilDisposed => false;
+
     public abstract bool Has(TypeTraits traits);
 
     public abstract bool IsSubtypeOf(IrType other);

@@ -37,6 +37,9 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
 
     public int This => method.IsStatic && !method.IsNested() ? Null() : 0;
 
+    /// <summary>The code so far makes a string from bytes, in a project that has lenders.</summary>
+    public bool MayHavePayloadText { get; set; }
+
     public int Result { get; private set; }
 
     public bool IsIterator { get; set; }
@@ -115,10 +118,11 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
         if (Aliases.TryGetValue(variable, out var alias))
             return alias;
         var register = RegisterOf(variable);
+        var content = member.IsFixedCapture(variable) ? Field.FixedValue : Field.Value;
         return
             member.Captures.Contains(variable) || variable is IParameterSymbol { RefKind: RefKind.Ref or RefKind.Out }
             ? new(
-                () => Emit(OpCode.Load, [register], Field.Value, TypeOf(variable.HeldType())),
+                () => Emit(OpCode.Load, [register], content, TypeOf(variable.HeldType())),
                 value => Store(register, Field.Value, Emit(OpCode.Move, [value], variable.Name))
             )
             : new(() => Emit(OpCode.Move, [register]), value => Move(register, value, variable.Name));

@@ -110,9 +110,7 @@ internal sealed class CallLowering(BodyBuilder code)
     {
         var context = code.Context;
         var contract = context.Contracts.For(call.Method);
-        var result = LibraryCalls.FindCounted(code, call) is { } counted
-            ? LibraryCalls.LowerCounted(code, call, counted, () => Dispatch(call, contract))
-            : Dispatch(call, contract);
+        var result = DroppingChannels.Lower(code, call, () => CountedOrPlain(call, contract));
 
         var payload = new PayloadLowering(code, call);
 
@@ -149,13 +147,17 @@ internal sealed class CallLowering(BodyBuilder code)
     private static bool IsConstructorOfObject(IMethodSymbol method) =>
         method is { MethodKind: MethodKind.Constructor, ContainingType.SpecialType: SpecialType.System_Object };
 
+    private int CountedOrPlain(CallSite call, MemberContract contract) =>
+        LibraryCalls.FindCounted(code, call) is { } counted
+            ? LibraryCalls.LowerCounted(code, call, counted, () => Dispatch(call, contract))
+            : Dispatch(call, contract);
+
     private int Dispatch(CallSite call, MemberContract contract)
     {
         var (method, context) = (call.Method, code.Context);
         if (method is { Name: "Child", ContainingType.Name: "MemoryTrace" } && !method.IsInSource())
             return code.Emit(OpCode.Apply, call.Operands, Domain.TraceId.Child, code.TypeOf(method.ReturnType));
-        if (DroppingChannels.Lower(code, call) is { } written)
-            return written;
+
         if (
             (contract.ChangesReceiver || !context.Contracts.IsAnnotated(method.OriginalDefinition))
             && LibraryCalls.Lower(code, call) is { } modeled

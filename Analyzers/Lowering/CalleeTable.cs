@@ -154,6 +154,11 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
     public override Layout? ResultLayout(IrType result, Portion portion) =>
         context.Layouts.OfValue(ResultTypes.Awaited(((SourceType)result).Symbol)!, portion, isLazy: false);
 
+    public override Field? ChannelReadFrom(int argument) =>
+        method.Definition().Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1) is { } parameter
+            ? ChannelReaders.FieldFor(parameter, context)
+            : null;
+
     public override bool MayAccess(Field field) => Reaches(MemberNames.LastPart(field.Name)) || MayUseUnnamed(field);
 
     /// <summary>Names do not show what initializers, chained constructors and base classes do with an owned field.</summary>

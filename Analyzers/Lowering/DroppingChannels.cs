@@ -15,22 +15,22 @@ internal static class DroppingChannels
 {
     private const int MaxAssignments = 4;
 
-    /// <summary>Null for any other call.</summary>
-    public static int? Lower(BodyBuilder code, CallSite call)
+    /// <summary>Adds the drop to a call if it is such a write.</summary>
+    public static int Lower(BodyBuilder code, CallSite call, Func<int> lowerCall)
     {
         var isWrite = call.Method is { Name: "TryWrite" or "WriteAsync", ContainingType.Name: "ChannelWriter" };
         if (!isWrite || !call.Method.IsLibrary() || call.Instance is not { } writer)
-            return null;
+            return lowerCall();
         if (DroppingCreation(code.Context, writer) is not { } creation)
-            return null;
+            return lowerCall();
         var callback = creation.Arguments is [_, var given] ? CallbackIn(code, given.Value) : _ => { };
         if (callback is null)
-            return null;
+            return lowerCall();
 
         var isFull = MayMakeRoom(writer)
             ? code.Emit(OpCode.Unknown, [], "it is not known whether the channel is full, and drops an element")
             : code.Emit(OpCode.Input, []);
-        return code.Choose(isFull, Drop, () => LibraryCalls.Lower(code, call)!.Value);
+        return code.Choose(isFull, Drop, lowerCall);
 
         int Drop()
         {

@@ -237,7 +237,10 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
     private List<Input> InputsOf(IMethodSymbol method, MemberContract contract, bool isInSight)
     {
-        var isTrusted = isInSight || contract.ReportsReceiver is not null || contract.Owns is not null;
+        var isTrusted =
+            isInSight
+            || contract is { ReportsReceiver: not null } or { Owns: not null }
+            || PayloadLowering.IsReservation(method, context);
         var values = method
             .Parameters.Select(parameter =>
                 method.IsDisposal() && parameter.Type.SpecialType == SpecialType.System_Boolean
@@ -307,6 +310,8 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             );
         if (CopyFor(parameter) is { } given)
             return Pass(given, parameter);
+        if (ChannelReaders.FieldFor(parameter, context) is { } channel)
+            return Load(Emit(OpCode.Input, []), channel);
         if (IsSetting(parameter))
             return Emit(
                 OpCode.Unknown,

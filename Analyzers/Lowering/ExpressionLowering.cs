@@ -96,11 +96,10 @@ internal sealed class ExpressionLowering(BodyBuilder code)
             IEventAssignmentOperation subscription => Subscribe(subscription),
             IInterpolatedStringHandlerCreationOperation { Type: { } handler } when !IsSystem(handler) =>
                 code.Unsupported("a custom string handler", [.. Interpolated(operation)], handler),
-            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => code.Emit(
-                OpCode.Apply,
+            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => PayloadExpressions.Format(
+                code,
                 [.. Interpolated(operation)],
-                "format",
-                code.TypeOf(operation.Type?.WithNullableAnnotation(NullableAnnotation.NotAnnotated))
+                operation.Type?.WithNullableAnnotation(NullableAnnotation.NotAnnotated)
             ),
             ITypeOfOperation or ISizeOfOperation or IUtf8StringOperation => code.Emit(
                 OpCode.Apply,

@@ -81,6 +81,8 @@ internal sealed class FieldTable(LoweringContext context)
             Lends = context.Contracts.For(member).Lends,
 
             IsCounter = context.Contracts.For(member).Counts,
+            IsStatistic = context.Contracts.HasReports && NumericTypes.IsNumeric(type) && IsOnlyWritten(member),
+            IsCapacity = member.IsLibrary() && ModelTable.Shipped.HasTag("capacity", member.ContainingType.Name, name),
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
         };
@@ -131,6 +133,13 @@ internal sealed class FieldTable(LoweringContext context)
         && member is { IsStatic: false, DeclaredAccessibility: Accessibility.Private }
             ? Custody.Lost
         : Custody.Unknown;
+
+    private bool IsOnlyWritten(ISymbol member) =>
+        member is IPropertySymbol property
+        && property.IsAutomatic()
+        && property.ContainingType.IsSealed
+        && context.Project.HasSource(member)
+        && context.NamesAround(member).Mentioning(member.Name).All(user => Assignments.OnlyWrites(user, member.Name));
 
     private bool IsPlainRecord(INamedTypeSymbol type) =>
         type.IsRecord

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -14,7 +15,8 @@ internal static class LibraryCalls
         var method = call.Method;
         if (!method.IsLibrary() || (method.MethodKind == MethodKind.Constructor && !call.IsCreation))
             return null;
-        var model = ModelTable.Shipped.Find(NameOf(call), ParameterTypesOf(call));
+        var model = (HasToken(call) ? ModelTable.Shipped.FindCancelable(NameOf(call), ParameterTypesOf(call)) : null)
+            ?? ModelTable.Shipped.Find(NameOf(call), ParameterTypesOf(call));
         var subject = HasReceiver(call)
             ? method.ContainingType
             : call.Arguments.FirstOrDefault()?.Value.WithoutConversions().Type
@@ -52,7 +54,7 @@ internal static class LibraryCalls
 
     public static int? Lower(BodyBuilder code, CallSite call)
     {
-        if (Find(code, call) is not { } model || new PayloadLowering(code, call).WritesBytes)
+        if (Find(code, call) is not { } model || new PayloadLowering(code, call).TakesBytesAsWhole)
             return null;
         var operands = OperandsOf(call);
         var space = call.Method.ContainingNamespace;
@@ -179,6 +181,15 @@ internal static class LibraryCalls
 
     private static int[] OperandsOf(CallSite call) =>
         [.. call.Operands.Take(HasReceiver(call) ? 1 : 0), .. Modeled(call.Method).Select(call.OperandFor)];
+
+    private static bool HasToken(CallSite call) =>
+        call.Arguments.Any(argument =>
+            argument.Value
+                is ILocalReferenceOperation
+                    or IParameterReferenceOperation
+                    or IMemberReferenceOperation { Instance: not null }
+            && argument.Value.Type!.IsCancellationToken()
+        );
 
     private static bool HasReceiver(CallSite call) => !call.Method.IsStatic && !call.IsCreation;
 

@@ -87,6 +87,8 @@ internal sealed class MemberLowering
         }
     }
 
+    private HashSet<string> AssignedNames => field ??= [.. Assignments.NamesIn(Declaration)];
+
     public static MemberLowering? TryCreate(LoweringContext context, IMethodSymbol method)
     {
         if (method.IsAbstract || method.IsNested() || context.Callees.DeclarationOf(method) is not { } declaration)
@@ -134,6 +136,13 @@ internal sealed class MemberLowering
 
     public NestedFunction? Function(IMethodSymbol symbol) =>
         _nested.TryGetValue(symbol.OriginalDefinition, out var nested) ? nested : null;
+
+    /// <summary>Whether a captured variable is a number or a reference that nothing assigns after its declaration.</summary>
+    public bool IsFixedCapture(ISymbol variable) =>
+        Captures.Contains(variable)
+        && variable.HeldType() is var type
+        && (type.IsReferenceType || type.IsReadOnly || PlainTypes.IsScalar(type))
+        && !AssignedNames.Contains(variable.Name);
 
     /// <summary>The field that stands for a parameter of the primary constructor outside that constructor.</summary>
     public IFieldSymbol? FieldFor(IParameterSymbol parameter) =>

@@ -193,7 +193,7 @@ internal sealed class OperatorLowering(BodyBuilder code)
             return code.Calls.Call(new(method, [left, right]));
         return (kind, type?.SpecialType) switch
         {
-            (_, SpecialType.System_String) => Apply("format"),
+            (_, SpecialType.System_String) => PayloadExpressions.Format(code, [left, right], type),
             (BinaryOperatorKind.And, SpecialType.System_Boolean) => code.Choose(left, () => right, () => code.Const(0)),
             (BinaryOperatorKind.Or, SpecialType.System_Boolean) => code.Choose(left, () => code.Const(1), () => right),
             (BinaryOperatorKind.ExclusiveOr, SpecialType.System_Boolean) => code.Choose(

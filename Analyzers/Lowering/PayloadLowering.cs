@@ -13,7 +13,12 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     private readonly IMethodSymbol _method = call.Method;
 
     /// <summary>The type of the object that the call makes or returns.</summary>
-    private ITypeSymbol ResultType => call.IsCreation ? _method.ContainingType : _method.ReturnType;
+    private ITypeSymbol ResultType =>
+        call.IsCreation ? _method.ContainingType
+        : _method is { Name: nameof(Array.Clone), ContainingType.SpecialType: SpecialType.System_Array } ? ReceiverType
+        : _method.ReturnType;
+
+    private ITypeSymbol ReceiverType => call.Instance?.WithoutConversions().Type ?? _method.ContainingType;
 
     /// <summary>The receiver, if there is one, and the arguments that are passed by value.</summary>
     private List<(int Value, ITypeSymbol Type)> Operands
@@ -33,8 +38,17 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     public bool IsClone =>
         HasRow("copies") && call.Operands.Length == 1 && code.TypeOf(ResultType)!.Has(TypeTraits.ByteBuffer);
 
-    /// <summary>Whether the call puts bytes into its receiver. A model would look at them one by one.</summary>
-    public bool WritesBytes =>
+    /// <summary>A model of a list would look at the bytes one by one.</summary>
+    public bool TakesBytesAsWhole => WritesBytes || MakesGrowingBuffer;
+
+    private bool MakesGrowingBuffer =>
+        code.Context.Contracts.HasLenders
+        && call.IsCreation
+        && IsBytesOrText(ResultType)
+        && code.TypeOf(ResultType)!.Has(TypeTraits.Growing);
+
+    /// <summary>Whether the call puts bytes into its receiver.</summary>
+    private bool WritesBytes =>
         code.Context.Contracts.HasLenders
         && HasRow("writes")
         && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
@@ -63,11 +77,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
     public int LowerEnd(int result)
     {
-        if (IsReservation())
+        if (ReservationOf(result) is { } reservation)
         {
             var isUntested = call.Arguments is [{ Parent.Parent: IExpressionStatementOperation }, ..];
-            var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
-            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), given.Append(result).First()], isUntested);
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), reservation], isUntested);
         }
 
         if (MayResizeReceiver)
@@ -80,10 +93,15 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         var objects = Operands
             .FindAll(operand => encodes || IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
             .ConvertAll(operand => operand.Value);
-        if ((encodes || HasRow("copies")) && IsBytesOrText(ResultType))
+        var copies = encodes || HasRow("copies") || (code.MayHavePayloadText && HasRow("edits"));
+        if (copies && IsBytesOrText(ResultType))
+        {
+            code.MayHavePayloadText |= ResultType.SpecialType == SpecialType.System_String;
             return objects.Count == 0
                 ? result
                 : code.Emit(OpCode.CopyPayload, [result, .. objects], Source(Loan.Payload));
+        }
+
         if (HasRow("parses") && !PlainTypes.IsScalar(ResultType))
             code.Do(OpCode.WritePayload, [result, .. objects], Source(Loan.Parsed));
         else if (HasRow("copies") && objects is [_, .., var last])
@@ -94,7 +112,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         return result;
     }
 
-    private static bool IsBytesOrText(ITypeSymbol type) =>
+    public static bool IsBytesOrText(ITypeSymbol type) =>
         (TypeShapes.ElementOf(type) ?? SegmentElement(type))?.SpecialType
             is SpecialType.System_Byte
                 or SpecialType.System_Char;
@@ -122,18 +140,27 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             .Operands.Take(call.Instance is null ? 0 : 1)
             .Concat(_method.Parameters.Where(parameter => CanBeHeld(parameter.Type)).Select(call.OperandFor));
 
-    /// <summary>A trace that takes a number, and gives out something that is reported already, has reserved that many bytes.</summary>
-    private bool IsReservation()
+    /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>
+    private int? ReservationOf(int result)
     {
-        var contract = code.Context.Contracts.For(_method);
+        if (!_method.IsInSource() && ModelTable.Shipped.HasTag("reserves", _method.ContainingType.Name, _method.Name))
+            return code.Choose(result, () => call.Operands[0], code.Null);
+        var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
+        return IsReservation(_method, code.Context) ? given.Append(result).First() : null;
+    }
+
+    /// <summary>A trace that takes a number, and gives out something that is reported already, has reserved that many bytes.</summary>
+    public static bool IsReservation(IMethodSymbol method, LoweringContext context)
+    {
+        var contract = context.Contracts.For(method);
         var isReported = contract
             .Parameters.Select(parameter => parameter.Tracks)
             .Append(contract.Tracks)
             .Any(tracks => tracks?.Portion == MemoryPortion.None);
         return isReported
-            && _method.Parameters is [var amount, ..]
+            && method.Parameters is [var amount, ..]
             && NumericTypes.IsNumeric(amount.Type)
-            && code.TypeOf(_method.ContainingType)!.Has(TypeTraits.Trace);
+            && context.TypeOf(method.ContainingType).Has(TypeTraits.Trace);
     }
 
     /// <summary>A copy in a destination is not the destination itself, so it has a type of its own.</summary>

@@ -198,6 +198,7 @@ internal sealed class PlaceLowering(BodyBuilder code)
         {
             var value = code.Expressions.Copied(assignment.Value);
             write(value);
+            PayloadExpressions.LowerByteWise(code, assignment);
             return value;
         }
     }
@@ -249,14 +250,9 @@ internal sealed class PlaceLowering(BodyBuilder code)
                 [list, start, code.Emit(OpCode.Subtract, [end, start])],
                 ModelTable.Shipped["slice"]
             )
-            : code.Emit(
-                type is IArrayTypeSymbol array && !code.Context.Shapes.MayHold(array.ElementType)
-                    ? OpCode.Apply
-                    : OpCode.Share,
-                [list, start, end],
-                "slice",
-                code.TypeOf(type)
-            );
+        : type is IArrayTypeSymbol array && !code.Context.Shapes.MayHold(array.ElementType)
+            ? PayloadExpressions.Range(code, [list, start, end], array)
+        : code.Emit(OpCode.Share, [list, start, end], "slice", code.TypeOf(type));
 
     private static IMethodSymbol? Accessor(IPropertySymbol? property, Func<IPropertySymbol, IMethodSymbol?> pick) =>
         property is null ? null : pick(property) ?? Accessor(property.OverriddenProperty, pick);

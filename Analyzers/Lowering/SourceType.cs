@@ -13,6 +13,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     private const int MaxEnumSpan = 64;
 
     private Interval? _range;
+    private bool? _countsUntilDisposed;
     private TypeTraits _asked;
     private TypeTraits _traits;
 
@@ -20,6 +21,20 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     public ITypeSymbol Symbol { get; } = symbol.WithoutNullable();
 
     public override bool IsChannel => IsSystem(Symbol) && Symbol.ContainingNamespace?.Name == "Channels";
+
+    public override bool CountsUntilDisposed =>
+        _countsUntilDisposed ??=
+            context.Contracts.HasReports
+            && Has(TypeTraits.Disposable)
+            && Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } named
+            && named
+                .InstanceMethods()
+                .Where(method => method.IsDisposal())
+                .Select(context.Callees.TryLower)
+                .Any(disposal =>
+                    disposal is not null
+                    && CallTree.Contains(disposal.Body, IsSubtraction, callee => callee.IsFollowable)
+                );
 
     public override Interval Range => _range ??= FindRange();
 
@@ -76,6 +91,10 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     }
 
     public override string ToString() => Symbol.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+
+    private static bool IsSubtraction(Instruction step) =>
+        step is { Op: OpCode.Release, Data: Accounting how }
+        && (how.Form == ArgumentForm.Number || how.Type?.Has(TypeTraits.Reportable) == true);
 
     private bool Find(TypeTraits trait) =>
         trait switch

@@ -54,6 +54,10 @@ internal sealed class ModelTable
     public Model? FindCounted(string member, IReadOnlyList<string> parameters) =>
         Find(CountedPrefix + member, parameters);
 
+    /// <summary>The same, for a call that gets a token.</summary>
+    public Model? FindCancelable(string member, IReadOnlyList<string> parameters) =>
+        Find($"cancelable {member}", parameters);
+
     public Interval RangeOf(string type, string member) =>
         _ranges.TryGetValue($"{type}.{member}", out var range) || _ranges.TryGetValue($"*.{member}", out range)
             ? range
@@ -113,12 +117,13 @@ internal sealed class ModelTable
             or "closes"
             or "readonly":
             case "expands" or "fails" or "misuse":
+            case "edits":
             case "copies" or "writes" or "parses" or "grows" or "holds" or "resizes" or "wraps" or "reads":
-            case "encodes" or "feeds":
+            case "encodes" or "feeds" or "capacity" or "reserves":
             case "moves" or "counts" or "views":
                 _tags.UnionWith(Members(words.Skip(1)).Select(member => $"{words[0]} {member}"));
                 break;
-            case "model" or "counted" when parts.Length == 2 && words.Length > 1:
+            case "model" or "counted" or "cancelable" when parts.Length == 2 && words.Length > 1:
                 var parameters = Words(parts[1]).Select(parameter => parameter.Split(':')).ToList();
                 var callee = new InlineCallee(words[1], () =>
                     new ModelCompiler(this, [.. parameters.Select(parameter => parameter[0])], body).Compile(words[1])
@@ -128,7 +133,7 @@ internal sealed class ModelTable
                     [.. parameters.Select(parameter => parameter.ElementAtOrDefault(1))],
                     callee
                 );
-                var prefix = words[0] == "counted" ? CountedPrefix : "";
+                var prefix = words[0] == "model" ? "" : words[0] + " ";
                 foreach (var member in Members(words.Skip(1)).Select(name => name.Contains(".") ? prefix + name : name))
                     (_models.TryGetValue(member, out var known) ? known : _models[member] = []).Add(model);
                 break;

@@ -144,6 +144,7 @@ internal static class FindingBuilder
             { Kind: ViolationKind.Resized } => SubjectKind.Resized,
             { Copy.IsBorrow: true } => SubjectKind.Borrow,
             { Copy.IsPayload: true } => SubjectKind.Payload,
+            _ when verdict.Origin?.Source is { HoldsOwner: true, IsRented: false } => SubjectKind.Copy,
             _ when verdict.Origin?.Source is { Portion: Portion.None } source
                     && IsRented(verdict.Example?.Copy.Layout ?? source.Layout) => SubjectKind.Buffer,
             _ => SubjectKind.Copy,

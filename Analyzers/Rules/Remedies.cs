@@ -42,9 +42,10 @@ internal static class Remedies
                 "how long the object",
             ]
         ),
+        ("Dispose the object before it is replaced or removed", ["is not disposed"]),
         (
             "Keep the copies in a collection that a counter measures, or add [OwnsMemory] to the field",
-            ["stays counted", "stay counted"]
+            ["stays counted", "stay counted", "no counter measures"]
         ),
         (
             "Keep the counter in the class that has the collection, and change both in the same member",
@@ -55,6 +56,7 @@ internal static class Remedies
                 "moves between owners",
                 "elements of an array",
                 "removed collection is empty",
+                "other paths clear",
             ]
         ),
         (

@@ -61,11 +61,11 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             ),
             report?.Kind == FindingKind.WrongAmount
                 ? null
-                : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported]),
-            Judge(
-                FindingKind.NotReleasedOnException,
-                unreleased[false].Where(loss => options.AllExceptions || loss.Exception!.IsFromOtherCode)
-            )
+                : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported])
+        );
+        var onException = Judge(
+            FindingKind.NotReleasedOnException,
+            unreleased[false].Where(loss => options.AllExceptions || loss.Exception!.IsFromOtherCode)
         );
         var twice = Judge(FindingKind.ReportedTwice, found[ViolationKind.ReportedTwice]);
         Verdict?[] verdicts =
@@ -73,6 +73,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             report is null ? null : report with { IsAlsoReportedTwice = twice is { Doubt: null } },
             twice,
             release,
+            onException,
             report is null
             && Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.HeldAcrossSuspension]) is { } held
             && HasProgress(held, Progress.Reported)

@@ -18,6 +18,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         [
             ("the release was only presumed", FollowsPresumedRelease),
             ("the content of the field was forgotten", HasForgottenContent),
+            ("the object holds no copy that is known", HasNoKnownContent),
             ("no fork matters", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("the path has an inexact fork", HasInexactFork),
@@ -61,6 +62,13 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
                 Doubt = Doubt.Merged(fault.Site),
                 NeedsHistory = true,
             }
+            : null;
+
+    /// <summary>An object that only adds numbers to a trace may have subtracted them all.</summary>
+    private static Verdict? HasNoKnownContent(Verdict fault, List<Violation> violations) =>
+        fault.Example!.Copy is { Origin.Source.HoldsOwner: true, Layout: var owner }
+        && owner is { Disposal: Disposal.Releases, Type.CountsUntilDisposed: true }
+            ? fault.Doubted("it is not disposed, and its bytes may stay counted")
             : null;
 
     private Verdict? NeedsNoFork(Verdict fault, List<Violation> violations) =>
@@ -158,7 +166,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool HasSeenAll()
     {
         return run.Copies.Abandoned.Count == 0
-            && !run.Effort.Took(Shortcuts.OutOfBudget | Shortcuts.Pruned)
+            && run.Effort.HasSeenAllPaths
             && Gaps.FirstUnreached(run, MayDealWithCopy) is null;
 
         bool MayDealWithCopy(Instruction instruction, Function _) =>

@@ -97,6 +97,8 @@ internal static class Gaps
             // The arguments may keep a callee from acquiring. Nothing but a bound keeps the member itself from it.
             OpCode.Acquire => wasCut || isMember,
             OpCode.Report or OpCode.Release or OpCode.Transfer => wasCutWithCopies,
+            OpCode.CopyPayload or OpCode.WritePayload => wasCut
+                && run.Copies.Acquisitions.Any(made => made.Source.Loan == Loan.Borrow),
             OpCode.Return when function.IsIterator => false,
             OpCode.Return or OpCode.Leave => wasCutWithCopies && !run.Effort.Took(Shortcuts.Shortened),
             _ => false,

@@ -62,7 +62,11 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     public bool IsAboutBorrowedBytes => Origin?.Source is { IsOfCaller: true } or { Loan: Loan.Payload or Loan.Parsed };
 
     /// <summary>It is worth a retry, and is not shown.</summary>
-    public bool IsDoubtedSuggestion => IsSuggestion && Doubt is not null;
+    public bool IsDoubtedSuggestion => IsSuggestion && Doubt is not null && !IsLossForLackOfSteps;
+
+    /// <summary>Counted bytes may be lost on an exception, and only a merge keeps that from being known.</summary>
+    private bool IsLossForLackOfSteps =>
+        this is { Kind: FindingKind.NotReleasedOnException, Doubt.IsShortcut: true, Origin.Source.IsRented: false };
 
     public Verdict Doubted(string reason) => this with { Doubt = new(Site, reason) };
 

@@ -42,7 +42,7 @@ internal sealed class CounterTally(SkippedCode skipped)
         {
             var checks = new CounterChecks(type, member, context);
             counter.MeasuresCollection |= checks.Measured.Count > 0;
-            verdicts.AddRange(checks.Verdicts());
+            verdicts.AddRange(checks.Verdicts(new TypeCounters(context).IsMeasured));
         });
         counter.Findings.AddRange(
             verdicts

@@ -398,7 +398,7 @@ namespace TaskOutlivesTheReservation.Faulty
                 return;
             ValueTask sending;
             using (room)
-                sending = peer.WriteAsync(body); // MT5001
+                sending = peer.WriteAsync(body); // MT1007
             await sending;
         }
     }
@@ -540,5 +540,250 @@ namespace ElementIsCountedInAFieldOfItsOwn.Correct
             while (_ahead.Count > 0)
                 Skip();
         }
+    }
+}
+
+namespace RefusedResizeIsIgnored.Faulty
+{
+    public sealed class Export(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(long index, Stream peer)
+        {
+            using var room = await trace.ReserveAsync(256);
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            var body = entry.Data.ToArray();
+            room.TryResize(body.Length);
+            await peer.WriteAsync(body); // MT1007
+        }
+    }
+}
+
+namespace RefusedResizeIsIgnored.Correct
+{
+    public sealed class Export(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(long index, Stream peer)
+        {
+            using var room = await trace.ReserveAsync(256);
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            var body = entry.Data.ToArray();
+            if (!room.TryResize(body.Length))
+                return;
+            await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace TaskOfAHelperIsReturned.Faulty
+{
+    public interface IBundles
+    {
+        [TracksMemory]
+        byte[] Pack();
+    }
+
+    public sealed class Seeder(IBundles bundles, MemoryTrace trace, Stream edge)
+    {
+        public Task UploadAsync()
+        {
+            var bundle = bundles.Pack();
+            trace.Add(bundle.Length);
+            try
+            {
+                return WriteAsync(bundle); // MT1007
+            }
+            finally
+            {
+                trace.Subtract(bundle.Length);
+            }
+        }
+
+        private async Task WriteAsync(byte[] bundle) => await edge.WriteAsync(bundle);
+    }
+}
+
+namespace TaskOfAHelperIsReturned.Correct
+{
+    public interface IBundles
+    {
+        [TracksMemory]
+        byte[] Pack();
+    }
+
+    public sealed class Seeder(IBundles bundles, MemoryTrace trace, Stream edge)
+    {
+        public async Task UploadAsync()
+        {
+            var bundle = bundles.Pack();
+            trace.Add(bundle.Length);
+            try
+            {
+                await WriteAsync(bundle);
+            }
+            finally
+            {
+                trace.Subtract(bundle.Length);
+            }
+        }
+
+        private async Task WriteAsync(byte[] bundle) => await edge.WriteAsync(bundle);
+    }
+}
+
+namespace SubtractedAfterItsTransfer.Faulty
+{
+    public sealed class Tile(byte[] body)
+    {
+        [MemoryBytes]
+        public long Size => body.Length;
+    }
+
+    public interface IStages
+    {
+        [TracksMemory]
+        Tile Render();
+
+        Task StoreAsync([OwnsMemory(MemoryPortion.None)] Tile tile);
+    }
+
+    public sealed class Producer(IStages stages, MemoryTrace trace)
+    {
+        public async Task ProduceAsync()
+        {
+            var tile = stages.Render();
+            trace.Add(tile.Size);
+            try
+            {
+                await stages.StoreAsync(tile);
+            }
+            finally
+            {
+                trace.Subtract(tile.Size); // MT2003
+            }
+        }
+    }
+}
+
+namespace SubtractedAfterItsTransfer.Correct
+{
+    public sealed class Tile(byte[] body)
+    {
+        [MemoryBytes]
+        public long Size => body.Length;
+    }
+
+    public interface IStages
+    {
+        [TracksMemory]
+        Tile Render();
+
+        Task StoreAsync([OwnsMemory(MemoryPortion.None)] Tile tile);
+    }
+
+    public sealed class Producer(IStages stages, MemoryTrace trace)
+    {
+        public async Task ProduceAsync()
+        {
+            var tile = stages.Render();
+            trace.Add(tile.Size);
+            try
+            {
+                await stages.StoreAsync(tile);
+            }
+            catch
+            {
+                trace.Subtract(tile.Size);
+                throw;
+            }
+        }
+    }
+}
+
+namespace SubtractedInEachIteration.Faulty
+{
+    public interface IFeatures
+    {
+        [TracksMemory]
+        byte[] Snapshot();
+    }
+
+    public sealed class Renderer(IFeatures features, MemoryTrace trace)
+    {
+        public void Render(byte[] canvas)
+        {
+            var geometry = features.Snapshot();
+            trace.Add(geometry.Length);
+            for (var band = 0; band < 4; band++)
+            {
+                Paint(canvas, geometry, band);
+                trace.Subtract(geometry.Length); // MT2003
+            }
+        }
+
+        private static void Paint(byte[] canvas, ReadOnlySpan<byte> geometry, int band)
+        {
+            for (var y = band * 64; y < (band + 1) * 64; y++)
+            {
+                for (var x = 0; x < 256; x++)
+                    canvas[y * 256 + x] = geometry[x % geometry.Length];
+            }
+        }
+    }
+}
+
+namespace SubtractedInEachIteration.Correct
+{
+    public interface IFeatures
+    {
+        [TracksMemory]
+        byte[] Snapshot();
+    }
+
+    public sealed class Renderer(IFeatures features, MemoryTrace trace)
+    {
+        public void Render(byte[] canvas)
+        {
+            var geometry = features.Snapshot();
+            trace.Add(geometry.Length);
+            for (var band = 0; band < 4; band++)
+                Paint(canvas, geometry, band);
+            trace.Subtract(geometry.Length);
+        }
+
+        private static void Paint(byte[] canvas, ReadOnlySpan<byte> geometry, int band)
+        {
+            for (var y = band * 64; y < (band + 1) * 64; y++)
+            {
+                for (var x = 0; x < 256; x++)
+                    canvas[y * 256 + x] = geometry[x % geometry.Length];
+            }
+        }
+    }
+}
+
+namespace BudgetGivesOutLeases.Correct
+{
+    public sealed class Budget
+    {
+        private long _used;
+
+        public void Charge([ReportsMemory] long bytes) => _used += bytes;
+
+        public void Refund([ReleasesMemory] long bytes) => _used -= bytes;
+
+        [TracksMemory(MemoryPortion.None)]
+        public Lease Take(long bytes)
+        {
+            Charge(bytes);
+            return new Lease(this, bytes);
+        }
+    }
+
+    public sealed class Lease(Budget budget, long bytes) : IDisposable
+    {
+        [ReleasesMemory]
+        public void Dispose() => budget.Refund(bytes);
     }
 }

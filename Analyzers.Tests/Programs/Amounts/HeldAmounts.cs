@@ -118,14 +118,14 @@ namespace FinallySubtractsAnotherNumber.Faulty
     {
         public async Task SendAsync(System.Buffers.ArrayBufferWriter<byte> json)
         {
-            trace.Add(json.Capacity);
+            trace.Add(json.Capacity); // MT2001
             try
             {
                 await peer.WriteAsync(json.WrittenMemory);
             }
             finally
             {
-                trace.Subtract(json.WrittenCount); // MT5001
+                trace.Subtract(json.WrittenCount);
             }
         }
     }
@@ -273,6 +273,101 @@ namespace CalleeThrowsBeforeTheRelease.Correct
             using var batch = cache.CopyRange(first, end);
             trace.Report(batch);
             journal.Write(batch.Count);
+        }
+    }
+}
+
+namespace RetryInAHelperSkipsTheSubtraction.Faulty
+{
+    public sealed class Upstream(MemoryTrace trace, Stream origin)
+    {
+        public Task<bool> FillAsync() => TryFillAsync((int)origin.Length);
+
+        private async Task<bool> TryFillAsync(int length)
+        {
+            for (var attempt = 0; attempt < 3; attempt++)
+            {
+                trace.Add(length); // MT2001
+                try
+                {
+                    await origin.ReadExactlyAsync(new byte[length]);
+                    trace.Subtract(length);
+                    return true;
+                }
+                catch (EndOfStreamException) { }
+            }
+
+            return false;
+        }
+    }
+}
+
+namespace RetryInAHelperSkipsTheSubtraction.Correct
+{
+    public sealed class Upstream(MemoryTrace trace, Stream origin)
+    {
+        public Task<bool> FillAsync() => TryFillAsync((int)origin.Length);
+
+        private async Task<bool> TryFillAsync(int length)
+        {
+            for (var attempt = 0; attempt < 3; attempt++)
+            {
+                trace.Add(length);
+                try
+                {
+                    await origin.ReadExactlyAsync(new byte[length]);
+                    return true;
+                }
+                catch (EndOfStreamException) { }
+                finally
+                {
+                    trace.Subtract(length);
+                }
+            }
+
+            return false;
+        }
+    }
+}
+
+namespace FinallySubtractsFromAnotherTrace.Faulty
+{
+    public sealed class Sink(MemoryTrace requests, MemoryTrace images, Stream index)
+    {
+        public MemoryTrace Images => images;
+
+        public async Task WriteAsync(byte[] request)
+        {
+            images.Add(request.Length);
+            try
+            {
+                await index.WriteAsync(request);
+            }
+            finally
+            {
+                requests.Subtract(request.Length); // MT5001
+            }
+        }
+    }
+}
+
+namespace FinallySubtractsFromAnotherTrace.Correct
+{
+    public sealed class Sink(MemoryTrace requests, MemoryTrace images, Stream index)
+    {
+        public MemoryTrace Images => images;
+
+        public async Task WriteAsync(byte[] request)
+        {
+            requests.Add(request.Length);
+            try
+            {
+                await index.WriteAsync(request);
+            }
+            finally
+            {
+                requests.Subtract(request.Length);
+            }
         }
     }
 }

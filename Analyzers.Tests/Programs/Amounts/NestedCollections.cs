@@ -851,3 +851,53 @@ namespace CopyIsCountedInTheQueueOfANewElement.Undecided
         }
     }
 }
+
+namespace OnlyTheFirstOfADroppedQueueIsSubtracted.Faulty
+{
+    public sealed class Scrolls
+    {
+        private readonly Dictionary<int, Queue<byte[]>> _open = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(int id, byte[] page)
+        {
+            if (!_open.TryGetValue(id, out var pages))
+                _open[id] = pages = new();
+            pages.Enqueue(page);
+            _bytes += page.Length;
+        }
+
+        public void Close(int id)
+        {
+            if (_open.Remove(id, out var pages) && pages.TryPeek(out var next)) // MT2008
+                _bytes -= next.Length;
+        }
+    }
+}
+
+namespace OnlyTheFirstOfADroppedQueueIsSubtracted.Correct
+{
+    public sealed class Scrolls
+    {
+        private readonly Dictionary<int, Queue<byte[]>> _open = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(int id, byte[] page)
+        {
+            if (!_open.TryGetValue(id, out var pages))
+                _open[id] = pages = new();
+            pages.Enqueue(page);
+            _bytes += page.Length;
+        }
+
+        public void Close(int id)
+        {
+            if (_open.Remove(id, out var pages))
+                _bytes -= pages.Sum(page => page.Length);
+        }
+    }
+}

@@ -485,3 +485,28 @@ namespace EmptySkipped.Faulty
         }
     }
 }
+
+namespace RangeIsCountedAfterItsInsertion.Correct
+{
+    public sealed class Outbox
+    {
+        private readonly List<byte[]> _frames = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(byte[] frame)
+        {
+            _frames.Add(frame);
+            _bytes += frame.Length;
+        }
+
+        public void PutBoth(byte[] head, byte[] body)
+        {
+            byte[][] both = [head, body];
+            _frames.AddRange(both);
+            foreach (var frame in both)
+                _bytes += frame.Length;
+        }
+    }
+}

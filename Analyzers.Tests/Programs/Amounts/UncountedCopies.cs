@@ -282,3 +282,81 @@ namespace ReturnedAfterReservation.Correct
         }
     }
 }
+
+namespace SubtractedCopyGoesToTheCaller.Correct
+{
+    public sealed class Staging
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<byte[]> _blobs = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Stage([OwnsMemory] byte[] blob)
+        {
+            _bytes += blob.Length;
+            _blobs.Enqueue(blob);
+        }
+
+        [TracksMemory]
+        public byte[] Take()
+        {
+            var blob = _blobs.Dequeue();
+            _bytes -= blob.Length;
+            return blob;
+        }
+    }
+}
+
+namespace SizeOfAResultIsReservedInAdvance.Undecided
+{
+    public interface IEncoder
+    {
+        [TracksMemory]
+        byte[] Encode(int length);
+    }
+
+    public sealed class Sender(IEncoder encoder, MemoryTrace trace, Stream peer)
+    {
+        public async Task SendAsync(int length)
+        {
+            using var room = await trace.ReserveAsync(length + 8);
+            var frame = encoder.Encode(length); // MT5001
+            await peer.WriteAsync(frame);
+        }
+    }
+}
+
+namespace ResultAlsoStaysInAField.Undecided
+{
+    public interface IDisk
+    {
+        [TracksMemory]
+        byte[] Read();
+    }
+
+    public sealed class Store(IDisk disk)
+    {
+        public byte[]? Last { get; private set; }
+
+        [TracksMemory]
+        public byte[] Read()
+        {
+            var copy = disk.Read();
+            Last = copy; // MT5001
+            return copy;
+        }
+    }
+}
+
+namespace ObjectWithASizeTakesOverAnArray.Undecided
+{
+    public sealed class Shipment([OwnsMemory] byte[] data) // MT5001
+    {
+        public byte[] Data { get; } = data;
+
+        [MemoryBytes]
+        public long Size => Data.Length;
+    }
+}

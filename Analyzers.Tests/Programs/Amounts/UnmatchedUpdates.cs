@@ -714,3 +714,273 @@ namespace SemaphoreIsHeldAcrossTheAwait.Correct
         }
     }
 }
+
+namespace EndlessWorkerSkipsASubtraction.Faulty
+{
+    public sealed class Indexer(Stream disk)
+    {
+        private readonly Channel<byte[]> _queue = Channel.CreateUnbounded<byte[]>();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(byte[] body)
+        {
+            if (_queue.Writer.TryWrite(body))
+                _bytes += body.Length;
+        }
+
+        public async Task RunAsync(int limit)
+        {
+            while (true)
+            {
+                var body = await _queue.Reader.ReadAsync(); // MT2008
+                if (body.Length > limit)
+                    continue;
+                _bytes -= body.Length;
+                await disk.WriteAsync(body.AsMemory(0, limit));
+            }
+        }
+    }
+}
+
+namespace EndlessWorkerSkipsASubtraction.Correct
+{
+    public sealed class Indexer(Stream disk)
+    {
+        private readonly Channel<byte[]> _queue = Channel.CreateUnbounded<byte[]>();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(byte[] body)
+        {
+            if (_queue.Writer.TryWrite(body))
+                _bytes += body.Length;
+        }
+
+        public async Task RunAsync(int limit)
+        {
+            while (true)
+            {
+                var body = await _queue.Reader.ReadAsync();
+                _bytes -= body.Length;
+                await disk.WriteAsync(body.AsMemory(0, limit));
+            }
+        }
+    }
+}
+
+namespace TraceGetsTheCounterAfterItsReset.Faulty
+{
+    public sealed class Image(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _rows = new();
+        private long _bytes;
+
+        public void Add(byte[] row)
+        {
+            _rows.Enqueue(row);
+            _bytes += row.Length;
+            trace.Add(row.Length);
+        }
+
+        public void DropOldest()
+        {
+            var row = _rows.Dequeue();
+            _bytes -= row.Length;
+            trace.Subtract(row.Length);
+        }
+
+        public void Clear()
+        {
+            _rows.Clear(); // MT2008
+            _bytes = 0;
+            trace.Subtract(_bytes);
+        }
+    }
+}
+
+namespace TraceGetsTheCounterAfterItsReset.Correct
+{
+    public sealed class Image(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _rows = new();
+        private long _bytes;
+
+        public void Add(byte[] row)
+        {
+            _rows.Enqueue(row);
+            _bytes += row.Length;
+            trace.Add(row.Length);
+        }
+
+        public void DropOldest()
+        {
+            var row = _rows.Dequeue();
+            _bytes -= row.Length;
+            trace.Subtract(row.Length);
+        }
+
+        public void Clear()
+        {
+            _rows.Clear();
+            trace.Subtract(_bytes);
+            _bytes = 0;
+        }
+    }
+}
+
+namespace ResetAfterAFailure.Faulty
+{
+    public sealed class Run(Stream disk)
+    {
+        private readonly Queue<byte[]> _keys = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(byte[] key)
+        {
+            _keys.Enqueue(key);
+            _bytes += key.Length;
+            try
+            {
+                disk.Flush();
+            }
+            catch
+            {
+                _bytes = 0; // MT2008
+                throw;
+            }
+        }
+    }
+}
+
+namespace ResetAfterAFailure.Correct
+{
+    public sealed class Run(Stream disk)
+    {
+        private readonly Queue<byte[]> _keys = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(byte[] key)
+        {
+            _keys.Enqueue(key);
+            _bytes += key.Length;
+            try
+            {
+                disk.Flush();
+            }
+            catch
+            {
+                _keys.Clear();
+                _bytes = 0;
+                throw;
+            }
+        }
+    }
+}
+
+namespace OnlySomePathsClearBeforeAReset.Faulty
+{
+    public sealed class Pins
+    {
+        private readonly List<byte[]> _pinned = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Pin(byte[] tile)
+        {
+            _pinned.Add(tile);
+            _bytes += tile.Length;
+        }
+
+        public void Clear(bool keep)
+        {
+            if (!keep)
+                _pinned.Clear();
+            _bytes = 0; // MT5001
+        }
+    }
+}
+
+namespace OnlySomePathsClearBeforeAReset.Correct
+{
+    public sealed class Pins
+    {
+        private readonly List<byte[]> _pinned = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Pin(byte[] tile)
+        {
+            _pinned.Add(tile);
+            _bytes += tile.Length;
+        }
+
+        public void Clear(bool keep)
+        {
+            if (keep)
+                return;
+            _pinned.Clear();
+            _bytes = 0;
+        }
+    }
+}
+
+namespace SubtractedBytesStayInAnotherCollection.Faulty
+{
+    public sealed class Window
+    {
+        private readonly Queue<byte[]> _slots = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public List<byte[]> GivenUp { get; } = [];
+
+        public void Admit(byte[] packet)
+        {
+            _slots.Enqueue(packet);
+            _bytes += packet.Length;
+        }
+
+        public void GiveUp()
+        {
+            var packet = _slots.Dequeue();
+            _bytes -= packet.Length;
+            GivenUp.Add(packet); // MT5001
+        }
+    }
+}
+
+namespace SubtractedBytesStayInAnotherCollection.Correct
+{
+    public sealed class Window
+    {
+        private readonly Queue<byte[]> _slots = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public List<int> GivenUp { get; } = [];
+
+        public void Admit(byte[] packet)
+        {
+            _slots.Enqueue(packet);
+            _bytes += packet.Length;
+        }
+
+        public void GiveUp()
+        {
+            var packet = _slots.Dequeue();
+            _bytes -= packet.Length;
+            GivenUp.Add(packet.Length);
+        }
+    }
+}

@@ -128,3 +128,55 @@ namespace UnknownConsumer.Correct
         }
     }
 }
+
+namespace CountedFrameIsYielded.Faulty
+{
+    public sealed class Shipper(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ShipAsync(long end, Stream replica)
+        {
+            foreach (var frame in Frames(end)) // MT2002
+                await replica.WriteAsync(frame);
+        }
+
+        private IEnumerable<byte[]> Frames(long end)
+        {
+            for (long at = 1; at < end && cache.TryGetEntry(at, out var entry); at++)
+            {
+                var frame = entry.Data.ToArray();
+                trace.Add(frame.Length);
+                yield return frame;
+                trace.Subtract(frame.Length);
+            }
+        }
+    }
+}
+
+namespace CountedFrameIsYielded.Correct
+{
+    public sealed class Shipper(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ShipAsync(long end, Stream replica)
+        {
+            foreach (var frame in Frames(end))
+                await replica.WriteAsync(frame);
+        }
+
+        private IEnumerable<byte[]> Frames(long end)
+        {
+            for (long at = 1; at < end && cache.TryGetEntry(at, out var entry); at++)
+            {
+                var frame = entry.Data.ToArray();
+                trace.Add(frame.Length);
+                try
+                {
+                    yield return frame;
+                }
+                finally
+                {
+                    trace.Subtract(frame.Length);
+                }
+            }
+        }
+    }
+}

@@ -166,3 +166,61 @@ namespace CallbackOnlyCountsTheDrops.Correct
         }
     }
 }
+
+namespace CountedChannelDropsAnElement.Faulty
+{
+    public sealed class Outbox
+    {
+        private readonly Channel<byte[]> _frames;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public Outbox()
+        {
+            var options = new BoundedChannelOptions(8) { FullMode = BoundedChannelFullMode.DropOldest };
+            _frames = Channel.CreateBounded<byte[]>(options);
+        }
+
+        public void Post(byte[] frame)
+        {
+            if (_frames.Writer.TryWrite(frame))
+                _bytes += frame.Length; // MT2008
+        }
+
+        public void Drain()
+        {
+            while (_frames.Reader.TryRead(out var frame))
+                _bytes -= frame.Length;
+        }
+    }
+}
+
+namespace CountedChannelDropsAnElement.Correct
+{
+    public sealed class Outbox
+    {
+        private readonly Channel<byte[]> _frames;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public Outbox()
+        {
+            var options = new BoundedChannelOptions(8) { FullMode = BoundedChannelFullMode.DropOldest };
+            _frames = Channel.CreateBounded<byte[]>(options, dropped => _bytes -= dropped.Length);
+        }
+
+        public void Post(byte[] frame)
+        {
+            if (_frames.Writer.TryWrite(frame))
+                _bytes += frame.Length;
+        }
+
+        public void Drain()
+        {
+            while (_frames.Reader.TryRead(out var frame))
+                _bytes -= frame.Length;
+        }
+    }
+}

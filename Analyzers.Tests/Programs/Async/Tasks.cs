@@ -506,3 +506,26 @@ namespace TaskOfADisposedOwnerIsReturned.Correct
         }
     }
 }
+
+namespace TaskOfATaskIsUnwrapped.Faulty
+{
+    public sealed class Loader(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task LoadAsync()
+        {
+            using var batch = await Task.FromResult(Task.FromResult(cache.CopyRange(1, 2))).Unwrap(); // MT1001
+        }
+    }
+}
+
+namespace TaskOfATaskIsUnwrapped.Correct
+{
+    public sealed class Loader(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task LoadAsync()
+        {
+            using var batch = await Task.FromResult(Task.FromResult(cache.CopyRange(1, 2))).Unwrap();
+            trace.Report(batch);
+        }
+    }
+}

@@ -419,3 +419,229 @@ namespace BatchIsTakenAtShutdown.Correct
         }
     }
 }
+
+namespace WorkerGetsItsChannelAsAParameter.Faulty
+{
+    public sealed class Settlement(EntryCache cache, MemoryTrace trace, Stream bank)
+    {
+        private sealed record Lot(long First, CachedEntries Entries);
+
+        public async Task RunAsync(long first)
+        {
+            var lots = Channel.CreateUnbounded<Lot>();
+            var worker = WorkAsync(lots.Reader);
+            var entries = cache.CopyRange(first, first + 1);
+            trace.Report(entries);
+            if (!lots.Writer.TryWrite(new Lot(first, entries)))
+                entries.Dispose();
+            lots.Writer.Complete();
+            await worker;
+        }
+
+        private async Task WorkAsync(ChannelReader<Lot> lots)
+        {
+            await foreach (var lot in lots.ReadAllAsync()) // MT2001
+            {
+                if (lot.First < 0)
+                    continue;
+                using (lot.Entries)
+                    await bank.WriteAsync(lot.Entries[0].Data);
+            }
+        }
+    }
+}
+
+namespace WorkerGetsItsChannelAsAParameter.Correct
+{
+    public sealed class Settlement(EntryCache cache, MemoryTrace trace, Stream bank)
+    {
+        private sealed record Lot(long First, CachedEntries Entries);
+
+        public async Task RunAsync(long first)
+        {
+            var lots = Channel.CreateUnbounded<Lot>();
+            var worker = WorkAsync(lots.Reader);
+            var entries = cache.CopyRange(first, first + 1);
+            trace.Report(entries);
+            if (!lots.Writer.TryWrite(new Lot(first, entries)))
+                entries.Dispose();
+            lots.Writer.Complete();
+            await worker;
+        }
+
+        private async Task WorkAsync(ChannelReader<Lot> lots)
+        {
+            await foreach (var lot in lots.ReadAllAsync())
+            {
+                using (lot.Entries)
+                    await bank.WriteAsync(lot.Entries[0].Data);
+            }
+        }
+    }
+}
+
+namespace OnlyOnePageIsDrainedAfterACancellation.Faulty
+{
+    public sealed class Reader(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ReadAsync(long end, CancellationToken token)
+        {
+            var pages = Channel.CreateUnbounded<CachedEntries>();
+            for (long at = 1; at < end; at++)
+            {
+                var page = cache.CopyRange(at, at + 1); // MT2001
+                trace.Report(page);
+                pages.Writer.TryWrite(page);
+            }
+
+            pages.Writer.Complete();
+            try
+            {
+                await foreach (var page in pages.Reader.ReadAllAsync(token))
+                    page.Dispose();
+            }
+            finally
+            {
+                if (pages.Reader.TryRead(out var unread))
+                    unread.Dispose();
+            }
+        }
+    }
+}
+
+namespace OnlyOnePageIsDrainedAfterACancellation.Correct
+{
+    public sealed class Reader(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task ReadAsync(long end, CancellationToken token)
+        {
+            var pages = Channel.CreateUnbounded<CachedEntries>();
+            for (long at = 1; at < end; at++)
+            {
+                var page = cache.CopyRange(at, at + 1);
+                trace.Report(page);
+                pages.Writer.TryWrite(page);
+            }
+
+            pages.Writer.Complete();
+            try
+            {
+                await foreach (var page in pages.Reader.ReadAllAsync(token))
+                    page.Dispose();
+            }
+            finally
+            {
+                while (pages.Reader.TryRead(out var unread))
+                    unread.Dispose();
+            }
+        }
+    }
+}
+
+namespace HandlerReleasesAfterOneKindOfFailure.Faulty
+{
+    public sealed class Outbox : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _queue = Channel.CreateBounded<CachedEntries>(4);
+
+        public async Task PostAsync([OwnsMemory(MemoryPortion.None)] CachedEntries batch, CancellationToken token) // MT2002
+        {
+            try
+            {
+                await _queue.Writer.WriteAsync(batch, token);
+            }
+            catch (ChannelClosedException)
+            {
+                batch.Dispose();
+                throw;
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_queue.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}
+
+namespace HandlerReleasesAfterOneKindOfFailure.Correct
+{
+    public sealed class Outbox : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _queue = Channel.CreateBounded<CachedEntries>(4);
+
+        public async Task PostAsync([OwnsMemory(MemoryPortion.None)] CachedEntries batch, CancellationToken token)
+        {
+            try
+            {
+                await _queue.Writer.WriteAsync(batch, token);
+            }
+            catch
+            {
+                batch.Dispose();
+                throw;
+            }
+        }
+
+        public void Dispose()
+        {
+            while (_queue.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}
+
+namespace ReleasedAfterItIsQueued.Faulty
+{
+    public sealed class Connector(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _outbox = Channel.CreateBounded<CachedEntries>(4);
+
+        public long Position { get; private set; }
+
+        public void Pump()
+        {
+            var batch = cache.CopyRange(Position, Position + 1);
+            trace.Report(batch);
+            Position++;
+            _outbox.Writer.TryWrite(batch);
+            batch.Dispose(); // MT2003
+        }
+
+        public void Dispose()
+        {
+            while (_outbox.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}
+
+namespace ReleasedAfterItIsQueued.Correct
+{
+    public sealed class Connector(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Channel<CachedEntries> _outbox = Channel.CreateBounded<CachedEntries>(4);
+
+        public long Position { get; private set; }
+
+        public void Pump()
+        {
+            var batch = cache.CopyRange(Position, Position + 1);
+            trace.Report(batch);
+            Position++;
+            if (!_outbox.Writer.TryWrite(batch))
+                batch.Dispose();
+        }
+
+        public void Dispose()
+        {
+            while (_outbox.Reader.TryRead(out var batch))
+                batch.Dispose();
+        }
+    }
+}

@@ -463,3 +463,64 @@ namespace Lambda_ChosenByCondition.Faulty
         }
     }
 }
+
+namespace CapturedParameterIsTestedAfterACallback.Faulty
+{
+    public interface ISamples
+    {
+        [TracksMemory]
+        long[] CopyOpen();
+
+        void Scan(Action<long> visit);
+    }
+
+    public sealed record Query(long To);
+
+    public sealed class Averages(ISamples samples, MemoryTrace trace)
+    {
+        public long Sum(Query query)
+        {
+            long sum = 0;
+            samples.Scan(sample => sum += Math.Min(sample, query.To));
+            var recent = samples.CopyOpen(); // MT2001
+            trace.Add(8L * recent.Length);
+            if (query.To < 0)
+                return sum;
+            trace.Subtract(8L * recent.Length);
+            return sum + recent.Length;
+        }
+    }
+}
+
+namespace CapturedParameterIsTestedAfterACallback.Correct
+{
+    public interface ISamples
+    {
+        [TracksMemory]
+        long[] CopyOpen();
+
+        void Scan(Action<long> visit);
+    }
+
+    public sealed record Query(long To);
+
+    public sealed class Averages(ISamples samples, MemoryTrace trace)
+    {
+        public long Sum(Query query)
+        {
+            long sum = 0;
+            samples.Scan(sample => sum += Math.Min(sample, query.To));
+            var recent = samples.CopyOpen();
+            if (query.To < 0)
+            {
+                trace.Add(8L * recent.Length);
+                trace.Subtract(8L * recent.Length);
+                return sum;
+            }
+
+            trace.Add(8L * recent.Length);
+            trace.Subtract(8L * recent.Length);
+            return sum + recent.Length;
+        }
+    }
+}

@@ -324,3 +324,115 @@ namespace ReleasedCopyIsNeverReadAgain.Correct
         private int Count() => _current!.Count;
     }
 }
+
+namespace CallerAlsoFillsAnAnnotatedField.Faulty
+{
+    public static class Program
+    {
+        public static void Main()
+        {
+            var trace = new MemoryTrace("hub");
+            using var room = new Room(new EntryCache(trace), trace);
+            Fill(room);
+        }
+
+        private static void Fill(Room room)
+        {
+            room.Pin(1);
+            room.Refresh(1);
+        }
+    }
+
+    internal sealed class Room(EntryCache log, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _pins = new();
+        private string? _preview;
+
+        public void Pin(long index)
+        {
+            var pin = log.CopyRange(index, index + 1);
+            trace.Report(pin);
+            _pins.Enqueue(pin);
+        }
+
+        public void Refresh(long index)
+        {
+            if (!log.TryGetEntry(index, out var latest))
+                return;
+            DropPreview();
+            _preview = System.Text.Encoding.UTF8.GetString(latest.Data.Span);
+            trace.Add(2L * _preview.Length);
+        }
+
+        public void Dispose()
+        {
+            while (_pins.TryDequeue(out var pin))
+                pin.Dispose();
+            DropPreview();
+        }
+
+        private void DropPreview()
+        {
+            if (_preview is { Length: > 8 })
+                trace.Subtract(2L * _preview.Length);
+            _preview = null; // MT2001
+        }
+    }
+}
+
+namespace CallerAlsoFillsAnAnnotatedField.Correct
+{
+    public static class Program
+    {
+        public static void Main()
+        {
+            var trace = new MemoryTrace("hub");
+            using var room = new Room(new EntryCache(trace), trace);
+            Fill(room);
+        }
+
+        private static void Fill(Room room)
+        {
+            room.Pin(1);
+            room.Refresh(1);
+        }
+    }
+
+    internal sealed class Room(EntryCache log, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _pins = new();
+        private string? _preview;
+
+        public void Pin(long index)
+        {
+            var pin = log.CopyRange(index, index + 1);
+            trace.Report(pin);
+            _pins.Enqueue(pin);
+        }
+
+        public void Refresh(long index)
+        {
+            if (!log.TryGetEntry(index, out var latest))
+                return;
+            DropPreview();
+            _preview = System.Text.Encoding.UTF8.GetString(latest.Data.Span);
+            trace.Add(2L * _preview.Length);
+        }
+
+        public void Dispose()
+        {
+            while (_pins.TryDequeue(out var pin))
+                pin.Dispose();
+            DropPreview();
+        }
+
+        private void DropPreview()
+        {
+            if (_preview is { Length: >= 0 })
+                trace.Subtract(2L * _preview.Length);
+            _preview = null;
+        }
+    }
+}

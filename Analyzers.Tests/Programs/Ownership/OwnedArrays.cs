@@ -360,7 +360,7 @@ namespace Count_PostDecrementOverField.Correct
             _open[_n++] = cache.RentReported(); // MT5001
         }
 
-        public void Dispose()
+        public void Dispose() // MT5001
         {
             while (_n > 0)
                 _open[--_n].Dispose();

@@ -278,3 +278,79 @@ namespace LentByStore.Correct
         }
     }
 }
+
+namespace CountingObjectIsReplacedInADictionary.Undecided
+{
+    public sealed class Session(MemoryTrace trace) : IDisposable
+    {
+        private long _added;
+
+        public void Grow()
+        {
+            trace.Add(4096);
+            _added += 4096;
+        }
+
+        public void Dispose()
+        {
+            trace.Subtract(_added);
+            _added = 0;
+        }
+    }
+
+    public sealed class Room(MemoryTrace trace) : IDisposable
+    {
+        private readonly Dictionary<int, Session> _players = [];
+
+        public void Join(int player)
+        {
+            _players[player] = new Session(trace); // MT5001
+        }
+
+        public void Dispose()
+        {
+            foreach (var session in _players.Values)
+                session.Dispose();
+            _players.Clear();
+        }
+    }
+}
+
+namespace CountingObjectIsReplacedInADictionary.Correct
+{
+    public sealed class Session(MemoryTrace trace) : IDisposable
+    {
+        private long _added;
+
+        public void Grow()
+        {
+            trace.Add(4096);
+            _added += 4096;
+        }
+
+        public void Dispose()
+        {
+            trace.Subtract(_added);
+            _added = 0;
+        }
+    }
+
+    public sealed class Room(MemoryTrace trace) : IDisposable
+    {
+        private readonly Dictionary<int, Session> _players = [];
+
+        public void Join(int player)
+        {
+            if (_players.Remove(player, out var replaced))
+                replaced.Dispose();
+            _players[player] = new Session(trace);
+        }
+
+        public void Dispose()
+        {
+            foreach (var session in _players.Values)
+                session.Dispose();
+            _players.Clear();
+        }
+    }
+}
