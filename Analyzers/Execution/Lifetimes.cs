@@ -92,6 +92,8 @@ internal static class Lifetimes
                 or Boundary.Declined
         )
             Owners.KeepForAll(path.State);
+        if (boundary == Boundary.Returned)
+            UnknownValues.Return(path, values[0]);
         foreach (var check in path.Checks)
             check.OnExit(path, boundary, values);
     }

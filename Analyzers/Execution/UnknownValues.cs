@@ -39,6 +39,25 @@ internal static class UnknownValues
         }
     }
 
+    /// <summary>A result that is not known may be a copy which code without a model has given back, as <c>WhenAny</c> does.</summary>
+    /// <remarks>The type of a plain copy or a rented buffer says too little for that.</remarks>
+    public static void Return(PathRun path, Value result)
+    {
+        var state = path.State;
+        foreach (var copy in state.Copies.Where(copy => state.IsOpen(copy) && path.LoanOf(copy) is not null))
+        {
+            if (state[copy].Obligation is { Layout.IsPlain: true } or { Origin.Source.IsRented: true })
+                continue;
+            var firstLoan = path.Copies.FirstLoans[state[copy].Obligation!.Origin.Source];
+            if (state.Contents(result).Exists(part => part.Id > firstLoan.Id && MayHoldUnknownCopy(part)))
+                path.Abandon([copy], path.LoanOf(copy)!);
+        }
+    }
+
+    private static bool MayHoldUnknownCopy(Symbol value) =>
+        value is { Copy: null, Source: not SymbolSource.Created }
+        && (value.Type?.Has(TypeTraits.HoldsCopies) ?? value.Field == Field.Result);
+
     /// <summary>A number such as a capacity describes its own .NET object, whether or not its value is known.</summary>
     private static bool IsAboutOtherObject(State state, Symbol number, IrType? type) =>
         type is null

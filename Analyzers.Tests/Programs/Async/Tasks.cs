@@ -529,3 +529,23 @@ namespace TaskOfATaskIsUnwrapped.Correct
         }
     }
 }
+
+namespace HelperReturnsItsTaskThroughWhenAny.Undecided
+{
+    public interface IReader
+    {
+        [TracksMemory]
+        Task<CachedEntries> ReadAsync();
+    }
+
+    public sealed class Applier(IReader reader, MemoryTrace trace)
+    {
+        public async Task ApplyAsync()
+        {
+            using var entries = await FirstAsync();
+            trace.Report(entries);
+        }
+
+        private Task<CachedEntries> FirstAsync() => Task.WhenAny(reader.ReadAsync()).Unwrap(); // MT5001
+    }
+}
