@@ -50,8 +50,7 @@ internal abstract class CounterWatch : Check
 
     /// <summary>Whether a loop of the program, and not one of a model, starts its next iteration.</summary>
     protected static bool IsAtLoopHead(PathRun path) =>
-        path.State.Frame is { Function: { Kind: not FunctionKind.Synthetic } function } frame
-        && function.Liveness.IsLoopHead(frame.Position);
+        path.State.Frame is { Function.Kind: not FunctionKind.Synthetic, IsAtLoopHead: true };
 
     protected virtual void OnOtherStore(PathRun path, Store store) { }
 

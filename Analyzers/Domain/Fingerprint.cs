@@ -36,6 +36,15 @@ internal sealed class Fingerprint
         }
     }
 
+    /// <summary>Reads a state as if one object had another content. The state stays as it is.</summary>
+    public void ReadAsIf(State state, Symbol changed, HeapObject content)
+    {
+        var actual = state[changed];
+        state.Heap[changed] = content;
+        Read(state);
+        state.Heap[changed] = actual;
+    }
+
     public ulong Essence { get; private set; }
 
     public List<Detail> Details { get; } = [];
@@ -95,7 +104,7 @@ internal sealed class Fingerprint
         var keys = _state.Tally.Keys.RemoveAll(known => !IsInUse(known));
 
         // The keys of earlier iterations would keep the states of a loop apart for ever.
-        var isLoopHead = _state.Frame.Function.Liveness.IsLoopHead(_state.Frame.Position);
+        var isLoopHead = _state.Frame.IsAtLoopHead;
         var tally = _state.Tally = _state.Tally with
         {
             Keys = isLoopHead
@@ -148,8 +157,7 @@ internal sealed class Fingerprint
                 continue;
 
             // The elements that earlier iterations have used would keep the states of a loop apart for ever.
-            var isEarlierElement =
-                symbol.Formula?.Function is "[]" && _state.Frame.Function.Liveness.IsLoopHead(_state.Frame.Position);
+            var isEarlierElement = symbol.Formula?.Function is "[]" && _state.Frame.IsAtLoopHead;
             if (CanName(symbol) && !isEarlierElement)
                 Visit(symbol, 0);
             else

@@ -12,6 +12,8 @@ internal sealed class Frame(Function function, Frame? caller)
 
     public int Depth { get; } = (caller?.Depth ?? -1) + 1;
 
+    public bool IsAtLoopHead => Function.Liveness.IsLoopHead(Position);
+
     public int Position { get; set; }
 
     public Dictionary<int, Value> Registers { get; } = [];

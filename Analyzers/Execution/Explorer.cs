@@ -99,7 +99,7 @@ internal sealed class Explorer
             path.IsAtJoin =
                 !path.IsOver
                 && (
-                    next.Function.Liveness.IsLoopHead(next.Position)
+                    next.IsAtLoopHead
                     || (next.Function.Liveness.IsJoin(next.Position) || (next.Depth < frame.Depth && path.HasForked))
                         && next.Instruction.Op != OpCode.Jump
                         && Pending.HasEarlier(path)

@@ -158,8 +158,7 @@ internal static class Lifetimes
             lost is { IsContent: true, RemovedAt: not null, Layout.NeedsRelease: true }
             && lost.Has(CopyFlags.Unreachable)
             && !lost.Has(CopyFlags.NeedsNumber);
-        return lost.Has(CopyFlags.Refused)
-            || (isDroppedElement && state.Frame.Function.Liveness.IsLoopHead(state.Frame.Position));
+        return lost.Has(CopyFlags.Refused) || (isDroppedElement && state.Frame.IsAtLoopHead);
     }
 
     private static bool IsUntouchedContent(State state, Symbol copy) =>

@@ -14,8 +14,7 @@ internal static class OwnedLists
     {
         var state = path.State;
         var isShared = IsShared(path);
-        var isRoughLoop =
-            path.Explorer.Options.IsRough && state.Frame.Function.Liveness.IsLoopHead(state.Frame.Position);
+        var isRoughLoop = path.Explorer.Options.IsRough && state.Frame.IsAtLoopHead;
         foreach (var list in isShared || isRoughLoop ? state.Heap.Keys.Where(HasKnownElements).ToList() : [])
         {
             if (isShared && list.Field!.Owned!.IsChannel)
@@ -73,9 +72,7 @@ internal static class OwnedLists
         {
             Behavior = new CopySource((ListLayout)source.Layout, new(source, source.Site, 0)) { Bound = bound },
         };
-        state.Heap[list] = unknown;
-        print.Read(state);
-        state.Heap[list] = known;
+        print.ReadAsIf(state, list, unknown);
         // A loop that collects or loses the elements would otherwise get new ones for ever.
         var taken = state
             .Copies.Except(copies)

@@ -12,8 +12,7 @@ internal static class StoredCopies
     public static void EndAtLoopHead(PathRun path)
     {
         var (state, frame) = (path.State, path.State.Frame);
-        var isLoopOfProgram =
-            frame.Function.Kind != FunctionKind.Synthetic && frame.Function.Liveness.IsLoopHead(frame.Position);
+        var isLoopOfProgram = frame.Function.Kind != FunctionKind.Synthetic && frame.IsAtLoopHead;
         if (!isLoopOfProgram || !state.Copies.Any(copy => IsSettled(state, copy)))
             return;
         foreach (var list in state.Heap.Keys.Where(IsOlderCollection).ToList())
@@ -49,11 +48,8 @@ internal static class StoredCopies
     private static void TryEnd(PathRun path, Symbol list, List<Symbol> copies)
     {
         var (state, print) = (path.State, path.Explorer.Fingerprint);
-        var known = state[list];
-        var unknown = known with { Items = null, Unread = Unread.Input };
-        state.Heap[list] = unknown;
-        print.Read(state);
-        state.Heap[list] = known;
+        var unknown = state[list] with { Items = null, Unread = Unread.Input };
+        print.ReadAsIf(state, list, unknown);
         if (copies.Exists(print.IsLive))
             return;
         copies.ForEach(copy => Lifetimes.Judge(path, copy, null));
