@@ -129,7 +129,7 @@ internal sealed class OwnerCheck : Check
             var doubt = path.DoubtHere(
                 $"its owner is stored in {field?.Words ?? "an object"}, where other code may take it"
             );
-            Owners.MayHaveLeft(state, value, doubt);
+            Owners.MayHaveLeft(state, value, doubt with { Keeper = field });
         }
     }
 

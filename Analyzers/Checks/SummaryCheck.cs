@@ -13,6 +13,7 @@ internal sealed class SummaryCheck : Check
     private readonly List<SummaryCase> _cases = [];
     private readonly Dictionary<Slot, Acquisition> _newCopies = [];
     private bool _isDescribed = true;
+    private Doubt? _doubt;
 
     /// <inheritdoc cref="Summary.LeavesCopies"/>
     public bool LeavesCopies { get; private set; }
@@ -22,7 +23,8 @@ internal sealed class SummaryCheck : Check
 
     public BorrowUse BorrowUse { get; private set; }
 
-    public Summary ToSummary() => new(LeavesCopies, _isDescribed ? _cases : []) { NewCopies = _newCopies };
+    public Summary ToSummary() =>
+        new(LeavesCopies, _isDescribed ? _cases : []) { NewCopies = _newCopies, Doubt = _doubt };
 
     /// <summary>A case has no numbers and no traces.</summary>
     public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber) =>
@@ -45,6 +47,14 @@ internal sealed class SummaryCheck : Check
             LeavesCopies = LeavesCopiesToOtherTypes = true;
     }
 
+    /// <summary>A path ends early once it can get no copy. If no path has had one, the call changes nothing.</summary>
+    public override void OnExplored(Exploration exploration)
+    {
+        if (exploration.Copies.Sources.Count == 0 && exploration.Effort.Took(Shortcuts.Shortened))
+            _cases.Add(new(Ending.Returns, []));
+        _doubt ??= exploration.Copies.Abandoned.Find(lost => lost.Origin?.Source.IsOfCaller == true).Doubt;
+    }
+
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         if (path.IsOver)
@@ -52,6 +62,10 @@ internal sealed class SummaryCheck : Check
         if (boundary == Boundary.Summarized)
         {
             BorrowUse = (BorrowUse)Math.Max((int)BorrowUse, (int)UseOfBorrows(path.State, values));
+            _doubt ??= path
+                .State.Copies.Where(copy => IsOfCaller(path.State, copy))
+                .Select(copy => path.State[copy].OwnerDoubt)
+                .FirstOrDefault(doubt => doubt is not null);
             ReadCase(path.State, values);
         }
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.Visible)
@@ -72,7 +86,7 @@ internal sealed class SummaryCheck : Check
             && !state[values[1]].IsRunnable
             && !newInArguments.Any()
             && newInFields.All(copy => state.Unreported(copy) == Portion.None);
-        var lenders = state.Copies.Where(copy => state[copy].Obligation!.Origin.Source.IsOfCaller).ToList();
+        var lenders = state.Copies.Where(copy => IsOfCaller(state, copy)).ToList();
         return !leavesNothingNew || !lenders.TrueForAll(IsUnchanged) ? BorrowUse.Any
             : lenders.Exists(copy => state[copy].Obligation!.Has(CopyFlags.BorrowsCounted)) ? BorrowUse.Counts
             : BorrowUse.Reads;
@@ -98,6 +112,8 @@ internal sealed class SummaryCheck : Check
             || left.Exists(state.IsOpen)
             || (isInSight && usable.Exists(copy => state[copy].Obligation is { KeptPortion: null, IsContent: false }));
     }
+
+    private static bool IsOfCaller(State state, Symbol copy) => state[copy].Obligation!.Origin.Source.IsOfCaller;
 
     private static bool IsNew(State state, Symbol part) =>
         state.ObligationAround(part).Origin.Source.Kind == AcquisitionKind.Call;
@@ -133,7 +149,7 @@ internal sealed class SummaryCheck : Check
             _cases.Add(found);
 
         // The caller goes on with the copies that it has passed.
-        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Origin.Source.IsOfCaller))
+        foreach (var copy in state.Copies.Where(copy => IsOfCaller(state, copy)))
             state.Flag(copy, CopyFlags.Exempt);
 
         void Read(Slot slot, Value? given, Value now)
@@ -174,6 +190,10 @@ internal sealed class SummaryCheck : Check
             return Fate.WasEmpty;
         if (copy.Has(CopyFlags.Transferred))
             return state.IsOpen((Symbol)value) ? null : Fate.Transferred;
+
+        // The member's own check answers for the other references to a buffer that stays in its owner.
+        if (copy is { IsContent: true, Origin.Source.IsRented: true, LaterUse: null } && slot.Field is not null)
+            return state.IsReleased(value) ? Fate.Released : Fate.Unchanged;
         if (copy is not { Kept: null, LaterUse: null, KeptPortion: null, StoredIn: null } || copy.Has(CopyFlags.Stored))
             return null;
         return state.IsReleased(value) ? Fate.Released
@@ -197,7 +217,11 @@ internal sealed class SummaryCheck : Check
             && held.TrueForAll(state.CarriedBy(now).Contains);
         var isOneValue =
             (isOwner && (slot == Slot.Result || slot.Field is not null)) || (held is [var only] && only == now);
-        if (!isOneValue || !held.TrueForAll(copy => IsNew(state, copy) && IsUntied(state, copy)))
+        var carrier = isOneValue || slot != Slot.Result ? null : CarrierOf(state, now, held);
+        if (
+            !(isOneValue || carrier is not null)
+            || !held.TrueForAll(copy => IsNew(state, copy) && IsUntied(state, copy))
+        )
             return null;
 
         var first = state[held[0]].Obligation!;
@@ -205,15 +229,27 @@ internal sealed class SummaryCheck : Check
         var source = first.Origin.Source with
         {
             Portion = unreported,
-            Layout = slot.Field?.Owned!.Layout ?? first.Layout,
+            Layout = carrier ?? slot.Field?.Owned!.Layout ?? first.Layout,
             IsNewOwner = isOwner || first.Origin.Source.IsNewOwner,
         };
         if (!_newCopies.ContainsKey(slot))
             _newCopies[slot] = source;
-        return (_newCopies[slot].Portion, _newCopies[slot].IsNewOwner) == (unreported, source.IsNewOwner)
-            ? Fate.Filled
-            : null;
+        return IsAlike(_newCopies[slot], source) ? Fate.Filled : null;
     }
+
+    /// <summary>Where a new object has one rented buffer, if that is directly in one of its fields.</summary>
+    private static ObjectLayout? CarrierOf(State state, Value result, List<Symbol> held) =>
+        result is Symbol { Source: SymbolSource.Created, Type: { } type }
+        && held is [var buffer]
+        && state[buffer].Obligation is { Origin.Source: { IsRented: true, IsNewOwner: false } } rented
+        && state[result].Fields.FirstOrDefault(entry => entry.Value == buffer).Field is { } field
+            ? new(type, [(field, rented.Layout)])
+            : null;
+
+    private static bool IsAlike(Acquisition one, Acquisition other) =>
+        (one.Portion, one.IsNewOwner, FieldOf(one)?.Id) == (other.Portion, other.IsNewOwner, FieldOf(other)?.Id);
+
+    private static Field? FieldOf(Acquisition source) => (source.Layout as ObjectLayout)?.Parts[0].Field;
 
     /// <summary>Whether an attribute could say all that the copy still needs.</summary>
     private static bool IsUntied(State state, Symbol copy) =>

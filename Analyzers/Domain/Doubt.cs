@@ -10,6 +10,9 @@ internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKi
     /// <summary>The analysis could know the value, and has dropped it to save work.</summary>
     public bool IsShortcut => Kind is DoubtKind.Sliced or DoubtKind.Merged or DoubtKind.Summarized;
 
+    /// <summary>The field in which the copy was lost from sight. An attribute there cures all such doubts.</summary>
+    public Field? Keeper { get; init; }
+
     public bool IsConstant => Kind == DoubtKind.Constant;
 
     public static Doubt Sliced(Site site) => new(site, ValueNotKept, DoubtKind.Sliced);

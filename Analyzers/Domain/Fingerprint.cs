@@ -6,7 +6,8 @@ namespace MemTrace.Analyzers.Domain;
 /// A state in a form that does not depend on the identity of symbols. Each symbol is named by the first access path that
 /// reaches it. Whatever concerns copies goes into <see cref="Essence"/>. Everything else is a detail that a merge may forget.
 /// </summary>
-internal sealed class Fingerprint
+/// <param name="isScreening">Rented buffers are alike wherever they come from, and whatever has read or stored them.</param>
+internal sealed class Fingerprint(bool isScreening = false)
 {
     private readonly Dictionary<object, ulong> _ids = [];
     private readonly Dictionary<Symbol, (ulong Name, bool IsEssential)> _symbols = [];
@@ -224,6 +225,9 @@ internal sealed class Fingerprint
 
     private static ulong Bits(double number) => number == 0 ? 0 : (ulong)BitConverter.DoubleToInt64Bits(number);
 
+    private static ulong Bits(bool first, bool second, bool third = false) =>
+        (first ? 1u : 0) + (second ? 2u : 0) + (third ? 4u : 0);
+
     private ulong Id(object? thing) =>
         thing is null ? 0
         : _ids.TryGetValue(thing, out var id) ? id
@@ -384,29 +388,12 @@ internal sealed class Fingerprint
 
     private ulong Status(Symbol symbol, HeapObject content, ulong name)
     {
-        var status =
-            (ulong)content.Progress + (content.IsTransferred ? 64u : 0) + (content.OwnerDoubt is null ? 0u : 128);
+        var status = (ulong)content.Progress + Bits(content.IsTransferred, content.OwnerDoubt is not null) * 64;
         if (content.Obligation is { } copy)
         {
             if (copy.Has(CopyFlags.Exempt))
                 return 1 + (ulong)(content.Progress & Progress.Released);
-            status = Mix(
-                Mix(status + ((ulong)_state.Whole(symbol) << 8), Id(copy.Origin)),
-                (ulong)(copy.Flags & ~CopyFlags.Stored)
-            );
-            status = Mix(
-                Mix(
-                    status + (copy.LaterUse is null ? 0u : 1) + (copy.ExtraAmount is null ? 0u : 2),
-                    Id(copy.WrongAmount)
-                ),
-                Id(copy.RemovedAt) * 16 + (ulong)(copy.KeptPortion + 1 ?? 0)
-            );
-            status = Mix(
-                Mix(status, Id(copy.Kept)),
-                Id(copy.Resize?.Site) * 8 + (ulong)Math.Min(copy.Resize?.Charged.Terms.Length ?? 0, 7)
-            );
-            if (copy is { NeedsRelease: true, Trace: { } trace })
-                status = Mix(status, Id((object?)trace.Field ?? trace.Holder.Site));
+            status = Mix(status, isScreening && copy.Origin.Source.IsRented ? OutlineOf(copy) : StatusOf(symbol, copy));
         }
 
         if (content.Behavior is Iterator { Frame: { } frame })
@@ -429,6 +416,27 @@ internal sealed class Fingerprint
             CopySource source => Mix(status, Id(source.Origin) + 3),
             var other => Mix(status, Id(other) + 3),
         };
+    }
+
+    private static ulong OutlineOf(Obligation buffer)
+    {
+        const CopyFlags History = CopyFlags.Stored | CopyFlags.Used | CopyFlags.LeftInField | CopyFlags.MayBeEmpty;
+        var place = Bits(buffer.IsContent, buffer.KeptPortion is not null, buffer.RemovedAt is not null);
+        return Mix(
+            Mix(place, Bits(buffer.Kept is not null, buffer.LaterUse is not null)),
+            (ulong)(buffer.Flags & ~History)
+        );
+    }
+
+    private ulong StatusOf(Symbol symbol, Obligation copy)
+    {
+        var status = Mix(Mix((ulong)_state.Whole(symbol), Id(copy.Origin)), (ulong)(copy.Flags & ~CopyFlags.Stored));
+        status = Mix(Mix(status, Bits(copy.LaterUse is not null, copy.ExtraAmount is not null)), Id(copy.WrongAmount));
+        status = Mix(Mix(Mix(status, Id(copy.RemovedAt)), (ulong)(copy.KeptPortion + 1 ?? 0)), Id(copy.Kept));
+        status = Mix(Mix(status, Id(copy.Resize?.Site)), (ulong)Math.Min(copy.Resize?.Charged.Terms.Length ?? 0, 7));
+        return copy is { NeedsRelease: true, Trace: { } trace }
+            ? Mix(status, Id((object?)trace.Field ?? trace.Holder.Site))
+            : status;
     }
 }
 

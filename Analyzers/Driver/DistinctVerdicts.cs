@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Driver;
 /// <summary>A verdict and the check that it comes from. That is null for the check of an owner.</summary>
 internal sealed record FoundVerdict(Verdict Verdict, MemberCheck? Check);
 
-/// <summary>Leaves out the verdicts that say nothing new. It changes none.</summary>
+/// <summary>Leaves out the verdicts that say nothing new, and joins the doubts that have one cause.</summary>
 internal static class DistinctVerdicts
 {
     public static IEnumerable<FoundVerdict> Of(GroupCheck group)
@@ -27,10 +27,32 @@ internal static class DistinctVerdicts
             .. doubts.GroupBy(CopyOf, (_, same) => same.OrderBy(found => found.Verdict.Site.Position).First()),
         ];
         return all.Where(found =>
-            found.Verdict.Doubt is null
-                ? !faults.Exists(fault => OutweighsLossOnException(fault, found))
-                : first.Contains(found)
-        );
+                found.Verdict.Doubt is null
+                    ? !faults.Exists(fault => OutweighsLossOnException(fault, found))
+                    : first.Contains(found)
+            )
+            .GroupBy(CauseOf, (_, same) => Together([.. same.OrderBy(found => found.Verdict.Site.Position)]));
+    }
+
+    /// <summary>The buffers in several fields may be undecided in one member for one reason.</summary>
+    private static object CauseOf(FoundVerdict found) =>
+        found
+            is {
+                Check: { } member,
+                Verdict: { Doubt: { } doubt, Origin.Source: { Kind: AcquisitionKind.Field, IsRented: true } }
+            }
+            ? (member.Method, doubt.Reason)
+            : new object();
+
+    private static FoundVerdict Together(List<FoundVerdict> same)
+    {
+        if (same is not [{ Verdict: { Doubt: { } doubt } verdict } first, _, ..])
+            return same[0];
+        var others = string.Join(", ", same.Skip(1).Select(found => $"'{found.Verdict.Origin!.Source.Name}'"));
+        return first with
+        {
+            Verdict = verdict with { Doubt = doubt with { Reason = $"{doubt.Reason}. The same holds for {others}" } },
+        };
     }
 
     /// <summary>A wrong release without an exception says more than a missing one with it.</summary>
@@ -69,6 +91,7 @@ internal static class DistinctVerdicts
                 .Verdict
                 .Site,
             { Origin.Source: { Kind: AcquisitionKind.Field } field } => field.Site,
+            { Doubt.Keeper.Member: { } keeper, Origin.Source.IsRented: true } => keeper,
             { Origin: { } origin } => origin.Site,
             _ => found,
         };

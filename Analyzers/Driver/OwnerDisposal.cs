@@ -29,6 +29,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 .Select(kind => kind.First()),
         ];
 
+    private List<(Field Field, Interval Before)> Flags => field ??= [.. new DisposalFlags(_context).Of(type)];
+
     private IEnumerable<IMethodSymbol> OverridesOfOtherAssemblies =>
         Methods.Where(method => _context.Project.HasSource(method) && OverridesOtherAssembly(method));
 
@@ -64,8 +66,14 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
     public int Undisposed(EntryBuilder code)
     {
         var self = code.Owner(type, InputRole.This);
-        foreach (var flag in DisposalFlags.Of(type, _context))
-            code.Store(self, _context.Fields.Of(flag), code.Const(0));
+        foreach (var (flag, before) in Flags)
+        {
+            if (before.IsPoint)
+                code.Store(self, flag, code.Const(before.Min));
+            else
+                code.Do(OpCode.Assume, [code.Load(self, flag)], before);
+        }
+
         return self;
     }
 
@@ -244,7 +252,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 Reach = Reach.Unlimited,
                 Focus = field.Owned,
                 BaseMayCallBack = OverridesOfOtherAssemblies.Any(method => MayEmpty(method, field, methods)),
-            }
+            },
+            isWanted: found => found.Kind == FindingKind.Undecided || found.Example?.Kind == ViolationKind.NotDisposed
         );
 
         // The override in a derived class may do the work.

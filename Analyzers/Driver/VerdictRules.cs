@@ -108,7 +108,16 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                 !field.IsInPlainRecord && !Context.Inferred.FollowedFields.Contains((ISymbol)field.Member!)
             )
             is { } keeper
-            ? verdict.Doubted($"it is stored in {keeper.Words}, whose content goes to code that is not followed")
+            ? verdict with
+            {
+                Doubt = new(
+                    verdict.Site,
+                    $"it is stored in {keeper.Words}, whose content goes to code that is not followed"
+                )
+                {
+                    Keeper = keeper,
+                },
+            }
             : verdict;
 
     /// <summary>Code that counts an object by its <c>[MemoryBytes]</c> may mean the plain bytes which that object has taken over.</summary>

@@ -71,12 +71,12 @@ internal static class Exceptions
         var guard = state.Frame.Stack.First(frame => frame.Instruction.Region.IsInTry);
         var isInDelegate = guard != state.Frame && guard.Instruction.Op == OpCode.Invoke;
         var isInCallee = guard.Depth < path.SourceFrame.Depth;
-        var isPlainConstructor = callee is { Body: not null, CanFail: false } && callee.Has(CalleeTraits.Constructor);
-        return isInDelegate
-            || (
-                isInCallee
-                && (isPlainConstructor || state.Heap.Values.Any(value => value.Progress.HasFlag(Progress.Released)))
-            );
+        return isInDelegate || (isInCallee && (HasReleasedCopy() || IsPlainConstructor()));
+
+        bool HasReleasedCopy() => state.Heap.Values.Any(value => value.Progress.HasFlag(Progress.Released));
+
+        bool IsPlainConstructor() =>
+            callee?.Has(CalleeTraits.Constructor) == true && callee is { Body: not null, CanFail: false };
     }
 
     /// <summary>An <c>await</c> or a delegate call. A call that is awaited at once throws in place of its <c>await</c>.</summary>

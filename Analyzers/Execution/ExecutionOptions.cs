@@ -23,6 +23,12 @@ internal sealed record ExecutionOptions
     /// <summary>Only the <see cref="Slice"/> of each function runs.</summary>
     public bool IsSliced { get; init; }
 
+    /// <summary>
+    /// The slices leave out all numbers, and paths merge wherever their rented buffers come from. That can prove those buffers
+    /// clean, but not faulty.
+    /// </summary>
+    public bool IsScreening { get; init; }
+
     /// <summary>How many states with equal obligations stay apart where paths meet.</summary>
     public int StatesPerJoin { get; init; } = 2;
 

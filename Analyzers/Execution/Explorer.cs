@@ -24,7 +24,7 @@ internal sealed class Explorer
 
     public Exploration Result { get; } = new();
 
-    public Fingerprint Fingerprint { get; } = new();
+    public Fingerprint Fingerprint => field ??= new(Options.IsScreening);
 
     public WorkList Pending { get; } = new();
 

@@ -175,6 +175,9 @@ internal static class Interpreter
             case OpCode.MayBeEmpty:
                 path.State.CopiesIn(first).ForEach(copy => path.State.Flag(copy, CopyFlags.MayBeEmpty));
                 break;
+            case OpCode.Assume:
+                path.Facts.Assume(first, instruction.Get<Interval>());
+                break;
             case OpCode.Doubt:
                 path.Doubt(instruction.Get<string>());
                 break;

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Domain;
+using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 
@@ -23,6 +24,8 @@ internal sealed class JoinTable(Explorer explorer)
 
         OwnedLists.LeaveElements(path);
         StoredCopies.EndAtLoopHead(path);
+        if (explorer.Options.IsScreening)
+            Slicing.DropUnneededValues(path);
         var print = explorer.Options.IsRough ? Lifetimes.CollectRoughly(path) : Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
@@ -63,6 +66,7 @@ internal sealed class JoinTable(Explorer explorer)
         var details = print.SortedDetails();
         if (!_groups.TryGetValue(print.Essence, out var group))
             _groups[print.Essence] = group = new([.. details]);
+
         var isCovered = group.Shared.RemoveAll(detail => details.BinarySearch(detail) < 0) == 0;
         group.IsOutdated |= !isCovered;
 

@@ -31,6 +31,14 @@ internal static class Lifetimes
     {
         var print = path.Explorer.Fingerprint;
         ExemptEmptyCopies(path.State);
+
+        // The fingerprint leaves out where these come from, so their path may be merged before its end.
+        foreach (var copy in path.State.Copies)
+        {
+            if (path.Explorer.Options.IsScreening || path.State.ObligationOf(copy) is null)
+                path.Copies.Finished.Add(path.State[copy].Obligation!.Origin.Source);
+        }
+
         print.Read(path.State);
         if (Owners.KeepForDeadOwners(path.State, print.IsLive))
             print.Read(path.State);
@@ -165,7 +173,7 @@ internal static class Lifetimes
         copy is { Parent: { } owner, Field: { Owned.IsRented: true } field }
         && state[owner] is { Unread: Unread.Full, Doubt: null }
         && state[owner][field] == copy
-        && state[copy] is { OwnerDoubt: null, Obligation: { LastEvent: null, LaterUse: null, Kept: null } content }
+        && state[copy] is { Obligation: { LastEvent: null, LaterUse: null, Kept: null } content }
         && !content.Has(CopyFlags.Abandoned);
 
     private static bool IsAbsent(State state, Symbol copy) => copy.Holders.Any(state.IsNull);

@@ -28,8 +28,15 @@ internal static class Slicing
                 parameters |= 1ul << i;
         }
 
-        var outer = caller.Caller is null ? flows.SliceOf(caller.Function, 0, isResultRead: false) : caller.Slice;
-        return flows.SliceOf(body, parameters, outer?.Reads(caller.Instruction.Result) != false);
+        var outer = caller.Caller is null
+            ? flows.SliceOf(caller.Function, 0, isResultRead: false, isScreening: false)
+            : caller.Slice;
+        return flows.SliceOf(
+            body,
+            parameters,
+            outer?.Reads(caller.Instruction.Result) != false,
+            path.Explorer.Options.IsScreening
+        );
     }
 
     /// <summary>Returns whether the current instruction was skipped.</summary>
@@ -56,6 +63,21 @@ internal static class Slicing
         path.Advance();
         return true;
     }
+
+    /// <summary>Forgets the variables of the current function that its slice does not need, because they would keep states apart.</summary>
+    public static void DropUnneededValues(PathRun path)
+    {
+        if (path.State.Frame is not { Slice: { } slice } frame)
+            return;
+        foreach (var register in frame.Function.Liveness.At(frame.Position))
+        {
+            if (!slice.Needs(register) && frame.Registers.TryGetValue(register, out var value) && IsInert(path, value))
+                frame.Registers.Remove(register);
+        }
+    }
+
+    private static bool IsInert(PathRun path, Value value) =>
+        value is not Symbol { Role: InputRole.This } && !value.Has(TypeTraits.Owner) && !Matters(path, [value]);
 
     /// <summary>What a register has if the instruction that writes it was skipped.</summary>
     public static Value Skipped(PathRun path, IrType? type = null) => Symbol.Unknown(Doubt.Sliced(path.Site), type);

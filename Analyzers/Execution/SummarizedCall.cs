@@ -6,6 +6,8 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Makes a call by the <see cref="Summary"/> of its callee. Cases that do the same to the caller's copies share a path.</summary>
 internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary summary)
 {
+    private const int MaxVariants = 4;
+
     public void Run(PathRun path)
     {
         var doubt = new Doubt(path.Site, $"it depends on the path that {callee.Words} takes", DoubtKind.Summarized);
@@ -37,7 +39,19 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
                 variants[same] = variant with { Ending = Ending.Returns };
         }
 
-        return variants;
+        return variants.Count > MaxVariants ? CoveringEachFate(variants) : variants;
+    }
+
+    /// <summary>
+    /// Leaves out the variants that only combine the fates of earlier ones in a new way. Each copy still meets each of its fates,
+    /// and the variants no longer double with each slot.
+    /// </summary>
+    private static List<SummaryCase> CoveringEachFate(List<SummaryCase> variants)
+    {
+        var seen = new HashSet<(Ending, Slot, Fate)>();
+        return variants.FindAll(variant =>
+            variant.Fates.Count(entry => seen.Add((variant.Ending, entry.Key, entry.Value))) > 0
+        );
     }
 
     /// <summary>A full slot that is filled again is as full as it was. An empty one is filled if any such ending fills it.</summary>
@@ -129,10 +143,13 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
             summary.NewCopies[slot],
             FatesOf(slot, ending).TrueForAll(fate => fate == Fate.Filled)
         );
+        var (carrier, content) = source.Layout is ObjectLayout { Parts: [var part] } holder
+            ? (holder.Type, part)
+            : default;
         var layout =
             slot == Slot.Result && source.IsNewOwner
                 ? callee.ResultLayout(path.Instruction.Type!, source.Portion)
-                : source.Layout;
+                : content.Layout ?? source.Layout;
         if (layout is null)
             return null;
 
@@ -148,7 +165,18 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
         // The caller may have its own way to tell whether it has got a copy.
         foreach (var copy in isCertain ? [] : path.State.CopiesIn(value))
             Owners.Doubt(path.State, copy, doubt);
+        if (carrier is not null)
+            value = Carrying(path, carrier, content.Field, value, doubt);
         return slot == Slot.Result ? AsResult(path, value) : value;
+    }
+
+    /// <summary>A new object with a copy in one field. The summary does not know its other fields.</summary>
+    private static Symbol Carrying(PathRun path, IrType type, Field field, Value copy, Doubt doubt)
+    {
+        var carrier = new Symbol(SymbolSource.Created, type);
+        path.State.Heap[carrier] = new() { Unread = Unread.Input, Doubt = doubt };
+        Fields.Store(path, carrier, field, copy);
+        return carrier;
     }
 
     /// <summary>Returns what the slot holds afterwards. Null if that stays.</summary>
@@ -169,7 +197,10 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
             if (fate == Fate.Undecided && state[copy].Obligation!.IsContent && slot.Field is not null)
                 state.Flag(copy, CopyFlags.Exempt | CopyFlags.Abandoned);
             else if (fate == Fate.Undecided)
-                path.Abandon([copy], doubt);
+                path.Abandon(
+                    [copy],
+                    summary.Doubt is { } reason ? reason with { Site = doubt.Site, Kind = doubt.Kind } : doubt
+                );
             else if (fate == Fate.Transferred)
                 Ledger.Transfer(path, copy, new(state.Unreported(copy), ArgumentForm.Argument, copy.Type, path.Site));
             else

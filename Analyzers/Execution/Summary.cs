@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
@@ -18,6 +19,9 @@ internal sealed record Summary(bool LeavesCopies, IReadOnlyList<SummaryCase> Cas
     public bool LeavesCopiesToOtherTypes { get; init; } = LeavesCopies;
 
     public BorrowUse BorrowUse { get; init; } = BorrowUse.Any;
+
+    /// <summary>Why a slot is <see cref="Fate.Undecided"/>, if the member has lost sight of a copy that it has got.</summary>
+    public Doubt? Doubt { get; init; }
 
     /// <summary>What the slots get that some case fills.</summary>
     public Dictionary<Slot, Acquisition> NewCopies { get; init; } = [];

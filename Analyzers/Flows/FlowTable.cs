@@ -11,7 +11,7 @@ internal sealed class FlowTable(IFlowFacts facts)
 {
     private readonly Dictionary<(Function, FlowStart), Flow> _solved = [];
 
-    private readonly Dictionary<(Function, ulong, bool), Slice> _slices = [];
+    private readonly Dictionary<(Function, ulong, bool, bool), Slice> _slices = [];
 
     /// <summary>The flows of the current question, while it is being solved. They only grow.</summary>
     private readonly Dictionary<(Function, FlowStart), Flow> _open = [];
@@ -38,15 +38,15 @@ internal sealed class FlowTable(IFlowFacts facts)
         callee.Implementations.Where(target => OfArgument(target, argument).Has(Effect.Keeps | Effect.TakesBytes));
 
     /// <summary>The slice of a function. Each bit of <paramref name="parameters"/> stands for a parameter that leads to copies.</summary>
-    public Slice SliceOf(Function function, ulong parameters, bool isResultRead)
+    public Slice SliceOf(Function function, ulong parameters, bool isResultRead, bool isScreening)
     {
-        var key = (function, parameters, isResultRead);
+        var key = (function, parameters, isResultRead, isScreening);
         var registers = Enumerable
             .Range(0, function.ParameterCount)
             .Where(register => (parameters >> register & 1) != 0);
         return _slices.TryGetValue(key, out var known)
             ? known
-            : _slices[key] = new(function, this, registers, isResultRead);
+            : _slices[key] = new(function, this, registers, isResultRead, isScreening);
     }
 
     public Flow Of(Function function, FlowStart start)

@@ -25,15 +25,18 @@ internal sealed class Slice
     private readonly HashSet<ulong> _fields = [];
     private readonly Stack<int> _pending = [];
     private readonly ILookup<ulong, int> _stores;
+    private readonly bool _skipsNumbers;
     private bool _hasNewEvents;
 
     /// <param name="function">The function.</param>
     /// <param name="flows">The inferred contracts of its callees.</param>
     /// <param name="parameters">The parameters that lead to copies.</param>
     /// <param name="isResultRead">The slice of the caller reads the result.</param>
-    public Slice(Function function, FlowTable flows, IEnumerable<int> parameters, bool isResultRead)
+    /// <param name="isScreening">Only references and flags decide a branch, unless a number may be the index of a copy.</param>
+    public Slice(Function function, FlowTable flows, IEnumerable<int> parameters, bool isResultRead, bool isScreening)
     {
         var code = function.Code;
+        _skipsNumbers = isScreening && !code.Any(load => load.Data is Field { Owned.Layout: ListLayout });
         var positions = Enumerable.Range(0, code.Length).ToList();
         (_function, _needed, _events) = (function, new bool[code.Length], new bool[code.Length]);
         (_facts, _kept) = (flows.Facts, new bool[code.Length]);
@@ -65,7 +68,7 @@ internal sealed class Slice
         {
             _hasNewEvents = false;
             FollowData();
-            foreach (var branch in DecidingBranches())
+            foreach (var branch in DecidingBranches().Where(at => !IsSkippedNumber(code[at].Args[0])))
                 Add(branch);
             FollowData();
         } while (_hasNewEvents);
@@ -74,6 +77,9 @@ internal sealed class Slice
     public bool Contains(int position) => _needed[position] || _kept[position];
 
     public bool Reads(int register) => _read.Contains(register);
+
+    /// <summary>Whether the slice reads a register, or a copy may be in it.</summary>
+    public bool Needs(int register) => _read.Contains(register) || _aliases.Contains(register);
 
     private static bool IsEvent(Instruction instruction) =>
         instruction switch
@@ -140,10 +146,26 @@ internal sealed class Slice
     private bool IsVariable(int register) =>
         _function.Registers.Writers[register].Skip(register < _function.ParameterCount ? 0 : 1).Any();
 
+    /// <summary>Whether a register has a number that this slice leaves out, or a comparison with one.</summary>
+    private bool IsSkippedNumber(int register) =>
+        _skipsNumbers
+        && _function
+            .Registers.Sources(register)
+            .Exists(source =>
+                IsNumber(source)
+                || source.Op == OpCode.Less
+                || (source.Op == OpCode.Equal && source.Args.SelectMany(_function.Registers.Sources).Any(IsNumber))
+            );
+
+    private static bool IsNumber(Instruction source) =>
+        source.Op is OpCode.Add or OpCode.Subtract or OpCode.Multiply or OpCode.Length
+        || source.Type?.Has(TypeTraits.Number) == true;
+
     private void Read(int register)
     {
-        if (!_read.Add(register))
+        if (_read.Contains(register) || IsSkippedNumber(register))
             return;
+        _read.Add(register);
 
         // Whoever reads a cell or a tuple reads what was put into it.
         foreach (var (position, argument) in _function.Registers.Readers[register])

@@ -34,6 +34,14 @@ internal sealed class Function(string name, FunctionKind kind, int parameterCoun
     private IEnumerable<Instruction> Returns =>
         Code.Where((exit, position) => exit.Op == OpCode.Return && Liveness.HasWayIn(position));
 
+    /// <summary>The constants that a register may have. Null stands for any other value.</summary>
+    public IEnumerable<double?> ConstantsIn(int register) =>
+        Registers.MovedInto(register).Exists(source => source < ParameterCount)
+            ? [null]
+            : Registers
+                .Sources(register)
+                .Select(source => source.Op == OpCode.Const ? source.Get<double>() : (double?)null);
+
     public override string ToString() => Name;
 }
 

@@ -190,6 +190,9 @@ internal enum OpCode
     /// <summary>(value). An assertion that is compiled out may say that there is no copy in it.</summary>
     MayBeEmpty,
 
+    /// <summary>(value). It is known to lie in a range. Data: <see cref="Interval"/>.</summary>
+    Assume,
+
     /// <summary>The rest of the path may be impossible. Data: the reason.</summary>
     Doubt,
 

@@ -35,21 +35,26 @@ internal sealed class Registers(ImmutableArray<Instruction> code)
     }
 
     /// <summary>The instructions that compute the values of a register, through any number of moves.</summary>
-    public List<Instruction> Sources(int register)
+    public List<Instruction> Sources(int register) =>
+        [.. MovedInto(register).SelectMany(WritersOf).Where(writer => !IsMove(writer))];
+
+    /// <summary>A register, and those whose values are moved into it.</summary>
+    public List<int> MovedInto(int register)
     {
         List<int> aliases = [register];
-        var sources = new List<Instruction>();
         for (var i = 0; i < aliases.Count; i++)
         {
-            foreach (var writer in Writers[aliases[i]].Select(position => code[position]))
+            foreach (var writer in WritersOf(aliases[i]))
             {
-                if (writer.Op is not (OpCode.Move or OpCode.Clone))
-                    sources.Add(writer);
-                else if (!aliases.Contains(writer.Args[0]))
+                if (IsMove(writer) && !aliases.Contains(writer.Args[0]))
                     aliases.Add(writer.Args[0]);
             }
         }
 
-        return sources;
+        return aliases;
     }
+
+    private static bool IsMove(Instruction instruction) => instruction.Op is OpCode.Move or OpCode.Clone;
+
+    private IEnumerable<Instruction> WritersOf(int register) => Writers[register].Select(position => code[position]);
 }

@@ -112,13 +112,14 @@ internal sealed class MemberIndex(LoweringContext context)
     /// <summary>The overrides and implementations of a method in this project, in the order of their names.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method)
     {
-        return context
-            .Compilation.GetSymbolsWithName(
-                name => MemberNames.LastPart(name) == method.Name,
-                SymbolFilter.Member,
-                context.Cancellation
-            )
-            .OfType<IMethodSymbol>()
+        var name = MemberNames.KeyOf(method.AssociatedSymbol ?? method);
+        var namesakes =
+            from tree in context.Compilation.SyntaxTrees
+            where name is not null && Mentions.MayHave(tree, name)
+            from member in Mentions.DeclaredIn(tree)[name!]
+            from other in MethodsOf(member)
+            select other;
+        return namesakes
             .Where(other => !other.IsAbstract && Implements(other))
             .OrderBy(other => other.ToDisplayString(), StringComparer.Ordinal);
 

@@ -22,18 +22,22 @@ internal static class Mentions
     private static readonly ConditionalWeakTable<SyntaxNode, ILookup<string, MemberDeclarationSyntax>> s_members =
         new();
     private static readonly ConditionalWeakTable<SyntaxTree, HashSet<int>> s_words = new();
+    private static readonly ConditionalWeakTable<SyntaxTree, List<SyntaxNode>> s_parts = new();
+    private static readonly ConditionalWeakTable<SyntaxTree, ILookup<string?, MemberDeclarationSyntax>> s_declared =
+        new();
 
     /// <summary>The members of a type or a file, by the names in them. A type stands for its base list.</summary>
     public static ILookup<string, MemberDeclarationSyntax> In(SyntaxNode part) => s_members.GetValue(part, Read);
 
     /// <summary>The same for a whole file. Only the types of a file whose text has the word are read.</summary>
     public static IEnumerable<MemberDeclarationSyntax> In(SyntaxTree tree, string name) =>
-        MayHave(tree, name)
-            ? tree.GetRoot()
-                .DescendantNodes(node => node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
-                .Where(node => node is TypeDeclarationSyntax or GlobalStatementSyntax)
-                .SelectMany(part => In(part)[name])
-            : [];
+        MayHave(tree, name) ? s_parts.GetValue(tree, ReadParts).SelectMany(part => In(part)[name]) : [];
+
+    /// <summary>The methods, properties and indexers that the types of a file declare, by their names.</summary>
+    public static ILookup<string?, MemberDeclarationSyntax> DeclaredIn(SyntaxTree tree) =>
+        s_declared.GetValue(tree, file =>
+            Declarations.TypesIn(file.GetRoot()).SelectMany(type => type.Members).ToLookup(NameOf)
+        );
 
     /// <summary>False only if the file surely does not mention the name.</summary>
     public static bool MayHave(SyntaxTree tree, string name) =>
@@ -49,6 +53,13 @@ internal static class Mentions
             IndexerDeclarationSyntax => MemberNames.Indexer,
             _ => null,
         };
+
+    private static List<SyntaxNode> ReadParts(SyntaxTree tree) =>
+        [
+            .. tree.GetRoot()
+                .DescendantNodes(node => node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
+                .Where(node => node is TypeDeclarationSyntax or GlobalStatementSyntax),
+        ];
 
     private static ILookup<string, MemberDeclarationSyntax> Read(SyntaxNode part) =>
         part.DescendantNodesAndSelf(node => node is TypeDeclarationSyntax)

@@ -16,6 +16,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     /// <summary>The first rule that gives a verdict decides. If none does, the fault is certain.</summary>
     private (string Name, Func<Verdict, List<Violation>, Verdict?> Apply)[] Rules =>
         [
+            ("the buffers were not told apart", WasOnlyScreened),
             ("the release was only presumed", FollowsPresumedRelease),
             ("the content of the field was forgotten", HasForgottenContent),
             ("the object holds no copy that is known", HasNoKnownContent),
@@ -41,6 +42,9 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             IsManifest = IsManifest(fault.Example!, violations),
         };
     }
+
+    private Verdict? WasOnlyScreened(Verdict fault, List<Violation> violations) =>
+        options.IsScreening ? fault with { Doubt = Doubt.Merged(fault.Site) } : null;
 
     private Verdict? FollowsPresumedRelease(Verdict fault, List<Violation> violations) =>
         fault.Kind is FindingKind.ReleasedTwice or FindingKind.UsedAfterRelease or FindingKind.BorrowKept

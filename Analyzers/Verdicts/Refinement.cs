@@ -14,6 +14,9 @@ internal sealed class Refinement
     /// <summary>An exploration this short may be repeated on the chance that it settles something.</summary>
     public const int CheapSteps = 2_000;
 
+    /// <summary>The same, if only a doubt about a rented buffer is at stake. The sanitizer checks such buffers.</summary>
+    public const int ShortSteps = 500;
+
     /// <summary>Most explorations that need more steps than this do not finish within any budget.</summary>
     private const int FirstSteps = 5_000;
 
@@ -48,6 +51,7 @@ internal sealed class Refinement
             IsSliced = true,
             PrefersSummaries = true,
             IsRough = isRough,
+            IsScreening = isRough && options is { ChecksPools: true, ChecksNumbers: false },
             StatesPerJoin = isRough ? 0 : options.StatesPerJoin,
             Steps = FirstSteps,
         };
@@ -60,17 +64,13 @@ internal sealed class Refinement
 
     private Effort Effort => Last.Effort;
 
+    private bool IsIncomplete => Effort.RanOutOfBudget || Gaps.Unfinished(Last) is not null;
+
+    private int MoreStates => Math.Min(MaxStatesPerJoin, Math.Max(FewStates, _options.StatesPerJoin * 4));
+
     /// <summary>The verdicts that more detail may change. Code without a model stays so, but a path to it may prove impossible.</summary>
     private IEnumerable<Verdict> Curable =>
-        _outcome.Verdicts.Where(verdict =>
-            _isWanted(verdict)
-            && (
-                verdict.Example is not null
-                || verdict.Doubt is null or { IsShortcut: true }
-                || _isPatient
-                || Effort.Steps < CheapSteps / 4
-            )
-        );
+        _outcome.Verdicts.Where(verdict => _isWanted(verdict) && (_isPatient || IsWorthRetry(verdict)));
 
     /// <param name="entry">The function.</param>
     /// <param name="member">Where a doubt about all of it is shown.</param>
@@ -90,6 +90,11 @@ internal sealed class Refinement
         return outcome;
     }
 
+    /// <summary>A rented buffer that was lost from sight is left to the sanitizer, unless a retry is cheap and may avoid that place.</summary>
+    private bool IsWorthRetry(Verdict verdict) =>
+        verdict is { Example: not null } or { Doubt: null or { IsShortcut: true } }
+        || (Effort.Steps < ShortSteps && verdict.Doubt.Keeper is null);
+
     private Outcome Run(ExecutionOptions options)
     {
         var outcome = Outcome.Of(_entry, _member, options);
@@ -99,53 +104,78 @@ internal sealed class Refinement
 
     private Outcome Refine()
     {
-        var exact = _options with { IsRough = false, StatesPerJoin = Math.Max(FewStates, _options.StatesPerJoin) };
-        if (_isPatient && (Effort.RanOutOfBudget || Gaps.Unfinished(Last) is not null))
-        {
-            // Exact values can keep a function from paths that only merged ones allow.
-            Retry(Shortcuts.OutOfBudget, exact with { IsSliced = false });
-            if (Effort.HasGoneFar && (Effort.RanOutOfBudget || Gaps.Unfinished(Last) is not null))
-            {
-                _budget = FirstSteps * 4;
-                Retry(Shortcuts.None, _options with { Reach = Reach.Near });
-            }
-        }
-
+        if (_options.IsScreening && !TryLeaveScreening())
+            return _outcome;
+        if (_isPatient && IsIncomplete)
+            TryToComplete();
         if (Effort.RanOutOfBudget)
             return _options.Focus is null && _isPatient ? OneSourceAtATime() : _outcome;
 
-        // A long exploration can afford all values or more states, but seldom both.
-        var states = _isPatient || Effort.Steps < CheapSteps ? exact.StatesPerJoin : 0;
-        if (states > 0 || Effort.Took(Shortcuts.ForgotContent))
-            Retry(Shortcuts.Widened, _options with { IsRough = false, StatesPerJoin = states });
-        Retry(
-            Shortcuts.Summarized,
-            _options with
-            {
-                IsRough = false,
-                PrefersSummaries = false,
-                StatesPerJoin = states,
-            }
-        );
-        Retry(Shortcuts.Sliced, _options with { IsRough = false, IsSliced = false, StatesPerJoin = states });
-        if (HasDoubt(doubt => doubt.Kind == DoubtKind.PresumedRelease))
-            Retry(Shortcuts.None, _options with { RunsDisposals = true });
-        while (
-            MayGainFromMoreStates
-            && Retry(
-                Shortcuts.Widened,
-                _options with
-                {
-                    StatesPerJoin = Math.Min(MaxStatesPerJoin, Math.Max(FewStates, _options.StatesPerJoin * 4)),
-                }
-            )
-        ) { }
-        if (Gaps.Unreached(Last) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
-            Retry(Shortcuts.Cut, _options with { CopiesPerOrigin = WideBound, StatesPerJoin = 8 });
-
+        UndoShortcuts();
+        RaiseBounds();
         var scaled = UnreachedLimits() is { Count: > 0 } limits ? Again(_options with { Limits = limits }) : null;
         return scaled?.Faults >= _outcome.Faults ? scaled : _outcome;
     }
+
+    /// <summary>Explores with numbers, if the screening has left a question. Returns whether that exploration stands.</summary>
+    private bool TryLeaveScreening()
+    {
+        if (!_isPatient && (Effort.RanOutOfBudget || !_outcome.Verdicts.Exists(verdict => _isWanted(verdict))))
+            return false;
+
+        var rough = _options with { IsScreening = false };
+        if (!_isPatient && Effort.Steps < ShortSteps && Retry(Shortcuts.None, Finer(rough)))
+            return true;
+
+        var next = Run(rough);
+        if (next.RanOutOfBudget && !_isPatient)
+            return false;
+        (_outcome, _options) = (next, rough);
+        return true;
+    }
+
+    private void TryToComplete()
+    {
+        // Exact values can keep a function from paths that only merged ones allow.
+        Retry(Shortcuts.OutOfBudget, Finer(_options) with { IsSliced = false });
+        if (Effort.HasGoneFar && IsIncomplete)
+        {
+            _budget = FirstSteps * 4;
+            Retry(Shortcuts.None, _options with { Reach = Reach.Near });
+        }
+    }
+
+    private void UndoShortcuts()
+    {
+        // A long exploration can afford all values or more states, but seldom both.
+        if (_isPatient || Effort.Steps < CheapSteps)
+        {
+            Retry(Shortcuts.Widened, Finer(_options));
+            Retry(Shortcuts.Summarized, Finer(_options) with { PrefersSummaries = false });
+            Retry(Shortcuts.Sliced, Finer(_options) with { IsSliced = false });
+        }
+        else
+        {
+            Retry(Shortcuts.Sliced, _options with { IsRough = false, IsSliced = false });
+        }
+
+        if (Curable.Any(verdict => verdict.Doubt?.Kind == DoubtKind.PresumedRelease))
+            Retry(Shortcuts.None, _options with { RunsDisposals = true });
+    }
+
+    private void RaiseBounds()
+    {
+        while (MayGainFromMoreStates && Retry(Shortcuts.Widened, _options with { StatesPerJoin = MoreStates })) { }
+        if (Gaps.Unreached(Last) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
+            Retry(Shortcuts.Cut, _options with { CopiesPerOrigin = WideBound, StatesPerJoin = 8 });
+    }
+
+    private static ExecutionOptions Finer(ExecutionOptions options) =>
+        options with
+        {
+            IsRough = false,
+            StatesPerJoin = Math.Max(FewStates, options.StatesPerJoin),
+        };
 
     /// <summary>A fault needs only one exact path. So where too many paths leave a doubt, a few of them are followed in full.</summary>
     private Outcome WithProofs(Outcome outcome)
@@ -217,13 +247,11 @@ internal sealed class Refinement
 
     private bool MayGainFromMoreStates =>
         Effort.Took(Shortcuts.Widened)
+        && (_isPatient || Effort.Steps < CheapSteps / 2)
         && Curable.Any(verdict =>
             verdict is { Doubt: { } doubt, IsSuggestion: false }
             && (doubt.IsShortcut || (verdict.Example is not null && Effort.Steps < CheapSteps))
         );
-
-    private bool HasDoubt(Func<Doubt, bool> matches) =>
-        Curable.Any(verdict => verdict.Doubt is { } doubt && matches(doubt));
 
     /// <summary>Explores with other options if the last exploration took a shortcut. Returns whether the new one stands.</summary>
     private bool Retry(Shortcuts undone, ExecutionOptions options)

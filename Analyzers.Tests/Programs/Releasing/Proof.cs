@@ -395,7 +395,7 @@ namespace HelperSwapsTheBufferInALoop.Faulty
             var used = 0;
             for (int next; (next = input.ReadByte()) >= 0; )
             {
-                Put(ref page, ref used, next);
+                Put(ref page, ref used, next); // MT5001
                 if (twice)
                     Put(ref page, ref used, next);
                 if (next == 10)
@@ -407,7 +407,7 @@ namespace HelperSwapsTheBufferInALoop.Faulty
 
         private static void Put(ref byte[] page, ref int used, int value)
         {
-            if (used == page.Length) // MT5001
+            if (used == page.Length)
             {
                 var larger = ArrayPool<byte>.Shared.Rent(2 * used);
                 page.CopyTo(larger, 0);
