@@ -35,6 +35,7 @@ internal static class ProgramCoverage
     [
         "Amounts/CountedCopies/ElementIsCountedInAFieldOfItsOwn.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
+        "Releasing/Proof/AWorkerEmptiesTheFieldBeforeTheDisposal",
         "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",
     ];
 

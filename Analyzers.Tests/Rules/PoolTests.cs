@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Contracts;
 using MemTrace.Analyzers.Rules.Releasing;
+using MemTrace.Analyzers.Rules.Undecided;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
@@ -31,6 +32,67 @@ public sealed class PoolTests
                     + "Release it on every path, or transfer its ownership.",
             ],
             pools: "TRUE"
+        );
+
+    [Fact]
+    public Task LossThatNeedsAnException_NamesTheCall() =>
+        RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
+            """
+            class C(System.Buffers.MemoryPool<byte> pool)
+            {
+                public System.Buffers.IMemoryOwner<byte>? Read(Stream input)
+                {
+                    try
+                    {
+                        var page = {|#0:pool.Rent(1)|};
+                        input.ReadExactly(page.Memory.Span);
+                        return page;
+                    }
+                    catch (IOException)
+                    {
+                        return null;
+                    }
+                }
+            }
+            """,
+            [
+                "'page' (from 'MemoryPool.Rent') is not released when 'input.ReadExactly(page.Memory.Span)' throws. "
+                    + "Release it on every path, or transfer its ownership.",
+            ],
+            pools: "true"
+        );
+
+    [Fact]
+    public Task FieldsThatAreUndecidedForOneReason_ShareOneMessage() =>
+        RuleTest<MT5001CouldNotBeChecked>.VerifyMessagesAsync(
+            """
+            public static class Outer
+            {
+                public static void Start(System.Buffers.ArrayPool<byte> pool, Codec codec) => codec.Open(pool);
+            }
+
+            public class Codec
+            {
+                private byte[] _input = [], _output = [];
+
+                internal void Open(System.Buffers.ArrayPool<byte> pool)
+                {
+                    {|#0:_input = pool.Rent(1)|};
+                    _output = pool.Rent(1);
+                }
+
+                public void Close(System.Buffers.ArrayPool<byte> pool)
+                {
+                    pool.Return(_input);
+                    pool.Return(_output);
+                }
+            }
+            """,
+            [
+                "The buffer in '_input' could not be checked: it depends on what the field holds at each call. The same holds for '_output'. "
+                    + "Clear the owned field where you release its copy, and test that field for null in place of a flag.",
+            ],
+            pools: "true"
         );
 
     [Fact]

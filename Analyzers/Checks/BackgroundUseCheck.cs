@@ -143,7 +143,7 @@ internal sealed class BackgroundUseCheck : Check
     private static bool IsOnlyAwaited(Function function, int task, HashSet<int> seen) =>
         !seen.Add(task)
         || function
-            .Registers.Readers[task]
+            .Registers.Readers(task)
             .Select(reader => function.Code[reader.Position])
             .All(read =>
                 read.Op is OpCode.Use or OpCode.Suspend or OpCode.Await

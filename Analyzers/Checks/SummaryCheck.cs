@@ -47,11 +47,8 @@ internal sealed class SummaryCheck : Check
             LeavesCopies = LeavesCopiesToOtherTypes = true;
     }
 
-    /// <summary>A path ends early once it can get no copy. If no path has had one, the call changes nothing.</summary>
     public override void OnExplored(Exploration exploration)
     {
-        if (exploration.Copies.Sources.Count == 0 && exploration.Effort.Took(Shortcuts.Shortened))
-            _cases.Add(new(Ending.Returns, []));
         _doubt ??= exploration.Copies.Abandoned.Find(lost => lost.Origin?.Source.IsOfCaller == true).Doubt;
     }
 

@@ -6,8 +6,9 @@ namespace MemTrace.Analyzers.Domain;
 /// A state in a form that does not depend on the identity of symbols. Each symbol is named by the first access path that
 /// reaches it. Whatever concerns copies goes into <see cref="Essence"/>. Everything else is a detail that a merge may forget.
 /// </summary>
+/// <param name="isRough">A rented buffer that is undecided already is only a detail.</param>
 /// <param name="isScreening">Rented buffers are alike wherever they come from, and whatever has read or stored them.</param>
-internal sealed class Fingerprint(bool isScreening = false)
+internal sealed class Fingerprint(bool isRough = false, bool isScreening = false)
 {
     private readonly Dictionary<object, ulong> _ids = [];
     private readonly Dictionary<Symbol, (ulong Name, bool IsEssential)> _symbols = [];
@@ -303,6 +304,7 @@ internal sealed class Fingerprint(bool isScreening = false)
         );
         var isEssential =
             symbol.Copy is not null
+            && !IsGivenUp(_state[symbol.Copy].Obligation)
             && (
                 symbol.Source is SymbolSource.Copy or SymbolSource.Size
                 || (symbol.Field is null && symbol.Type?.Has(TypeTraits.HoldsCopies) == true)
@@ -392,7 +394,7 @@ internal sealed class Fingerprint(bool isScreening = false)
         if (content.Obligation is { } copy)
         {
             if (copy.Has(CopyFlags.Exempt))
-                return 1 + (ulong)(content.Progress & Progress.Released);
+                return IsGivenUp(copy) ? 0 : 1 + (ulong)(content.Progress & Progress.Released);
             status = Mix(status, isScreening && copy.Origin.Source.IsRented ? OutlineOf(copy) : StatusOf(symbol, copy));
         }
 
@@ -417,6 +419,12 @@ internal sealed class Fingerprint(bool isScreening = false)
             var other => Mix(status, Id(other) + 3),
         };
     }
+
+    /// <summary>The content of a field stays essential, because a summary has to tell that it is undecided.</summary>
+    private bool IsGivenUp(Obligation? copy) =>
+        isRough
+        && copy?.Has(CopyFlags.Abandoned) == true
+        && copy.Origin.Source is { Kind: AcquisitionKind.Call, IsRented: true };
 
     private static ulong OutlineOf(Obligation buffer)
     {

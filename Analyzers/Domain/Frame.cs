@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Domain;
 
 /// <summary>One running function. States share all frames but the top one, so only that one may be changed.</summary>
-internal sealed class Frame(Function function, Frame? caller)
+internal sealed class Frame(Function function, Frame? caller, int capacity = 0)
 {
     public Function Function { get; } = function;
 
@@ -16,7 +16,7 @@ internal sealed class Frame(Function function, Frame? caller)
 
     public int Position { get; set; }
 
-    public Dictionary<int, Value> Registers { get; } = [];
+    public Dictionary<int, Value> Registers { get; } = new(capacity);
 
     /// <summary>The enumerator that this frame belongs to, if the function is an iterator.</summary>
     public Symbol? Enumerator { get; set; }
@@ -51,7 +51,7 @@ internal sealed class Frame(Function function, Frame? caller)
     /// <summary>A copy that has only the live registers.</summary>
     public Frame Clone(Frame? newCaller)
     {
-        var clone = new Frame(Function, newCaller)
+        var clone = new Frame(Function, newCaller, Function.Liveness.At(Position).Count + 8)
         {
             Position = Position,
             Enumerator = Enumerator,

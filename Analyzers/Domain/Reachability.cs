@@ -49,7 +49,7 @@ internal static class Reachability
     public static List<Symbol> Reach(this State state, IEnumerable<Value> values, bool entersOwner = true)
     {
         var found = new List<Symbol>();
-        var seen = new HashSet<Symbol>();
+        HashSet<Symbol>? seen = null;
         foreach (var value in values)
             Add(value);
         for (var next = 0; next < found.Count; next++)
@@ -75,29 +75,37 @@ internal static class Reachability
             {
                 foreach (var input in symbol.Inputs)
                 {
-                    if (input.Source == SymbolSource.Size && seen.Add(input))
-                        found.Add(input);
+                    if (input.Source == SymbolSource.Size)
+                        AddNew(input);
                 }
 
-                if ((entersOwner || symbol.Role != InputRole.This) && seen.Add(symbol))
-                    found.Add(symbol);
+                if (entersOwner || symbol.Role != InputRole.This)
+                    AddNew(symbol);
             }
+        }
+
+        // Nearly all values lead to a few symbols, for which a set costs more than it saves.
+        void AddNew(Symbol symbol)
+        {
+            if (found.Count < 16 ? !found.Contains(symbol) : (seen ??= [.. found]).Add(symbol))
+                found.Add(symbol);
         }
     }
 
     /// <summary>The copies that code could report or release if it had the values.</summary>
-    public static List<Symbol> CopiesBehind(this State state, IEnumerable<Value> values, bool entersOwner = true) =>
-        state.Copies.IsEmpty
-            ? []
-            :
-            [
-                .. state
-                    .Reach(values, entersOwner)
-                    .Where(LeadsToCopy)
-                    .Select(symbol => symbol.Copy!)
-                    .Distinct()
-                    .Where(copy => state.ObligationOf(copy) is not null),
-            ];
+    public static List<Symbol> CopiesBehind(this State state, IEnumerable<Value> values, bool entersOwner = true)
+    {
+        var copies = new List<Symbol>();
+        if (!state.HasCheckedCopy)
+            return copies;
+        foreach (var symbol in state.Reach(values, entersOwner))
+        {
+            if (symbol.LeadsToCopy() && state.ObligationOf(symbol.Copy) is not null && !copies.Contains(symbol.Copy!))
+                copies.Add(symbol.Copy!);
+        }
+
+        return copies;
+    }
 
     /// <summary>Whether what happens to the symbol can change the verdict of a copy.</summary>
     public static bool LeadsToCopy(this Symbol symbol) => symbol.CarriesBytes() || symbol.IsLent;

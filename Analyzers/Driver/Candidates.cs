@@ -36,12 +36,7 @@ internal static class Candidates
 
     /// <summary>The members of a group that a copy may reach, in the order of the source.</summary>
     public static IEnumerable<IMethodSymbol> Members(FileGroup group, LoweringContext context) =>
-        from file in @group.Files
-        from member in context.Inferred.Members
-        let site = EntryBuilder.SiteOf(member)
-        where site.Tree == file.Model.SyntaxTree
-        orderby @group.Files.IndexOf(file), site.Position, member.MethodKind
-        select member;
+        group.Files.SelectMany(file => context.Index.InferredIn(file.Model.SyntaxTree));
 
     /// <summary>The types with owned fields. A derived type need not mention what it inherits.</summary>
     public static IEnumerable<INamedTypeSymbol> Owners(FileGroup group, LoweringContext context) =>

@@ -14,8 +14,10 @@ internal static class CountingTypes
     /// <summary>The fields and properties with <c>[CountsMemory]</c>, also inherited ones, and the fields that have a trace.</summary>
     public static IEnumerable<ISymbol> CountersOf(INamedTypeSymbol type, LoweringContext context)
     {
-        var names = context.NamesAround(type);
-        if (!context.Contracts.HasReports || !context.Contracts.AmountNames.Any(name => names.Mentioning(name).Any()))
+        if (
+            !context.Contracts.HasReports
+            || !context.Contracts.AmountNames.Any(name => context.NamesAround(type).Mentioning(name).Any())
+        )
             return [];
         var members = type.SelfAndBases().SelectMany(part => part.GetMembers()).ToList();
         return members

@@ -203,6 +203,17 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             .Flows.Of(_context.Callees.Lower(disposal)!.Body, new FlowStart.Parameter(0))
             .Whole.HasFlag(Effect.Keeps);
 
+    /// <summary>
+    /// A field without an attribute is owned because some member releases its buffers. If no disposal uses the field, that member
+    /// may always have run by then, as a worker does.
+    /// </summary>
+    private bool IsLeftToOtherMembers(Field field) =>
+        field.Owned is { IsInferred: true, IsRented: true }
+        && !type.IsPrivateCode()
+        && !Methods.Exists(method =>
+            method.EndsOwner(_context) && _context.Callees.Of(method, method).MayAccess(field)
+        );
+
     private bool IsOwnAbstractMethod(Callee callee) =>
         callee is MethodCallee { Method: { IsAbstract: true } method }
         && Methods.Exists(own => SymbolFacts.Same(own, method));
@@ -266,6 +277,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             );
         if (verdict is { Doubt: null } && methods.Exists(KeepsItsObject))
             verdict = verdict.Doubted("the disposal stores it elsewhere");
+        if (verdict is { Doubt: null } && IsLeftToOtherMembers(field))
+            verdict = verdict.DependingOnOwner();
         var shown = methods
             .Concat(
                 Methods.Where(method =>

@@ -30,7 +30,7 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
     /// <summary>The verdict as a fault if a history shows it, null if none can, and otherwise unchanged.</summary>
     public Verdict? Settle(Verdict suspect)
     {
-        for (var calls = 1; calls <= MaxCalls; calls++)
+        for (var calls = 0; calls <= MaxCalls; calls++)
         {
             if (LivesOf(calls) is not { } life)
                 return suspect;

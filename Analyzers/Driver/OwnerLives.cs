@@ -32,7 +32,7 @@ internal sealed class OwnerLives
     /// <summary>The lives with up to that many calls between the constructor and the disposal. Null if there are too many.</summary>
     public Function? Build(int calls)
     {
-        var members = _owner.Methods.FindAll(IsStepOfLife);
+        var members = calls == 0 ? [] : _owner.Methods.FindAll(IsStepOfLife);
         if (members.Count > MaxMembers || _type.IsPrivateCode())
             return null;
 

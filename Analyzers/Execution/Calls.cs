@@ -69,7 +69,7 @@ internal static class Calls
 
         var policy = new CallPolicy(path, callee, arguments);
         foreach (var (owner, contract) in policy.OwnersByContract())
-            Owners.ApplyContract(path, owner, contract, policy.HasCopiesBesides(owner));
+            Owners.ApplyContract(path, owner, contract, policy.MayPresumeFilled(owner, contract));
         foreach (var copy in policy.MayTakeContent ? path.State.CopiesIn(receiver!) : [])
             Owners.Doubt(path.State, copy, path.DoubtHere($"{callee.Words} may take it out of its owner"));
 
@@ -96,7 +96,12 @@ internal static class Calls
     private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment, CallPolicy policy)
     {
         if (treatment == Treatment.TooLarge)
-            GiveUp(path, callee, policy.ArgumentsAtRisk(), $"{callee.Words} is too large to follow");
+        {
+            var reason = $"{callee.Words} is too large to follow";
+            foreach (var copy in path.State.CopiesBehind(policy.ArgumentsThatKeepTheirBuffers(), entersOwner: false))
+                Owners.Doubt(path.State, copy, path.DoubtHere(reason));
+            GiveUp(path, callee, policy.ArgumentsAtRisk(), reason);
+        }
         else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
             GiveUp(
                 path,

@@ -24,7 +24,7 @@ internal sealed class Explorer
 
     public Exploration Result { get; } = new();
 
-    public Fingerprint Fingerprint => field ??= new(Options.IsScreening);
+    public Fingerprint Fingerprint => field ??= new(Options.IsRough, Options.IsScreening);
 
     public WorkList Pending { get; } = new();
 
@@ -85,12 +85,8 @@ internal sealed class Explorer
             }
 
             covered[frame.Position] = true;
-            if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && !_work.HasWorkLeft(path.State))
-            {
-                path.Effort.Take(Shortcuts.Shortened);
-                Lifetimes.Finish(path, null);
-                return;
-            }
+            if (frame.Instruction.Op is OpCode.Call or OpCode.Branch && _work.TrySkipRest(path))
+                continue;
             foreach (var check in path.State.HeldAmounts.IsEmpty ? [] : Checks)
                 check.OnStep(path);
             if (!Slicing.TrySkip(path))

@@ -114,7 +114,7 @@ internal static class Lists
             var doubt = path.DoubtHere("the element at this index is not tracked");
             var isBorrow = Borrows.LendersIn(state, value).Count > 0;
             if (!isBorrow)
-                Escapes.Escape(path, [value], doubt);
+                Escapes.Escape(path, [value], doubt with { Keeper = list.DeclaredField });
             state.Heap[list] = (state[list].WithoutItems(doubt) with { Fields = [] })
                 .With(Field.Count, Length(path, list))
                 .With(HeapObject.Target, state[list][HeapObject.Target])

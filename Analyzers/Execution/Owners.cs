@@ -130,9 +130,9 @@ internal static class Owners
     }
 
     /// <summary>Applies what the inferred contract of a call says about the content of an owner, whether or not the call runs.</summary>
-    public static void ApplyContract(PathRun path, Symbol owner, Flow contract, bool getsOtherCopies)
+    public static void ApplyContract(PathRun path, Symbol owner, Flow contract, bool mayPresume)
     {
-        if (!getsOtherCopies)
+        if (mayPresume)
             PresumeFilled(path, owner, contract);
         var isUnseen = IsFilledUnseen(path.State, owner) && contract.Has(Effect.Settles | Effect.Changes);
         var mayEmpty = isUnseen || contract.Whole.HasFlag(Effect.Empties | Effect.Fills);
@@ -169,7 +169,19 @@ internal static class Owners
                     MayBeNull = false,
                 }
             );
-            state.Set(owner, field, Acquiring.Acquire(path, source));
+            var content = Acquiring.Acquire(path, source);
+            state.Set(owner, field, content);
+
+            // The owner may have room enough without a buffer. Only a retry that runs the call can tell.
+            if (owned.IsRented && content is Symbol buffer)
+            {
+                Doubt(
+                    state,
+                    buffer,
+                    new(path.Site, "its owner is not disposed, and may have rented it", DoubtKind.Summarized)
+                );
+                path.Effort.Take(Shortcuts.Summarized);
+            }
         }
     }
 

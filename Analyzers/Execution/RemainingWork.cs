@@ -7,8 +7,33 @@ namespace MemTrace.Analyzers.Execution;
 internal sealed class RemainingWork(ExecutionOptions options)
 {
     private readonly Dictionary<Function, bool[]> _slices = [];
+    private bool? _isForSummary;
 
-    public bool HasWorkLeft(State state)
+    /// <summary>Ends a path that has no work left, or lets it return at once if a summary needs its case. Returns whether it did.</summary>
+    public bool TrySkipRest(PathRun path)
+    {
+        var (state, entry) = (path.State, path.State.Frame);
+        while (entry.Caller is { } caller)
+            entry = caller;
+        _isForSummary ??= entry.Function.Code.Any(instruction => instruction.Data is Boundary.Summarized);
+        if ((_isForSummary.Value && entry == state.Frame) || HasWorkLeft(state))
+            return false;
+
+        path.Effort.Take(Shortcuts.Shortened);
+        if (_isForSummary.Value && entry.Instruction.Op == OpCode.Call)
+        {
+            state.Frame = entry.Clone(null);
+            path.Advance(new Symbol(SymbolSource.Input) { Role = InputRole.Result });
+        }
+        else
+        {
+            Lifetimes.Finish(path, null);
+        }
+
+        return true;
+    }
+
+    private bool HasWorkLeft(State state)
     {
         if (state.HasCheckedCopy || options.ChecksNumbers || options.Counter is not null)
             return true;

@@ -206,7 +206,7 @@ internal static class SideEffects
     private static bool MayAssign(UnknownCall call, Symbol variable) =>
         !call.OnlyBorrows
         || call.Callee.Body is not { } body
-        || body.Registers.Readers[Array.IndexOf(call.Arguments, variable)]
+        || body.Registers.Readers(Array.IndexOf(call.Arguments, variable))
             .Any(reader => body.Code[reader.Position].Op != OpCode.Load);
 
     private static void ChangeObject(PathRun path, UnknownCall call, Symbol target, Doubt doubt)

@@ -19,17 +19,20 @@ internal static class Views
     public static Value Point(PathRun path, Value bytes) => Into(path.State, bytes, path.Instruction.Type);
 
     /// <summary>The copies whose bytes the value itself shows. An array shows its own.</summary>
-    public static List<Symbol> ShownBy(State state, Value value) =>
-        state.Copies.IsEmpty
-            ? []
-            :
-            [
-                .. value
-                    .Terms.Where(term => !IsEmpty(state, term.Symbol))
-                    .SelectMany(term => Behind(state, term.Symbol))
-                    .Where(copy => state.ObligationOf(copy) is { Origin.Source.Loan: Loan.None })
-                    .Distinct(),
-            ];
+    public static List<Symbol> ShownBy(State state, Value value)
+    {
+        var copies = new List<Symbol>();
+        foreach (var (view, _) in state.Copies.IsEmpty ? [] : value.Terms)
+        {
+            foreach (var copy in IsEmpty(state, view) ? [] : Behind(state, view))
+            {
+                if (state.ObligationOf(copy) is { Origin.Source.Loan: Loan.None } && !copies.Contains(copy))
+                    copies.Add(copy);
+            }
+        }
+
+        return copies;
+    }
 
     /// <summary>The same for a value and for all the objects and collections in it.</summary>
     public static List<Symbol> ShownIn(State state, Value value)

@@ -54,7 +54,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         while (_pending.Count > 0)
         {
             var (register, relation) = _pending.Pop();
-            foreach (var (position, argument) in function.Registers.Readers[register])
+            foreach (var (position, argument) in function.Registers.Readers(register))
                 Read(function.Code[_position = position], argument, relation);
         }
 
@@ -93,7 +93,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             if (registers[i] < function.ParameterCount)
                 Hold(registers[i], Relation.Whole);
             var sources = function
-                .Registers.Writers[registers[i]]
+                .Registers.Writers(registers[i])
                 .Select(position => function.Code[position])
                 .Where(source => source.Op is OpCode.Move or OpCode.Share or OpCode.Attach);
             registers.AddRange([.. sources.Select(source => source.Args[0]).Except(registers)]);
@@ -340,7 +340,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             Note(Effect.Keeps, relation);
         }
 
-        foreach (var source in function.Registers.Writers[register].Select(position => function.Code[position]))
+        foreach (var source in function.Registers.Writers(register).Select(position => function.Code[position]))
         {
             if (source is { Op: OpCode.Load, Data: Field field })
                 Store(source.Args[0], field, relation);

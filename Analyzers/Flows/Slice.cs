@@ -124,7 +124,7 @@ internal sealed class Slice
     /// <summary>Keeps the instructions that write an alias. Only sizes and indexes are computed from other values that matter.</summary>
     private void Keep(int register)
     {
-        foreach (var writer in _function.Registers.Writers[register])
+        foreach (var writer in _function.Registers.Writers(register))
         {
             if (IsVariable(register))
                 AddEvent(writer, readsOperands: false);
@@ -144,7 +144,7 @@ internal sealed class Slice
     }
 
     private bool IsVariable(int register) =>
-        _function.Registers.Writers[register].Skip(register < _function.ParameterCount ? 0 : 1).Any();
+        _function.Registers.Writers(register).Length > (register < _function.ParameterCount ? 0 : 1);
 
     /// <summary>Whether a register has a number that this slice leaves out, or a comparison with one.</summary>
     private bool IsSkippedNumber(int register) =>
@@ -168,7 +168,7 @@ internal sealed class Slice
         _read.Add(register);
 
         // Whoever reads a cell or a tuple reads what was put into it.
-        foreach (var (position, argument) in _function.Registers.Readers[register])
+        foreach (var (position, argument) in _function.Registers.Readers(register))
         {
             var isStore =
                 argument == 0 && _function.Code[position] is { Op: OpCode.Store, Data: Field { Member: null } };
@@ -179,7 +179,7 @@ internal sealed class Slice
                 Add(position);
         }
 
-        foreach (var writer in _function.Registers.Writers[register])
+        foreach (var writer in _function.Registers.Writers(register))
         {
             if (IsVariable(register))
                 AddEvent(writer);

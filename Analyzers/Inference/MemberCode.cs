@@ -22,20 +22,21 @@ internal sealed class MemberCode(MemberLowering member)
             SymbolEqualityComparer.Default
         );
 
+    private ILookup<object, Instruction> StoredValues =>
+        field ??= (
+            from function in Functions
+            from store in function.Code.Where(instruction => instruction.Op == OpCode.Store)
+            from source in function.Registers.Sources(store.Args[1]).DefaultIfEmpty(store)
+            select (Member: store.Get<Field>().Member!, Source: source)
+        ).ToLookup(stored => stored.Member, stored => stored.Source);
+
     public bool Has(OpCode op) => Body.Code.Any(instruction => instruction.Op == op);
 
-    public bool Writes(ISymbol field) => StoredValues(field).Any();
+    public bool Writes(ISymbol field) => StoredValues.Contains(field);
 
     /// <summary>Whether it writes something into a field that is no new copy.</summary>
-    public bool Clears(ISymbol field) => StoredValues(field).Any(source => source.Data is not Acquisition);
+    public bool Clears(ISymbol field) => StoredValues[field].Any(source => source.Data is not Acquisition);
 
     private IEnumerable<T> DataOf<T>() =>
         Functions.SelectMany(function => function.Code).Select(instruction => instruction.Data).OfType<T>();
-
-    private IEnumerable<Instruction> StoredValues(ISymbol field) =>
-        from function in Functions
-        from store in function.Code
-        where store is { Op: OpCode.Store, Data: Field written } && field.Equals(written.Member)
-        from source in function.Registers.Sources(store.Args[1]).DefaultIfEmpty(store)
-        select source;
 }

@@ -3,18 +3,30 @@ using System.Collections.Immutable;
 namespace MemTrace.Analyzers.Ir;
 
 /// <summary>The instructions that write and read each register of a function.</summary>
-internal sealed class Registers(ImmutableArray<Instruction> code)
+internal sealed class Registers
 {
-    /// <summary>Positions. A parameter has none unless it is assigned.</summary>
-    public ILookup<int, int> Writers { get; } =
-        Enumerable.Range(0, code.Length).ToLookup(position => code[position].Result);
+    private readonly ImmutableArray<Instruction> _code;
+    private readonly int[]?[] _writers;
+    private readonly (int Position, int Argument)[]?[] _readers;
 
-    public ILookup<int, (int Position, int Argument)> Readers { get; } =
-        code.SelectMany(
-                (instruction, position) =>
-                    instruction.Args.Select((register, argument) => (register, Use: (position, argument)))
-            )
-            .ToLookup(read => read.register, read => read.Use);
+    public Registers(ImmutableArray<Instruction> code)
+    {
+        var count = 1 + code.Max(instruction => instruction.Args.Aggregate(instruction.Result, Math.Max));
+        (_code, _writers, _readers) = (code, new int[count][], new (int, int)[count][]);
+        for (var position = 0; position < code.Length; position++)
+        {
+            var (result, args) = (code[position].Result, code[position].Args);
+            if (result >= 0)
+                _writers[result] = [.. Writers(result), position];
+            for (var argument = 0; argument < args.Length; argument++)
+                _readers[args[argument]] = [.. Readers(args[argument]), (position, argument)];
+        }
+    }
+
+    /// <summary>Positions. A parameter has none unless it is assigned.</summary>
+    public int[] Writers(int register) => At(_writers, register);
+
+    public (int Position, int Argument)[] Readers(int register) => At(_readers, register);
 
     /// <summary>Whether a register has the cell for a <c>ref</c> argument or a captured variable.</summary>
     public bool IsCell(int register) => Sources(register) is [{ Op: OpCode.New, Type: null }];
@@ -25,18 +37,33 @@ internal sealed class Registers(ImmutableArray<Instruction> code)
         List<int> aliases = [register];
         for (var i = 0; i < aliases.Count; i++)
         {
-            var readers = Readers[aliases[i]].Select(reader => code[reader.Position]).ToList();
-            if (readers.Exists(reader => reader.Op != OpCode.Move))
-                return true;
-            aliases.AddRange(readers.Select(move => move.Result).Except(aliases).ToList());
+            foreach (var (position, _) in Readers(aliases[i]))
+            {
+                if (_code[position].Op != OpCode.Move)
+                    return true;
+                if (!aliases.Contains(_code[position].Result))
+                    aliases.Add(_code[position].Result);
+            }
         }
 
         return false;
     }
 
     /// <summary>The instructions that compute the values of a register, through any number of moves.</summary>
-    public List<Instruction> Sources(int register) =>
-        [.. MovedInto(register).SelectMany(WritersOf).Where(writer => !IsMove(writer))];
+    public List<Instruction> Sources(int register)
+    {
+        var sources = new List<Instruction>(1);
+        foreach (var alias in MovedInto(register))
+        {
+            foreach (var position in Writers(alias))
+            {
+                if (!IsMove(_code[position]))
+                    sources.Add(_code[position]);
+            }
+        }
+
+        return sources;
+    }
 
     /// <summary>A register, and those whose values are moved into it.</summary>
     public List<int> MovedInto(int register)
@@ -44,10 +71,10 @@ internal sealed class Registers(ImmutableArray<Instruction> code)
         List<int> aliases = [register];
         for (var i = 0; i < aliases.Count; i++)
         {
-            foreach (var writer in WritersOf(aliases[i]))
+            foreach (var position in Writers(aliases[i]))
             {
-                if (IsMove(writer) && !aliases.Contains(writer.Args[0]))
-                    aliases.Add(writer.Args[0]);
+                if (IsMove(_code[position]) && !aliases.Contains(_code[position].Args[0]))
+                    aliases.Add(_code[position].Args[0]);
             }
         }
 
@@ -56,5 +83,6 @@ internal sealed class Registers(ImmutableArray<Instruction> code)
 
     private static bool IsMove(Instruction instruction) => instruction.Op is OpCode.Move or OpCode.Clone;
 
-    private IEnumerable<Instruction> WritersOf(int register) => Writers[register].Select(position => code[position]);
+    private static T[] At<T>(T[]?[] table, int register) =>
+        (register >= 0 && register < table.Length ? table[register] : null) ?? [];
 }

@@ -45,7 +45,7 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
         _sizeFlows.Clear();
         foreach (var type in _types.Values)
             type.ForgetOwnership();
-        Index.ForgetCallers();
+        Index.ForgetInferred();
         Fields.UpdateOwnership();
         Callees.UpdateInferredTraits();
     }

@@ -11,6 +11,8 @@ namespace MemTrace.Analyzers.Lowering;
 internal sealed class MemberIndex(LoweringContext context)
 {
     private readonly Dictionary<ISymbol, Callers> _callers = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<string, List<SyntaxTree>> _files = [];
+    private ILookup<SyntaxTree, IMethodSymbol>? _inferred;
 
     /// <summary>The names that were looked for outside their own type. A file without these has changed no answer.</summary>
     public HashSet<string> Searched { get; } = [];
@@ -61,7 +63,16 @@ internal sealed class MemberIndex(LoweringContext context)
             .Distinct<IMethodSymbol>(SymbolEqualityComparer.Default);
     }
 
-    public void ForgetCallers() => _callers.Clear();
+    /// <summary>The members of a file that a copy may reach, in the order of the source.</summary>
+    public IEnumerable<IMethodSymbol> InferredIn(SyntaxTree file) =>
+        (_inferred ??= context.Inferred.Members.ToLookup(member => EntryBuilder.SiteOf(member).Tree))[file]
+            .OrderBy(member => (EntryBuilder.SiteOf(member).Position, member.MethodKind));
+
+    public void ForgetInferred()
+    {
+        _callers.Clear();
+        _inferred = null;
+    }
 
     public Callers CallersOf(IMethodSymbol method)
     {
@@ -112,11 +123,10 @@ internal sealed class MemberIndex(LoweringContext context)
     /// <summary>The overrides and implementations of a method in this project, in the order of their names.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method)
     {
-        var name = MemberNames.KeyOf(method.AssociatedSymbol ?? method);
+        var name = MemberNames.KeyOf(method);
         var namesakes =
-            from tree in context.Compilation.SyntaxTrees
-            where name is not null && Mentions.MayHave(tree, name)
-            from member in Mentions.DeclaredIn(tree)[name!]
+            from tree in name is null ? [] : FilesWith(name)
+            from member in Mentions.DeclaredIn(tree)[name]
             from other in MethodsOf(member)
             select other;
         return namesakes
@@ -162,7 +172,7 @@ internal sealed class MemberIndex(LoweringContext context)
         if (member is IMethodSymbol { IsStatic: false } or IMethodSymbol { IsExtensionMethod: true })
         {
             Searched.Add(name);
-            return context.Compilation.SyntaxTrees.SelectMany(tree => Mentions.In(tree, name));
+            return FilesWith(name).SelectMany(tree => Mentions.In(tree, name));
         }
 
         var type = member.ContainingType;
@@ -197,11 +207,16 @@ internal sealed class MemberIndex(LoweringContext context)
     private IEnumerable<MemberDeclarationSyntax> MayCreateUnnamed(INamedTypeSymbol type) =>
         FilesThatName(type).SelectMany(tree => Mentions.In(tree, Mentions.UnnamedConstructor));
 
-    private IEnumerable<SyntaxTree> FilesThatName(INamedTypeSymbol type)
+    private List<SyntaxTree> FilesThatName(INamedTypeSymbol type)
     {
         Searched.Add(type.Name);
-        return context.Compilation.SyntaxTrees.Where(tree => Mentions.MayHave(tree, type.Name));
+        return FilesWith(type.Name);
     }
+
+    private List<SyntaxTree> FilesWith(string name) =>
+        _files.TryGetValue(name, out var known)
+            ? known
+            : _files[name] = [.. context.Compilation.SyntaxTrees.Where(tree => Mentions.MayHave(tree, name))];
 }
 
 /// <summary>The analyzed members that call a method, other than the method itself.</summary>

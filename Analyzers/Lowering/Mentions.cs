@@ -41,8 +41,7 @@ internal static class Mentions
 
     /// <summary>False only if the file surely does not mention the name.</summary>
     public static bool MayHave(SyntaxTree tree, string name) =>
-        name == MemberNames.Indexer
-        || s_words.GetValue(tree, ReadWords).Contains(name.Aggregate(0, NameTable.AddToHash));
+        name == MemberNames.Indexer || s_words.GetValue(tree, ReadWords).Contains(HashOf(name));
 
     /// <summary>The name by which other members use a method, property or indexer.</summary>
     public static string? NameOf(MemberDeclarationSyntax member) =>
@@ -53,6 +52,14 @@ internal static class Mentions
             IndexerDeclarationSyntax => MemberNames.Indexer,
             _ => null,
         };
+
+    private static int HashOf(string name)
+    {
+        var hash = 0;
+        foreach (var letter in name)
+            hash = NameTable.AddToHash(hash, letter);
+        return hash;
+    }
 
     private static List<SyntaxNode> ReadParts(SyntaxTree tree) =>
         [

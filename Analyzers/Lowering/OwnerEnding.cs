@@ -10,7 +10,7 @@ internal static class OwnerEnding
     /// <summary>In an owner without a disposal, a member such as <c>Stop()</c> may be the last one that is called.</summary>
     public static Boundary BoundaryAfter(this IMethodSymbol member, LoweringContext context)
     {
-        if (member.IsStatic || member.ContainingType.InstanceMethods().Any(other => other.EndsOwner(context)))
+        if (member.IsStatic || context.TypeOf(member.ContainingType).HasEnding)
             return Boundary.Kept;
 
         // A member with arguments more likely deals with one element of a collection than with all of them.

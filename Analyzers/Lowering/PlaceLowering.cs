@@ -263,8 +263,15 @@ internal sealed class PlaceLowering(BodyBuilder code)
 
     private Place Member(ISymbol member, int target)
     {
-        if (member is IFieldSymbol { RefKind: not RefKind.None })
-            return Unknown(code.Unsupported("a 'ref' field", [target], member.HeldType()));
+        // A reference to a number does not lead to the buffer that has it.
+        if (member is IFieldSymbol { RefKind: not RefKind.None, Type: var referent })
+            return Unknown(
+                code.Unsupported(
+                    "a 'ref' field",
+                    code.TypeOf(referent)!.Has(TypeTraits.PlainData) ? [] : [target],
+                    referent
+                )
+            );
         if (
             member is IFieldSymbol { Name: "Count" or "Length", IsStatic: false }
             && !IsOwn(member)

@@ -14,6 +14,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
 
     private Interval? _range;
     private bool? _countsUntilDisposed;
+    private bool? _hasEnding;
     private TypeTraits _asked;
     private TypeTraits _traits;
 
@@ -35,6 +36,11 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                     disposal is not null
                     && CallTree.Contains(disposal.Body, IsSubtraction, callee => callee.IsFollowable)
                 );
+
+    /// <summary>Whether some member is meant to meet the obligations of its fields.</summary>
+    public bool HasEnding =>
+        _hasEnding ??=
+            Symbol is INamedTypeSymbol named && named.InstanceMethods().Any(method => method.EndsOwner(context));
 
     public override Interval Range => _range ??= FindRange();
 

@@ -55,10 +55,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         var release = Best(
             ReleasedTwice([.. found[ViolationKind.ReleasedTwice]]),
             Judge(FindingKind.UsedAfterRelease, found[ViolationKind.UsedAfterRelease]),
-            Explain(
-                Judge(FindingKind.NotReleasedOnEveryPath, unreleased[true]),
-                Progress.Released | Progress.Subtracted
-            ),
+            NotReleased([.. unreleased[true]]),
             report?.Kind == FindingKind.WrongAmount
                 ? null
                 : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported])
@@ -110,20 +107,31 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             .ThenBy(verdict => verdict.Doubt is not null)
             .FirstOrDefault();
 
-    /// <summary>Names the call that throws, if no path without an exception has the fault.</summary>
-    private Verdict? ReleasedTwice(List<Violation> repeats)
-    {
-        var verdict = Judge(FindingKind.ReleasedTwice, repeats);
-        return verdict is not null && repeats.TrueForAll(repeat => LastThrow(repeat) is not null)
+    private Verdict? ReleasedTwice(List<Violation> repeats) =>
+        Judge(FindingKind.ReleasedTwice, repeats) is var verdict && verdict is not null && NeedException(repeats)
             ? verdict with
             {
-                Cause = LastThrow(verdict.Example!),
+                Cause = ThrowsOn(verdict.Example!).Last(),
             }
             : verdict;
 
-        static Trail? LastThrow(Violation repeat) =>
-            Trail.Between(repeat.Copy.Start, repeat.Trail).FindLast(step => step.Step == TrailStep.Exception);
-    }
+    private Verdict? NotReleased(List<Violation> losses) =>
+        Explain(Judge(FindingKind.NotReleasedOnEveryPath, losses), Progress.Released | Progress.Subtracted)
+            is var verdict
+        && verdict is { Cause: null, Reason: null }
+        && NeedException(losses)
+            ? verdict with
+            {
+                Cause = ThrowsOn(verdict.Example!).First(),
+            }
+            : verdict;
+
+    /// <summary>No path without an exception has the fault, so the message has to name the call that throws.</summary>
+    private static bool NeedException(List<Violation> violations) =>
+        violations.TrueForAll(violation => ThrowsOn(violation).Any());
+
+    private static IEnumerable<Trail> ThrowsOn(Violation violation) =>
+        Trail.Between(violation.Copy.Start, violation.Trail).Where(step => step.Step == TrailStep.Exception);
 
     private Verdict? Unreported(List<Violation> losses)
     {

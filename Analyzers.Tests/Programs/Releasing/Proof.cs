@@ -771,3 +771,202 @@ namespace LastCallMayGrowTheBufferAndReturnsIt.Correct
         }
     }
 }
+
+namespace AnOwnerWithRoomOfItsOwnNeverRents.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public ref struct Writer(Span<byte> room)
+    {
+        private Span<byte> _room = room;
+        private byte[]? _rented;
+        private int _used;
+
+        public void Write(int count)
+        {
+            if (_used + count > _room.Length)
+            {
+                var larger = ArrayPool<byte>.Shared.Rent(_used + count);
+                Dispose();
+                _room = _rented = larger;
+            }
+            _used += count;
+        }
+
+        public void Dispose()
+        {
+            if (_rented is not null)
+                ArrayPool<byte>.Shared.Return(_rented);
+            _rented = null;
+        }
+    }
+
+    public static class Headers
+    {
+        public static void Short()
+        {
+            var writer = new Writer(stackalloc byte[16]);
+            writer.Write(4);
+        }
+
+        public static void Long(int count)
+        {
+            var writer = new Writer(stackalloc byte[16]);
+            writer.Write(count); // MT2001
+        }
+    }
+}
+
+namespace AWorkerEmptiesTheFieldBeforeTheDisposal
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Sender(Stream output) : IDisposable
+    {
+        private readonly CancellationTokenSource _stop = new();
+        private byte[]? _packet;
+
+        public async Task RunAsync()
+        {
+            while (!_stop.IsCancellationRequested)
+            {
+                _packet = ArrayPool<byte>.Shared.Rent(8);
+                try
+                {
+                    await output.WriteAsync(_packet);
+                }
+                finally
+                {
+                    ArrayPool<byte>.Shared.Return(_packet);
+                    _packet = null;
+                }
+            }
+        }
+
+        public void Dispose() => _stop.Cancel(); // MT5001
+    }
+}
+
+namespace ACallbackReleasesTheFieldBeforeTheNextCall
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Handshake(Stream peer)
+    {
+        private byte[]? _buffer;
+
+        public void Begin()
+        {
+            _buffer = ArrayPool<byte>.Shared.Rent(8); // MT5001
+            peer.BeginWrite([1], 0, 1, OnSent, null);
+        }
+
+        private void OnSent(IAsyncResult result) => ArrayPool<byte>.Shared.Return(_buffer!);
+    }
+}
+
+namespace AReferenceToANumberDoesNotHideALeak.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public ref struct Cursor
+    {
+        private ref int _position;
+
+        public Cursor(ref int position) => _position = ref position;
+
+        public readonly int Read(Stream input)
+        {
+            var page = ArrayPool<byte>.Shared.Rent(8); // MT2001
+            return input.Read(page) + _position;
+        }
+    }
+}
+
+namespace ASummaryDescribesAStructThatCarriesTheBuffer.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    internal readonly struct Chunk(byte[] bytes, int length)
+    {
+        public byte[] Bytes { get; } = bytes;
+
+        public int Length { get; } = length;
+    }
+
+    internal static class Chunks
+    {
+        public static int Total(Stream input)
+        {
+            var chunk = Read(input); // MT2001
+            return chunk.Length;
+        }
+
+        private static Chunk Read(Stream input)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(64);
+            var length = 0;
+            while (length < 64 && input.Read(bytes, length, 64 - length) is > 0 and var count)
+                length += count;
+            for (var i = 0; i < length; i++)
+                bytes[i] ^= 1;
+            return new(bytes, length);
+        }
+    }
+}
+
+namespace ASummaryDescribesAStructThatCarriesTheBuffer.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    internal readonly struct Chunk(byte[] bytes, int length)
+    {
+        public byte[] Bytes { get; } = bytes;
+
+        public int Length { get; } = length;
+    }
+
+    internal static class Chunks
+    {
+        public static int Total(Stream input)
+        {
+            var chunk = Read(input);
+            ArrayPool<byte>.Shared.Return(chunk.Bytes);
+            return chunk.Length;
+        }
+
+        private static Chunk Read(Stream input)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(64);
+            var length = 0;
+            while (length < 64 && input.Read(bytes, length, 64 - length) is > 0 and var count)
+                length += count;
+            for (var i = 0; i < length; i++)
+                bytes[i] ^= 1;
+            return new(bytes, length);
+        }
+    }
+}
+
+namespace SeveralBuffersThatGoIntoOneArrayGetOneDoubt
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Planes
+    {
+        private readonly byte[]?[] _planes = new byte[64][];
+
+        public void Small(int index) => _planes[index] = ArrayPool<byte>.Shared.Rent(8); // MT5001
+
+        public void Large(int index) => _planes[index] = ArrayPool<byte>.Shared.Rent(800);
+
+        public void Drop(int index) => ArrayPool<byte>.Shared.Return(_planes[index]!);
+    }
+}
