@@ -63,6 +63,13 @@ internal sealed class State(Frame frame)
 
     public void Set(Symbol symbol, Field field, Value? value) => Heap[symbol] = this[symbol].With(field, value);
 
+    /// <summary>Forgets the elements of a collection. An array or a span keeps its length.</summary>
+    public void ForgetItems(Symbol list, Doubt? doubt)
+    {
+        var fixedLength = list.Has(TypeTraits.Array | TypeTraits.Span) ? this[list][Field.Count] : null;
+        Heap[list] = this[list].WithoutItems(doubt).With(Field.Count, fixedLength);
+    }
+
     public Symbol Create(HeapObject content, IrType? type = null)
     {
         var symbol = new Symbol(SymbolSource.Created, type);

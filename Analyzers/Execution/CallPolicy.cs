@@ -72,13 +72,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         !arguments.Any(other => other != owner && LeadsToCopies(other))
         && (_options.PrefersSummaries || !IsAboutRented(contract) || !Fits(contract));
 
-    /// <summary>The arguments whose copies are undecided if the callee is too large to run.</summary>
-    public Value[] ArgumentsAtRisk() =>
-        [.. arguments.Where((_, index) => !IsOnlyBorrowed(index) && !KeepsItsBuffers(index))];
-
-    /// <summary>The other arguments that it does more than borrow. Their buffers are undecided only if the caller leaves them open.</summary>
-    public IEnumerable<Value> ArgumentsThatKeepTheirBuffers() =>
-        arguments.Where((_, index) => !IsOnlyBorrowed(index) && KeepsItsBuffers(index));
+    /// <summary>All arguments but the copies that the callee only borrows. Those stay checked if it is too large to run.</summary>
+    public Value[] ArgumentsAtRisk() => [.. arguments.Where((_, index) => !IsOnlyBorrowed(index))];
 
     public Treatment Decide()
     {
@@ -130,14 +125,6 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     private bool IsOnlyBorrowed(int index) =>
         Views.IsOnlySpan(_state, arguments[index], callee.TypeOfArgument(index))
         || (_state.ObligationOf(arguments[index] as Symbol) is not null && ContractOf(index).OnlyBorrows);
-
-    /// <summary>The callee releases nothing, and does not pass the argument on. At most it moves a part of it, such as a view.</summary>
-    private bool KeepsItsBuffers(int index) =>
-        path.Copies.AreAllRented
-        && !_state[arguments[index]].IsRunnable
-        && ContractOf(index) is var contract
-        && !contract.Has(Effect.Settles | Effect.Empties | Effect.Escapes | Effect.Invokes)
-        && (contract.Whole & (Effect.Keeps | Effect.Returns)) == 0;
 
     /// <summary>Takes back the needs of the arguments that are borrows, if the callee leaves those as they were.</summary>
     private void SpareBorrows(List<Treatment> needs)

@@ -70,17 +70,13 @@ internal static class CallResults
     }
 
     /// <summary>Whether a call may compute the size or the key of an element.</summary>
-    private static bool MayDescribeElement(UnknownCall call) =>
-        call.Arguments.Length > 0
-        && (!call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Pure))
-        && (
-            call.ResultType?.Has(TypeTraits.Number) == true
-            || (
-                call.Receiver is null
-                && call.ResultType?.Has(TypeTraits.Scalar) == true
-                && call.ResultType.Element is not null
-            )
-        );
+    private static bool MayDescribeElement(UnknownCall call)
+    {
+        var isFunction = call.Arguments.Length > 0 && (!call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Pure));
+        var makesString =
+            call is { Receiver: null, ResultType: { Element: not null } type } && type.Has(TypeTraits.Scalar);
+        return isFunction && (makesString || call.ResultType?.Has(TypeTraits.Number) == true);
+    }
 
     /// <summary>The result of a library member is as unknown as the arguments that it is computed from.</summary>
     private static Doubt? LibraryDoubt(PathRun path, UnknownCall call, List<Symbol> inputs)

@@ -96,12 +96,7 @@ internal static class Calls
     private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment, CallPolicy policy)
     {
         if (treatment == Treatment.TooLarge)
-        {
-            var reason = $"{callee.Words} is too large to follow";
-            foreach (var copy in path.State.CopiesBehind(policy.ArgumentsThatKeepTheirBuffers(), entersOwner: false))
-                Owners.Doubt(path.State, copy, path.DoubtHere(reason));
-            GiveUp(path, callee, policy.ArgumentsAtRisk(), reason);
-        }
+            GiveUp(path, callee, policy.ArgumentsAtRisk(), $"{callee.Words} is too large to follow");
         else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
             GiveUp(
                 path,

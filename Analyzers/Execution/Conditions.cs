@@ -68,47 +68,47 @@ internal static class Conditions
 
         if (left is not Symbol one || right is not Symbol other || one == other)
             return path.IsZero(left.Minus(right));
-        var state = path.State;
-        if (
-            (one.Type ?? other.Type)?.Has(TypeTraits.ValueEquality) == true
-            && (one.Source == SymbolSource.Created || other.Source == SymbolSource.Created)
-            && depth < MaxEqualityDepth
-        )
-        {
-            path.Abandon([one, other], path.DoubtHere("it is compared by value"));
-            var made = one.Source == SymbolSource.Created ? one : other;
-            if (state[made].Doubt is { } unknownFields)
-                return path.IsZero(Arithmetic.Compute(path, "==", [one, other], null, new(0, 1), unknownFields));
+        var isMadeHere = one.Source == SymbolSource.Created || other.Source == SymbolSource.Created;
+        return isMadeHere && (one.Type ?? other.Type)?.Has(TypeTraits.ValueEquality) == true && depth < MaxEqualityDepth
+            ? HaveEqualFields(path, one, other, depth)
+            : AreSameObject(path, one, other);
+    }
 
-            return state[made]
-                .Fields.All(entry =>
-                    path.AreEqual(Fields.Load(path, one, entry.Field), Fields.Load(path, other, entry.Field), depth + 1)
-                );
-        }
+    private static bool HaveEqualFields(PathRun path, Symbol one, Symbol other, int depth)
+    {
+        path.Abandon([one, other], path.DoubtHere("it is compared by value"));
+        var made = path.State[one.Source == SymbolSource.Created ? one : other];
+        return made.Doubt is { } unknownFields
+            ? path.IsZero(Arithmetic.Compute(path, "==", [one, other], null, new(0, 1), unknownFields))
+            : made.Fields.All(entry =>
+                path.AreEqual(Fields.Load(path, one, entry.Field), Fields.Load(path, other, entry.Field), depth + 1)
+            );
+    }
 
+    private static bool AreSameObject(PathRun path, Symbol one, Symbol other)
+    {
         var areDistinct =
-            (IsNew(one) || IsNew(other) || (HasIdentity(one) && HasIdentity(other)))
-            && one.Doubt is null
-            && other.Doubt is null;
-        if (areDistinct)
+            IsNew(path, one) || IsNew(path, other) || (HasIdentity(path, one) && HasIdentity(path, other));
+        if (areDistinct && one.Doubt is null && other.Doubt is null)
             return path.IsNull(one) && path.IsNull(other);
         if (!path.IsZero(one.Minus(other)))
             return false;
-        if (HasIdentity(one) || HasIdentity(other))
-            DoubtAliases(path, state.CopiesBehind([one, other], entersOwner: false));
+        if (HasIdentity(path, one) || HasIdentity(path, other))
+            DoubtAliases(path, path.State.CopiesBehind([one, other], entersOwner: false));
         return true;
+    }
 
-        bool HasIdentity(Symbol symbol) =>
-            symbol.Source is SymbolSource.Copy or SymbolSource.Created
-            || symbol.Type?.Has(TypeTraits.Scalar) != true
-                && (
-                    symbol.CarriesBytes() && symbol.Field is null && symbol.Formula is null
-                    || state.CopiesIn(symbol).Count > 0
-                );
+    /// <summary>The path has made it, and no other code can have given it back under another name.</summary>
+    private static bool IsNew(PathRun path, Symbol value) =>
+        value.Source == SymbolSource.Created
+        || (path.State[value].Obligation is { IsContent: false } && path.LoanOf(value) is null);
 
-        bool IsNew(Symbol symbol) =>
-            symbol.Source == SymbolSource.Created
-            || state[symbol].Obligation is { IsContent: false } && path.LoanOf(symbol) is null;
+    /// <summary>It is a new object, a copy, an entry of one, or a holder of one. Two of these are presumed to differ.</summary>
+    private static bool HasIdentity(PathRun path, Symbol value)
+    {
+        var isEntry = value is { Field: null, Formula: null } && value.CarriesBytes();
+        return value.Source is SymbolSource.Copy or SymbolSource.Created
+            || (!value.Has(TypeTraits.Scalar) && (isEntry || path.State.CopiesIn(value).Count > 0));
     }
 
     /// <summary>An owner may be disposed twice, so its other name matters only if it is not disposed under this one.</summary>
@@ -252,36 +252,10 @@ internal static class Conditions
             return path.DoubtHere("the bound is the limit of its type");
         foreach (var (symbol, _) in value.Terms)
         {
-            // A free input can lie on either side of a constant, whatever that constant is.
-            if (
-                symbol.Doubt is { } doubt
-                && !(
-                    doubt.IsConstant
-                    && value.Terms.Any(other =>
-                        other.Symbol is { Doubt: null, Source: not SymbolSource.Size }
-                        && !path.Facts.Mentions(other.Symbol)
-                    )
-                )
-            )
+            if (symbol.Doubt is { } doubt && !(doubt.IsConstant && HasFreeInput(path, value)))
                 return doubt.Site is null ? doubt with { Site = path.Site } : doubt;
-            if (
-                value.Terms.Length == 1
-                    && path.Facts.All.Keys.Any(key =>
-                        key.Terms.Length > 1
-                        && key.Terms.Any(term => term.Symbol == symbol)
-                        && key.Terms.Any(term => term.Symbol.Doubt is not null)
-                    )
-                || symbol.HasHiddenRange
-                    && bound < Constants.Largest
-                    && value.Terms.Length == 1
-                    && path.Facts.Mentions(symbol)
-                || symbol is { Source: SymbolSource.Computed, Formula.Function: not ("/" or "%" or ">>") }
-                    && bound <= 1
-                    && symbol.Inputs.Any(input => input.Source == SymbolSource.Size)
-            )
-            {
+            if (MayHaveFewerValues(path, symbol, bound, isAlone: value.Terms.Length == 1))
                 return path.DoubtHere("the possible results of a computation are not known");
-            }
 
             // That length follows from the size which was asked for, so no caller can choose it freely.
             if (
@@ -299,6 +273,29 @@ internal static class Conditions
         }
 
         return path.Facts.IsEntangled(value) ? path.DoubtHere("this test may depend on an earlier one") : null;
+    }
+
+    /// <summary>A free input can lie on either side of a constant, whatever that constant is.</summary>
+    private static bool HasFreeInput(PathRun path, Value value) =>
+        value.Terms.Any(term =>
+            term.Symbol is { Doubt: null, Source: not SymbolSource.Size } && !path.Facts.Mentions(term.Symbol)
+        );
+
+    /// <summary>Whether a symbol may be unable to lie on both sides of a bound, although its range allows that.</summary>
+    private static bool MayHaveFewerValues(PathRun path, Symbol symbol, double bound, bool isAlone)
+    {
+        // Of the functions of a size, only a quotient and a remainder surely can be zero.
+        var isFunctionOfSize =
+            symbol is { Source: SymbolSource.Computed, Formula.Function: not ("/" or "%" or ">>") }
+            && symbol.Inputs.Any(input => input.Source == SymbolSource.Size);
+        var isTestedAgain = symbol.HasHiddenRange && bound < Constants.Largest && path.Facts.Mentions(symbol);
+        return (isFunctionOfSize && bound <= 1)
+            || (isAlone && (isTestedAgain || path.Facts.All.Keys.Any(TiesToUnknown)));
+
+        bool TiesToUnknown(Value sum) =>
+            sum.Terms.Length > 1
+            && sum.Terms.Any(term => term.Symbol == symbol)
+            && sum.Terms.Any(term => term.Symbol.Doubt is not null);
     }
 
     private static bool IsFromCaller(Value value) =>

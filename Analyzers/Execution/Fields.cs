@@ -9,9 +9,6 @@ internal static class Fields
     /// <summary>The function of a formula that stands for a slice of a value without copies.</summary>
     public const string Slice = "slice";
 
-    /// <summary>Ends the walk along a linked structure.</summary>
-    private const int MaxDepth = 6;
-
     public static Symbol Input(State state, InputRole role, Instruction instruction)
     {
         var isOwner = role is InputRole.This or InputRole.NewThis or InputRole.UnfilledThis;
@@ -51,26 +48,8 @@ internal static class Fields
             && content[field] is not Symbol { Source: SymbolSource.Created or SymbolSource.Copy }
         )
             return Symbol.Unknown(escape, field.Type);
-        if (content[field] is { } known)
-        {
-            // A loop that polls a field expects it to change.
-            var isPolled =
-                known is Symbol read
-                && read.Parent == symbol
-                && read.Site == path.Instruction.Site
-                && path.Instruction.Region.IsLoopCondition
-                && field is { Owned: null, Kind: not FieldKind.ReadOnly }
-                && (read.Doubt is not null || field.Type?.Range is { Min: 0, Max: 1 });
-            if (
-                !isPolled
-                && (
-                    field.Kind != FieldKind.Volatile
-                    || (path.Explorer.Options.IsHistory && symbol.Role == InputRole.This)
-                    || path.Facts.Is(known, 1)
-                )
-            )
-                return known;
-        }
+        if (content[field] is { } known && !MayHaveChanged(path, symbol, field, known))
+            return known;
 
         if (
             field.Type?.Has(TypeTraits.HoldsCopies) == true
@@ -79,7 +58,7 @@ internal static class Fields
             && inner.IsSubtypeOf(field.Type)
         )
             return wrapped;
-        var value = PlainCopies.PropertyOf(path, symbol, field) ?? Initial(path, symbol, field);
+        var value = PlainCopies.PropertyOf(path, symbol, field) ?? new FirstRead(path, symbol, field).Value();
         state.Set(symbol, field, value);
         return value;
     }
@@ -201,61 +180,19 @@ internal static class Fields
         : type.Has(TypeTraits.Scalar) ? Value.Zero
         : state.Create(HeapObject.Empty, type);
 
-    private static Value Initial(PathRun path, Symbol parent, Field field)
+    /// <summary>Whether another thread may have written a field since the path has read it.</summary>
+    private static bool MayHaveChanged(PathRun path, Symbol holder, Field field, Value known)
     {
-        if (parent.Depth > MaxDepth && parent.Copy is not null)
-            path.Cut();
-        if (parent.Depth > MaxDepth)
-            return Symbol.Unknown(parent.Doubt ?? Doubt.Merged(path.Site), field.Type);
-        var content = path.State[parent];
-        var isStored =
-            field.Kind is not (FieldKind.Computed or FieldKind.Volatile or FieldKind.Preset)
-            || parent.Role == InputRole.This && field.Kind != FieldKind.Computed;
-        if (content.Unread == Unread.Default && isStored && content.Behavior is not Thrown)
-            return Default(path.State, field.Type);
-        var doubt = parent.Doubt ?? content.Doubt;
-        // If other code has had the object, it may have dealt with the content.
-        if (
-            field.Owned is { } source
-            && parent.Copy is null
-            && content.Unread == Unread.Full
-            && doubt is null
-            && parent.Root is { Role: not InputRole.Result, Source: SymbolSource.Input } root
-            && path.State[root].Unread == Unread.Full
-        )
-            return Acquiring.Content(path, source, parent, field);
-        if (field.Type?.Has(TypeTraits.Boolean) == true && parent.Copy is { } owner && parent.Has(TypeTraits.Owner))
-            path.State.Flag(owner, CopyFlags.MayBeEmpty);
-        var describesCopies =
-            field.Type?.Has(TypeTraits.Boolean | TypeTraits.HoldsCopies) == true
-            && parent.Copy is null
-            && path.State.CopiesIn(parent)
-                .Exists(copy => field.Kind == FieldKind.Computed || copy.Range.Contains(Constants.Null));
-        if (parent.Role == InputRole.Captured && path.Instruction.Type?.Has(TypeTraits.Boolean) == true)
-            doubt = path.DoubtHere("the value of a captured variable is not known");
-        if (
-            content.Unread == Unread.Default
-            || field.Kind == FieldKind.Preset
-            || describesCopies
-            || (
-                field.Kind == FieldKind.Volatile
-                && content[field] is Symbol earlier
-                && earlier.Site != path.Instruction.Site
-                && earlier.Range.Max > 1
-                && path.Facts.Mentions(earlier)
-            )
-        )
-            doubt ??= path.DoubtHere($"the value of {field.Words} is not tracked") with
-            {
-                Kind = field.Kind == FieldKind.Preset ? DoubtKind.Constant : DoubtKind.NotModeled,
-            };
-        return new Symbol(SymbolSource.Input, field.Type ?? path.Instruction.Type)
-        {
-            Range = field.Range.Intersect((field.Type ?? path.Instruction.Type)?.Range ?? Interval.All),
-            Parent = parent,
-            Field = field,
-            Doubt = doubt,
-            Site = path.Instruction.Site,
-        };
+        // A history has one thread, and a volatile flag is presumed to stay set.
+        var isOnlyThread = path.Explorer.Options.IsHistory && holder.Role == InputRole.This;
+        if (field.Kind == FieldKind.Volatile && !isOnlyThread && !path.Facts.Is(known, 1))
+            return true;
+
+        // A loop that polls a field expects it to change.
+        return path.Instruction.Region.IsLoopCondition
+            && field is { Owned: null, Kind: not FieldKind.ReadOnly }
+            && known is Symbol read
+            && (read.Parent, read.Site) == (holder, path.Instruction.Site)
+            && (read.Doubt is not null || field.Type?.Range is { Min: 0, Max: 1 });
     }
 }

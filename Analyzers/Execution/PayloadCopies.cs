@@ -125,17 +125,18 @@ internal static class PayloadCopies
     private static Symbol? Acquire(PathRun path, Value[] sources)
     {
         var state = path.State;
-        var isReserved = !HasUncountedBytes(state, sources);
-        var made =
-            !isReserved || HasReservedBytes(state, sources)
-                ? Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
-                : null;
-        if (made is not Symbol { Source: SymbolSource.Copy } copy)
+        var isUncounted = HasUncountedBytes(state, sources);
+        if (!isUncounted && !HasReservedBytes(state, sources))
+            return null;
+        if (
+            Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
+            is not Symbol { Source: SymbolSource.Copy } copy
+        )
             return null;
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
         foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][Written]).OfType<Symbol>())
             state.Update(buffered, AfterCopy);
-        if (isReserved)
+        if (!isUncounted)
         {
             // The copy is followed only to see whether it outlives the reservation.
             Ledger.Report(path, copy, Portion.All, isNumber: false);

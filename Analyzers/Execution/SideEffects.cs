@@ -232,9 +232,7 @@ internal static class SideEffects
             var hasRoom = !(items.IsEmpty && target.Has(TypeTraits.Array));
             var canChange = hasRoom && (isNew || target == call.Receiver || target.Has(TypeTraits.Resizable));
             if (canChange && state.CopiesBehind(items).Count == 0)
-                state.Heap[target] = content
-                    .WithoutItems(isForResults ? null : doubt)
-                    .With(Field.Count, target.Has(TypeTraits.Array) ? content[Field.Count] : null);
+                state.ForgetItems(target, isForResults ? null : doubt);
         }
         else if (content.Unread == Unread.Default || (target.Has(TypeTraits.Owner) && !call.OnlyBorrows))
         {

@@ -141,9 +141,8 @@ internal static class Slicing
 
     private static void ForgetElements(State state, Symbol list, Doubt doubt)
     {
-        var fixedLength = list.Has(TypeTraits.Array) || list.Has(TypeTraits.Span) ? state[list][Field.Count] : null;
         if (list.Doubt is null && !list.Has(TypeTraits.Scalar))
-            state.Heap[list] = state[list].WithoutItems(doubt).With(Field.Count, fixedLength);
+            state.ForgetItems(list, doubt);
         state.HasChangedOwner |= list.OwnerField is not null;
     }
 

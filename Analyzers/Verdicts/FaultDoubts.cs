@@ -7,8 +7,6 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Decides whether the violations of one copy prove a fault, and otherwise names the doubt that the fault depends on.</summary>
 internal sealed class FaultDoubts(Run run, ExecutionOptions options)
 {
-    public const string OtherPaths = "the paths that do the work are not understood";
-
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
 
     private Certainty Certainty => field ??= new(run.Exploration.Start);
@@ -23,7 +21,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ("no fork matters", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("the path has an inexact fork", HasInexactFork),
-            (OtherPaths, HasDoubtOnOtherPaths),
+            ("the paths that do the work are not understood", HasDoubtOnOtherPaths),
             ("the path assumes a state of the owner", AssumesStateOfOwner),
         ];
 
@@ -101,6 +99,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ? fault with
             {
                 Doubt = elsewhere,
+                IsLostFromSight = true,
             }
             : null;
 

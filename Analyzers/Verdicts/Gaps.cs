@@ -9,26 +9,14 @@ internal static class Gaps
 {
     /// <summary>The copies that were lost from sight.</summary>
     public static IEnumerable<Verdict> AbandonedCopies(Run run, Site member) =>
-        run
-            .Copies.Abandoned.GroupBy(lost => lost.Origin?.Site, (_, same) => same.First())
-            .Select(lost =>
-                Verdict.Undecided(lost.Origin, lost.Doubt, member) with
-                {
-                    Variable = run.Copies.NameOf(lost.Origin),
-                }
-            );
+        run.Copies.Abandoned.GroupBy(lost => lost.Origin?.Site, (_, same) => Undecided(run, same.First(), member));
 
     /// <summary>No caller can make up for what a member does between two of its own statements.</summary>
     public static IEnumerable<Verdict> OwnDoubts(Run run, Site member) =>
-        run
-            .Copies.Doubts.GroupBy(use => use.Doubt.Site, (_, same) => same.First())
-            .Select(use =>
-                Verdict.Undecided(use.Origin, use.Doubt, member) with
-                {
-                    Variable = run.Copies.NameOf(use.Origin),
-                    IsManifest = true,
-                }
-            );
+        run.Copies.Doubts.GroupBy(
+            use => use.Doubt.Site,
+            (_, same) => Undecided(run, same.First(), member) with { IsManifest = true }
+        );
 
     /// <summary>The verdict for code that no path has run. Null if there is none that matters.</summary>
     public static Verdict? UnexploredCode(Run run, Site member) =>
@@ -87,6 +75,12 @@ internal static class Gaps
 
         return null;
     }
+
+    private static Verdict Undecided(Run run, (Origin? Origin, Doubt Doubt) copy, Site member) =>
+        Verdict.Undecided(copy.Origin, copy.Doubt, member) with
+        {
+            Variable = run.Copies.NameOf(copy.Origin),
+        };
 
     private static bool MustBeReached(OpCode op, Function function, bool isMember, Run run)
     {

@@ -6,7 +6,8 @@ namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>Asks the cheap question first, and explores again only with a shortcut undone that may have caused a verdict.</summary>
 /// <remarks>
-/// The first exploration runs slices, uses summaries, and merges all states with equal obligations. If it finds nothing about rented
+/// The first exploration runs slices, uses summaries, and merges all states with equal obligations. With pools, it is only a
+/// screening. If it finds nothing about rented
 /// buffers, as it does for most members, the member is clean. Other copies get a second exploration if states were merged.
 /// </remarks>
 internal sealed class Refinement
@@ -154,7 +155,7 @@ internal sealed class Refinement
             Retry(Shortcuts.Summarized, Finer(_options) with { PrefersSummaries = false });
             Retry(Shortcuts.Sliced, Finer(_options) with { IsSliced = false });
         }
-        else
+        else if (Curable.Any(MayChangeWithAllValues))
         {
             Retry(Shortcuts.Sliced, _options with { IsRough = false, IsSliced = false });
         }
@@ -162,6 +163,12 @@ internal sealed class Refinement
         if (Curable.Any(verdict => verdict.Doubt?.Kind == DoubtKind.PresumedRelease))
             Retry(Shortcuts.None, _options with { RunsDisposals = true });
     }
+
+    /// <summary>More values bring more merges, so they do not cure a doubt that comes from one.</summary>
+    private static bool MayChangeWithAllValues(Verdict verdict) =>
+        verdict
+            is { Doubt: null or { Kind: DoubtKind.Sliced } }
+                or { Example: not null, Doubt.Kind: not DoubtKind.Merged };
 
     private void RaiseBounds()
     {
@@ -193,14 +200,14 @@ internal sealed class Refinement
         var others = outcome.Verdicts.Where(known => !proven.Exists(fault => IsSame(known, fault)));
         return proven.Count == 0 ? outcome : new([.. proven, .. others], [.. outcome.Runs, .. search.Runs]);
 
-        // The search may have left out the paths on which the copy is lost from sight.
         static bool Outweighs(Verdict known, Verdict fault) =>
-            known.Doubt is null
-                ? IsSame(known, fault)
-                : !known.Doubt.IsShortcut
-                    && (known.Kind == FindingKind.Undecided || known.ChangedBy.Contains(FaultDoubts.OtherPaths))
-                    && known.Origin?.Source == fault.Origin?.Source
-                    && FaultDoubts.IsOmission(fault.Example!);
+            known.Doubt is null ? IsSame(known, fault) : MayExplain(known, fault);
+
+        // The search may have left out the paths on which the copy is lost from sight, and the missing work may be done there.
+        static bool MayExplain(Verdict doubt, Verdict fault) =>
+            doubt is { IsLostFromSight: true, Doubt.IsShortcut: false }
+            && doubt.Origin?.Source == fault.Origin?.Source
+            && FaultDoubts.IsOmission(fault.Example!);
 
         static bool IsSame(Verdict one, Verdict other) =>
             one.Origin?.Site == other.Origin?.Site
@@ -233,16 +240,11 @@ internal sealed class Refinement
 
     private bool IsForLackOfSteps(Verdict verdict)
     {
+        var isWorthProof =
+            _isWanted(verdict) && verdict is { IsSuggestion: false } or { Kind: FindingKind.NotReleasedOnException };
+        var isOfShortcut = verdict.Doubt is { IsShortcut: true } or { Kind: DoubtKind.OutOfBudget };
         var hasSkippedCode = _options.Reach == Reach.Near || Effort.Took(Shortcuts.Sliced);
-        return _isWanted(verdict)
-            && verdict
-                is { Doubt: { } doubt }
-                    and ({ IsSuggestion: false } or { Kind: FindingKind.NotReleasedOnException })
-            && (
-                doubt.IsShortcut
-                || doubt.Kind == DoubtKind.OutOfBudget
-                || (hasSkippedCode && verdict.Example is not null)
-            );
+        return isWorthProof && (isOfShortcut || (hasSkippedCode && verdict is { Doubt: not null, Example: not null }));
     }
 
     private bool MayGainFromMoreStates =>

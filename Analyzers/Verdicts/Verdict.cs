@@ -17,6 +17,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>It is undecided only because it assumes something about its owner.</summary>
     public bool NeedsHistory { get; init; }
 
+    /// <summary>On some path, the copy goes to code that is not understood.</summary>
+    public bool IsLostFromSight { get; init; }
+
     /// <summary>It is certain whatever a caller passes, so no caller need confirm it. Any other fault is latent.</summary>
     public bool IsManifest { get; init; }
 
@@ -76,7 +79,11 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     public Verdict ChangedByRule(string name) => this with { ChangedBy = ChangedBy.Add(name) };
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
-        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
+        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin)
+        {
+            Doubt = doubt,
+            IsLostFromSight = true,
+        };
 }
 
 /// <summary>The paths on which the copy of a verdict is stored, returned or passed to an owner.</summary>
