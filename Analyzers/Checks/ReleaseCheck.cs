@@ -59,7 +59,9 @@ internal sealed class ReleaseCheck : Check
                 UsedAfterRelease(path, lender);
         }
 
-        foreach (var copy in copies.Where(copy => state.IsReleased(copy) && !IsOnlyOwner(state[copy].Obligation!)))
+        foreach (
+            var copy in copies.Where(copy => state.IsReleased(copy) && !IsHarmlessUse(state[copy].Obligation!, kind))
+        )
         {
             var isElement = copy.Parent?.Role != InputRole.This;
             if (
@@ -170,6 +172,11 @@ internal sealed class ReleaseCheck : Check
         var isAccepted = held.Origin.Source.Kind == AcquisitionKind.Call || held.Has(CopyFlags.Used);
         return isAccepted && !state.IsNull(copy) && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy);
     }
+
+    /// <summary>An array has the same length when it is back in its pool.</summary>
+    private static bool IsHarmlessUse(Obligation copy, UseKind kind) =>
+        IsOnlyOwner(copy)
+        || (kind == UseKind.Scalar && copy.Origin.Source.IsRented && copy.Layout.Type!.Has(TypeTraits.Array));
 
     /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
     private static bool IsOnlyOwner(Obligation copy) =>

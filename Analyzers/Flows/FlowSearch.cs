@@ -422,7 +422,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             return;
 
         // A library or a getter may give out the same bytes in another form, also through an out parameter.
-        if (call.Type?.Has(TypeTraits.HoldsCopies | TypeTraits.View) == true)
+        var makesNewBuffer = callee.Has(CalleeTraits.CopiesBytes) && call.Type?.Has(TypeTraits.ByteBuffer) == true;
+        if (call.Type?.Has(TypeTraits.HoldsCopies | TypeTraits.View) == true && !makesNewBuffer)
             Alias(call.Result, relation);
         foreach (var cell in call.Args.Where(other => other != call.Args[argument] && function.Registers.IsCell(other)))
             Alias(cell, relation);

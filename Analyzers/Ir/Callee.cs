@@ -176,4 +176,7 @@ internal enum CalleeTraits
 
     /// <summary>It gives a number for a <see cref="TypeTraits.ByteHolder"/>. That may be the size.</summary>
     MayMeasure = 2097152,
+
+    /// <summary>A library member whose result has bytes of its own.</summary>
+    CopiesBytes = 4194304,
 }

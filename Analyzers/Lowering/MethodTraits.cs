@@ -121,6 +121,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
                 isExternal && method.Parameters.IsEmpty && (method.IsDisposal() || HasRow("closes")),
                 CalleeTraits.CallsBack
             )
+            | If(_isLibrary && HasRow("copies"), CalleeTraits.CopiesBytes)
             | If(_isLibrary && HasRow("unknown"), CalleeTraits.Unknown)
             | If(_isLibrary && HasRow("moves"), CalleeTraits.MovesElements)
             | If(_isLibrary && HasRow("waits"), CalleeTraits.Waits)

@@ -970,3 +970,61 @@ namespace SeveralBuffersThatGoIntoOneArrayGetOneDoubt
         public void Drop(int index) => ArrayPool<byte>.Shared.Return(_planes[index]!);
     }
 }
+
+namespace TheLengthOfAReturnedArrayIsNoUse.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Pages
+    {
+        public static int Read(Stream input)
+        {
+            var page = ArrayPool<byte>.Shared.Rent(8);
+            var count = input.Read(page);
+            ArrayPool<byte>.Shared.Return(page);
+            return count + page[0]; // MT2005
+        }
+    }
+}
+
+namespace TheLengthOfAReturnedArrayIsNoUse.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Pages
+    {
+        public static int Read(Stream input)
+        {
+            var page = ArrayPool<byte>.Shared.Rent(8);
+            var count = input.Read(page);
+            ArrayPool<byte>.Shared.Return(page);
+            return count + page.Length;
+        }
+    }
+}
+
+namespace BytesThatAreCopiedIntoAFieldAreNoBuffer
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Outbox : IDisposable
+    {
+        private readonly Queue<byte[]> _pending = new();
+
+        public void Read(Stream input)
+        {
+            var page = ArrayPool<byte>.Shared.Rent(8);
+            Add(page.AsMemory(0, input.Read(page)));
+            ArrayPool<byte>.Shared.Return(page);
+        }
+
+        public void Recycle(ArrayPool<byte> spare) => spare.Return(_pending.Dequeue());
+
+        public void Dispose() => _pending.Clear();
+
+        private void Add(ReadOnlyMemory<byte> bytes) => _pending.Enqueue(bytes.ToArray());
+    }
+}
