@@ -96,6 +96,55 @@ public sealed class PoolTests
         );
 
     [Fact]
+    public Task BuilderThatOnlyALongInputWouldGrow_IsNamedAsNotDisposed() =>
+        RuleTest<MT5001CouldNotBeChecked>.VerifyMessagesAsync(
+            """
+            using System.Buffers;
+
+            ref struct Letters(Span<char> room)
+            {
+                private Span<char> _room = room;
+                private char[]? _rented;
+                private int _count;
+
+                public void Add(char letter)
+                {
+                    if (_count == _room.Length)
+                    {
+                        var larger = ArrayPool<char>.Shared.Rent(2 * _count);
+                        if (_rented is not null)
+                            ArrayPool<char>.Shared.Return(_rented);
+                        _room = _rented = larger;
+                    }
+                    _room[_count++] = letter;
+                }
+
+                public void Dispose()
+                {
+                    if (_rented is not null)
+                        ArrayPool<char>.Shared.Return(_rented);
+                    _rented = null;
+                }
+            }
+
+            public static class Words
+            {
+                public static void Read(string text)
+                {
+                    var letters = new Letters(stackalloc char[64]);
+                    foreach (var letter in text)
+                        {|#0:letters.Add(letter)|};
+                }
+            }
+            """,
+            [
+                "'letters.Add(letter)' (from 'Letters.Add') could not be checked: its owner is not disposed, and may have rented it. "
+                    + "Dispose the object on every path, also before it is replaced or removed.",
+            ],
+            pools: "true"
+        );
+
+    [Fact]
     public Task CompilerErrorInDispose_GivesNoWarningInTheConstructor() =>
         RuleTest<MT2001NotReleasedOnEveryPath>.VerifyMessagesAsync(
             """

@@ -8,7 +8,8 @@ internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKi
     private const string ValueNotKept = "the member has too many paths to keep this value";
 
     /// <summary>The analysis could know the value, and has dropped it to save work.</summary>
-    public bool IsShortcut => Kind is DoubtKind.Sliced or DoubtKind.Merged or DoubtKind.Summarized;
+    public bool IsShortcut =>
+        Kind is DoubtKind.Sliced or DoubtKind.Merged or DoubtKind.Summarized or DoubtKind.PresumedBuffer;
 
     /// <summary>The field in which the copy was lost from sight. An attribute there cures all such doubts.</summary>
     public Field? Keeper { get; init; }
@@ -41,6 +42,9 @@ internal enum DoubtKind
 
     /// <summary>The cases of a summary differ. A retry that runs the callee may cure that.</summary>
     Summarized,
+
+    /// <summary>A call was presumed to rent a buffer for its owner. A retry that runs it may prove that.</summary>
+    PresumedBuffer,
 
     /// <summary>A disposal was presumed to release the copy. A retry that runs it may cure that.</summary>
     PresumedRelease,

@@ -59,18 +59,20 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             && _options.Counter is null;
         for (var i = 0; isJudgedByContract && i < arguments.Length; i++)
         {
-            var isOwner = arguments[i] is Symbol { Role: not InputRole.This } && arguments[i].Has(TypeTraits.Owner);
+            var isOwner =
+                _state.Referent(arguments[i]) is Symbol { Role: not InputRole.This } owner
+                && owner.Has(TypeTraits.Owner);
             if (!isOwner || Owners.IsDisposalOfOther(callee, _receiver))
                 continue;
             if (callee.Kind == CalleeKind.Source || !Fits(ContractOf(i)))
-                yield return ((Symbol)arguments[i], ContractOf(i));
+                yield return ((Symbol)_state.Referent(arguments[i]), ContractOf(i));
         }
     }
 
     /// <summary>Whether to presume that the call fills an empty owner, in place of running it. Other copies need it to run anyway.</summary>
     public bool MayPresumeFilled(Symbol owner, Flow contract) =>
-        !arguments.Any(other => other != owner && LeadsToCopies(other))
-        && (_options.PrefersSummaries || !IsAboutRented(contract) || !Fits(contract));
+        !arguments.Any(other => _state.Referent(other) != owner && LeadsToCopies(other))
+        && (_options.PrefersSummaries || !contract.Refilled.All(field => field.Owned!.IsRented) || !Fits(contract));
 
     /// <summary>All arguments but the copies that the callee only borrows. Those stay checked if it is too large to run.</summary>
     public Value[] ArgumentsAtRisk() => [.. arguments.Where((_, index) => !IsOnlyBorrowed(index))];

@@ -104,11 +104,7 @@ internal static class Escapes
                 {
                     var fields = FieldsUsedBy(code);
                     path.AssumeOwnerState(PathRun.IdleWorker);
-                    if (
-                        path.Explorer.Options.IsHistory
-                        && state.OwnedCopies(owner).Exists(held => held.Field.Owned!.IsRented)
-                    )
-                        path.Doubt("a delegate may release it before the next call");
+
                     Escape(
                         path,
                         state[owner]

@@ -89,7 +89,10 @@ internal static class Owners
         }
 
         foreach (var owner in doubted ?? [])
-            state.CarriedBy(owner).ForEach(copy => Doubt(state, copy, state[owner].OwnerDoubt!));
+        {
+            foreach (var copy in state.CarriedBy(owner).Union(state.CopiesIn(owner)))
+                Doubt(state, copy, state[owner].OwnerDoubt!);
+        }
 
         var found = doubted is not null;
         foreach (var (field, value) in owned ?? [])
@@ -178,7 +181,7 @@ internal static class Owners
                 Doubt(
                     state,
                     buffer,
-                    new(path.Site, "its owner is not disposed, and may have rented it", DoubtKind.Summarized)
+                    new(path.Site, "its owner is not disposed, and may have rented it", DoubtKind.PresumedBuffer)
                 );
                 path.Effort.Take(Shortcuts.Summarized);
             }

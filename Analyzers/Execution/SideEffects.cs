@@ -163,6 +163,14 @@ internal static class SideEffects
             return;
         }
 
+        // A new value in the variable would make the content of the old one look lost.
+        if (held is Symbol carrier && state.CarriedBy(carrier).Count > 0)
+        {
+            Owners.MayHaveLeft(state, carrier, call.Doubt);
+            ChangeObject(path, call, carrier, doubt);
+            return;
+        }
+
         // A struct is usually passed by reference only to avoid copying it.
         var isOnlyRead =
             callee.Has(CalleeTraits.Annotated)

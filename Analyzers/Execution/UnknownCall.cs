@@ -118,6 +118,13 @@ internal sealed class UnknownCall
         Copies = Callee.Has(CalleeTraits.Annotated) ? [] : state.CopiesBehind(Arguments, entersOwner: false);
         var hasEscaped = hasCallback || Containers.MayMoveCopies(state, this);
 
+        if (
+            path.Explorer.Options.IsHistory
+            && (hasCallback || Callee.Has(CalleeTraits.Stores))
+            && GetsOwnerOfBuffer(state)
+        )
+            path.Doubt("a delegate may release it before the next call");
+
         // An unknown object may hold a copy that was lent earlier, and give it to the callback.
         if (hasCallback && Callee.IsLibrary && Arguments[0] is Symbol { Doubt: not null })
             path.Abandon(state.Copies.Where(copy => path.LoanOf(copy) is not null), Doubt);
@@ -144,6 +151,13 @@ internal sealed class UnknownCall
         var mayComputeAmount = Sizes.Count > 0 && ResultType?.Has(TypeTraits.Boolean) != true;
         return hasEscaped || mayComputeAmount ? Doubt : wrapper?.Doubt;
     }
+
+    /// <summary>Whether an argument leads to the analyzed object, while that has a rented buffer.</summary>
+    private bool GetsOwnerOfBuffer(State state) =>
+        state
+            .CopiesBehind(Arguments.Where(argument => argument != Receiver), entersOwner: true)
+            .Except(Copies)
+            .Any(copy => state[copy].Obligation!.Origin.Source.IsRented);
 
     /// <summary>Whether a callback, or a container without a model, can get an argument.</summary>
     private bool CanEscape(PathRun path, int position)

@@ -42,7 +42,7 @@ internal static class Remedies
                 "how long the object",
             ]
         ),
-        ("Dispose the object before it is replaced or removed", ["is not disposed"]),
+        ("Dispose the object on every path, also before it is replaced or removed", ["is not disposed"]),
         (
             "Keep the copies in a collection that a counter measures, or add [OwnsMemory] to the field",
             ["stays counted", "stay counted", "no counter measures"]

@@ -13,7 +13,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
     /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
     public List<(ExecutionOptions Options, Effort Effort)> Attempts { get; } = [];
 
-    public bool RanOutOfBudget => Verdicts.Exists(verdict => verdict.Doubt?.Kind == DoubtKind.OutOfBudget);
+    public bool RanOutOfBudget => Has(DoubtKind.OutOfBudget);
 
     public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);
 
@@ -59,6 +59,8 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
             verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });
         return new(verdicts, [run]);
     }
+
+    public bool Has(DoubtKind kind) => Verdicts.Exists(verdict => verdict.Doubt?.Kind == kind);
 
     public bool HasEntered(Function function) => Runs.Any(run => run.Coverage.Entered.ContainsKey(function));
 

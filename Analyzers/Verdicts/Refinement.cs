@@ -264,12 +264,19 @@ internal sealed class Refinement
         if (
             !mayCure
             || Again(options) is not { } refined
+            || DropsPresumedBuffer(refined)
             || (Effort.Steps > CheapSteps && refined.Verdicts.Exists(ForgetsProof))
         )
             return false;
         (_outcome, _options) = (refined, options);
         return true;
     }
+
+    /// <summary>An owner may rent only for more input than the bounds allow. So only a proof may replace the doubt that it is not disposed.</summary>
+    private bool DropsPresumedBuffer(Outcome retried) =>
+        _outcome.Has(DoubtKind.PresumedBuffer)
+        && !retried.Has(DoubtKind.PresumedBuffer)
+        && retried.Faults <= _outcome.Faults;
 
     /// <summary>More detail makes more states. A retry that merges them, and so doubts a proven fault, knows less than before.</summary>
     private bool ForgetsProof(Verdict retried) =>

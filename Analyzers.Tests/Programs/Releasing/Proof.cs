@@ -772,7 +772,7 @@ namespace LastCallMayGrowTheBufferAndReturnsIt.Correct
     }
 }
 
-namespace AnOwnerWithRoomOfItsOwnNeverRents.Faulty
+namespace AnOwnerWithRoomOfItsOwnMayNeverRent.Faulty
 {
     // option: build_property.MemTracePools = true
     using System.Buffers;
@@ -788,7 +788,8 @@ namespace AnOwnerWithRoomOfItsOwnNeverRents.Faulty
             if (_used + count > _room.Length)
             {
                 var larger = ArrayPool<byte>.Shared.Rent(_used + count);
-                Dispose();
+                if (_rented is not null)
+                    ArrayPool<byte>.Shared.Return(_rented);
                 _room = _rented = larger;
             }
             _used += count;
@@ -807,7 +808,7 @@ namespace AnOwnerWithRoomOfItsOwnNeverRents.Faulty
         public static void Short()
         {
             var writer = new Writer(stackalloc byte[16]);
-            writer.Write(4);
+            writer.Write(4); // MT5001
         }
 
         public static void Long(int count)
@@ -1026,5 +1027,99 @@ namespace BytesThatAreCopiedIntoAFieldAreNoBuffer
         public void Dispose() => _pending.Clear();
 
         private void Add(ReadOnlyMemory<byte> bytes) => _pending.Enqueue(bytes.ToArray());
+    }
+}
+
+namespace AnOwnerThatGoesByReferenceStaysInItsVariable
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    internal ref struct Numbers(int capacity)
+    {
+        private int[] _items = ArrayPool<int>.Shared.Rent(capacity);
+
+        public void Dispose()
+        {
+            var items = _items;
+            this = default;
+            if (items is not null)
+                ArrayPool<int>.Shared.Return(items);
+        }
+    }
+
+    internal interface IReader
+    {
+        int Count(ref Numbers numbers);
+    }
+
+    internal static class Sums
+    {
+        public static int Of(int capacity, IReader reader)
+        {
+            var numbers = new Numbers(capacity);
+            try
+            {
+                return reader.Count(ref numbers);
+            }
+            finally
+            {
+                numbers.Dispose();
+            }
+        }
+    }
+}
+
+namespace AWorkItemReleasesTheFieldAfterTheDisposal
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Reply : IDisposable
+    {
+        private static readonly Action<Reply> s_deliver = Deliver;
+        private byte[]? _bytes;
+
+        public bool IsCanceled { get; private set; }
+
+        public void Send()
+        {
+            _bytes = ArrayPool<byte>.Shared.Rent(8); // MT5001
+            ThreadPool.UnsafeQueueUserWorkItem(s_deliver, this, preferLocal: false);
+        }
+
+        public void Dispose() => IsCanceled = true;
+
+        private static void Deliver(Reply reply) => ArrayPool<byte>.Shared.Return(reply._bytes!);
+    }
+}
+
+namespace AWorkItemCarriesTheBufferToItsRelease
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    internal sealed class Write(Stream output, byte[] bytes) : IThreadPoolWorkItem
+    {
+        public void Execute()
+        {
+            try
+            {
+                output.Write(bytes);
+            }
+            finally
+            {
+                ArrayPool<byte>.Shared.Return(bytes);
+            }
+        }
+    }
+
+    public static class Background
+    {
+        public static void Send(Stream output)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(8);
+            ThreadPool.UnsafeQueueUserWorkItem(new Write(output, bytes), preferLocal: false); // MT5001
+        }
     }
 }
