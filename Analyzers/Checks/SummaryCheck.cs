@@ -47,10 +47,8 @@ internal sealed class SummaryCheck : Check
             LeavesCopies = LeavesCopiesToOtherTypes = true;
     }
 
-    public override void OnExplored(Exploration exploration)
-    {
+    public override void OnExplored(Exploration exploration) =>
         _doubt ??= exploration.Copies.Abandoned.Find(lost => lost.Origin?.Source.IsOfCaller == true).Doubt;
-    }
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Execution;
 

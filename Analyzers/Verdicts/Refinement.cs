@@ -7,8 +7,8 @@ namespace MemTrace.Analyzers.Verdicts;
 /// <summary>Asks the cheap question first, and explores again only with a shortcut undone that may have caused a verdict.</summary>
 /// <remarks>
 /// The first exploration runs slices, uses summaries, and merges all states with equal obligations. With pools, it is only a
-/// screening. If it finds nothing about rented
-/// buffers, as it does for most members, the member is clean. Other copies get a second exploration if states were merged.
+/// screening. If it finds nothing about rented buffers, as it does for most members, the member is clean. Other copies get a
+/// second exploration if states were merged.
 /// </remarks>
 internal sealed class Refinement
 {
