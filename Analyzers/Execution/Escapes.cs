@@ -56,68 +56,64 @@ internal static class Escapes
                 Escape(path, [symbol], doubt);
             if (content.Behavior is Closure closure)
                 path.Coverage.Skipped.Add(closure.Callee);
-            if (
-                symbol.Source == SymbolSource.Created
-                && symbol.Type?.Has(TypeTraits.Callback) == true
-                && !onlyWithCopies
-                && !(
-                    path.Instruction.Data is Callee callee
-                    && (
-                        callee.Kind == CalleeKind.Helper
-                        || (callee.Has(CalleeTraits.Constructor) && symbol == values[0])
-                    )
-                )
-            )
+            if (!onlyWithCopies && IsHandedOverCallback(path, symbol, values))
             {
                 mayAccount = true;
                 Escape(path, [symbol], doubt);
             }
 
-            if (CodeOf(content) is not { } code)
+            if (CodeOf(content) is not { } code || !MayAffectCopies(path, code, content.Behavior is Closure))
                 continue;
-            var accounts =
-                Does(code, OpCode.Report, OpCode.Release, OpCode.Transfer, OpCode.Dispose)
-                || (
-                    content.Behavior is Closure
-                    && path.Instruction.Type?.Has(TypeTraits.Task) == true
-                    && Does(code, OpCode.Measure)
-                )
-                || (code.Kind != FunctionKind.Synthetic && Does(code, OpCode.Invoke));
-            if (
-                accounts
-                || (content.Behavior is Closure || code.Kind != FunctionKind.Synthetic)
-                    && Does(
-                        code,
-                        OpCode.Store,
-                        OpCode.SetItem,
-                        OpCode.Append,
-                        OpCode.Insert,
-                        OpCode.RemoveAt,
-                        OpCode.Abandon,
-                        OpCode.Acquire
-                    )
-            )
-            {
-                mayAccount = true;
-                Escape(path, [symbol], doubt);
-                if (!onlyWithCopies && state.Reach([symbol]).Find(other => other.Role == InputRole.This) is { } owner)
-                {
-                    var fields = FieldsUsedBy(code);
-                    path.AssumeOwnerState(PathRun.IdleWorker);
-
-                    Escape(
-                        path,
-                        state[owner]
-                            .Fields.Where(entry => entry.Field.Owned is null && fields.Contains(entry.Field.Id))
-                            .Select(entry => entry.Value),
-                        doubt
-                    );
-                    SideEffects.ForgetFields(state, owner, doubt, field => fields.Contains(field.Id));
-                }
-            }
+            mayAccount = true;
+            Escape(path, [symbol], doubt);
+            if (!onlyWithCopies && state.Reach([symbol]).Find(other => other.Role == InputRole.This) is { } owner)
+                EscapeFieldsUsedBy(path, code, owner, doubt);
         }
 
         return mayAccount;
+    }
+
+    /// <summary>A new object that other code can call. A helper, or the object's own constructor, does not hand it to such code.</summary>
+    private static bool IsHandedOverCallback(PathRun path, Symbol symbol, Value[] values)
+    {
+        if (symbol.Source != SymbolSource.Created || symbol.Type?.Has(TypeTraits.Callback) != true)
+            return false;
+        return path.Instruction.Data is not Callee callee
+            || !(callee.Kind == CalleeKind.Helper || (callee.Has(CalleeTraits.Constructor) && symbol == values[0]));
+    }
+
+    /// <summary>Whether the code may report, release or move a copy, by itself or through a call.</summary>
+    private static bool MayAffectCopies(PathRun path, Function code, bool isClosure)
+    {
+        var isUserCode = code.Kind != FunctionKind.Synthetic;
+        var runsAsTask = isClosure && path.Instruction.Type?.Has(TypeTraits.Task) == true;
+        return Does(code, OpCode.Report, OpCode.Release, OpCode.Transfer, OpCode.Dispose)
+            || (runsAsTask && Does(code, OpCode.Measure))
+            || (isUserCode && Does(code, OpCode.Invoke))
+            || ((isClosure || isUserCode) && MayMoveOrMakeCopies(code));
+    }
+
+    private static bool MayMoveOrMakeCopies(Function code) =>
+        Does(
+            code,
+            OpCode.Store,
+            OpCode.SetItem,
+            OpCode.Append,
+            OpCode.Insert,
+            OpCode.RemoveAt,
+            OpCode.Abandon,
+            OpCode.Acquire
+        );
+
+    /// <summary>Code that has escaped with the analyzed object may run at any time, so the fields that it uses are unknown.</summary>
+    private static void EscapeFieldsUsedBy(PathRun path, Function code, Symbol owner, Doubt doubt)
+    {
+        var fields = FieldsUsedBy(code);
+        path.AssumeOwnerState(PathRun.IdleWorker);
+        var unowned = path.State[owner]
+            .Fields.Where(entry => entry.Field.Owned is null && fields.Contains(entry.Field.Id));
+        Escape(path, unowned.Select(entry => entry.Value), doubt);
+        SideEffects.ForgetFields(path.State, owner, doubt, field => fields.Contains(field.Id));
     }
 
     private static Function? CodeOf(HeapObject content) =>

@@ -178,11 +178,9 @@ internal static class SideEffects
                 callee.Kind is CalleeKind.Source or CalleeKind.External && cell.Type?.Has(TypeTraits.Nullable) == false
             );
         var mayReplaceCopy = held is Symbol { Source: SymbolSource.Copy } && !isOnlyRead && MayAssign(call, variable);
-        if (
-            mayReplaceCopy
-            || state[held].Items is not null
-            || held.Terms.Any(term => term.Symbol.Source == SymbolSource.Size)
-        )
+        var isListOrSize =
+            state[held].Items is not null || held.Terms.Any(term => term.Symbol.Source == SymbolSource.Size);
+        if (mayReplaceCopy || isListOrSize)
             Escapes.Escape(
                 path,
                 [held],

@@ -107,24 +107,24 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             .ThenBy(verdict => verdict.Doubt is not null)
             .FirstOrDefault();
 
-    private Verdict? ReleasedTwice(List<Violation> repeats) =>
-        Judge(FindingKind.ReleasedTwice, repeats) is var verdict && verdict is not null && NeedException(repeats)
-            ? verdict with
-            {
-                Cause = ThrowsOn(verdict.Example!).Last(),
-            }
-            : verdict;
+    private Verdict? ReleasedTwice(List<Violation> repeats)
+    {
+        var verdict = Judge(FindingKind.ReleasedTwice, repeats);
+        if (verdict is null || !NeedException(repeats))
+            return verdict;
+        return verdict with { Cause = ThrowsOn(verdict.Example!).Last() };
+    }
 
-    private Verdict? NotReleased(List<Violation> losses) =>
-        Explain(Judge(FindingKind.NotReleasedOnEveryPath, losses), Progress.Released | Progress.Subtracted)
-            is var verdict
-        && verdict is { Cause: null, Reason: null }
-        && NeedException(losses)
-            ? verdict with
-            {
-                Cause = ThrowsOn(verdict.Example!).First(),
-            }
-            : verdict;
+    private Verdict? NotReleased(List<Violation> losses)
+    {
+        var verdict = Explain(
+            Judge(FindingKind.NotReleasedOnEveryPath, losses),
+            Progress.Released | Progress.Subtracted
+        );
+        if (verdict is not { Cause: null, Reason: null } || !NeedException(losses))
+            return verdict;
+        return verdict with { Cause = ThrowsOn(verdict.Example!).First() };
+    }
 
     /// <summary>No path without an exception has the fault, so the message has to name the call that throws.</summary>
     private static bool NeedException(List<Violation> violations) =>
