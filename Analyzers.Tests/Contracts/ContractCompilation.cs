@@ -50,6 +50,9 @@ internal static class ContractCompilation
     public static bool IsChecked(this Compilation compilation, string method, params string[] annotationLines) =>
         new ProjectAnalysis(compilation, compilation.Contracts(annotationLines)).Context(TestContext.Current.CancellationToken).Inferred.Members.Any(member => member.Name == method);
 
+    public static bool MayMatter(this MemoryContracts contracts, SyntaxNode member) =>
+        contracts.Names.UsersIn(member.SyntaxTree).Any(user => user.Member == member);
+
     public static ISymbol Member(this Compilation compilation, string type, string member) =>
         compilation.Type(type).GetMembers().Single(symbol => (symbol.Name == member || symbol.Name.EndsWith("." + member, StringComparison.Ordinal)) && !symbol.IsImplicitlyDeclared);
 

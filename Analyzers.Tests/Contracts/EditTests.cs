@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using MemTrace.Analyzers.Names;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Text;
 using Xunit;
@@ -43,12 +44,13 @@ public sealed class EditTests
         );
 
     [Fact]
-    public void NewBaseClass_AffectsOtherFiles() =>
-        AssertEditMatters(
-            unchanged: "class C { object M() => Get; object Get => new Big(); }",
-            before: "class Big;",
-            after: "class Big : Page;"
-        );
+    public void NewBaseClass_AffectsOtherFiles()
+    {
+        var before = Create("class C { object M() => new Big(); }", "class Big;");
+        var after = EditLastFile(before, "class Big : Page;");
+        Assert.False(before.Contracts().MayMatter(before.Body("M")));
+        Assert.True(after.Contracts().MayMatter(after.Body("M")));
+    }
 
     [Fact]
     public void NewAttributeAlias_AffectsOtherFiles() =>
@@ -80,7 +82,8 @@ public sealed class EditTests
     {
         var compilation = Create("class C { object M() => Pool.Rent(); }", "class D;");
         Assert.True(MayMatter(compilation));
-        Assert.Equal(1, EditLastFile(compilation, "class E;").Contracts().GateFilesRead);
+        var (before, after) = (compilation.SyntaxTrees, EditLastFile(compilation, "class E;").SyntaxTrees);
+        Assert.Single(after.Select(FileWords.Of).Except(before.Select(FileWords.Of)));
     }
 
     [Fact]
@@ -111,7 +114,7 @@ public sealed class EditTests
     }
 
     private static bool MayMatter(CSharpCompilation compilation, params string[] annotations) =>
-        compilation.Contracts(annotations).MayMatter(compilation.Body("M"));
+        compilation.IsChecked("M", annotations);
 
     private static CSharpCompilation Create(params string[] sources) =>
         ContractCompilation.CreateBare([Library, .. sources]).AddReferences(ContractCompilation.Runtime);

@@ -31,7 +31,7 @@ public sealed class NameGateTests
     private static bool MayMatter(string source, string body = "M", string other = "")
     {
         var compilation = ContractCompilation.Create(Vocabulary, source, other);
-        return compilation.Contracts().MayMatter(compilation.Body(body));
+        return compilation.IsChecked(body) || compilation.IsChecked("set_" + body);
     }
 
     [Theory]
@@ -74,7 +74,7 @@ public sealed class NameGateTests
     [InlineData("class C { int M() => new Inner().Get().Count; private class Inner { public Copy Get() => new Cache().Take(); } }")]
     [InlineData("class C { int M() => new Inner().Get().Count; class Inner { internal Copy Get() => new Cache().Take(); } }")]
     [InlineData("file class Inner { public Copy Get() => new Cache().Take(); } class C { int M() => new Inner().Get().Count; }")]
-    [InlineData("class C { public int M() => new C(1).Count; private C(int n) { new Cache().Take(); } int Count => 0; }")]
+    [InlineData("class C { public int M() => new C(1).Count; private C(int n) { _c = new Cache().Take(); } Copy _c; int Count => _c.Count; }")]
     [InlineData("class C { public void M(Copy c) => Pass(c); private void Pass(Copy c) => new Trace().Report(c); }")]
     [InlineData("class C { public void M(Copy c) => Pass(c.Bytes); private void Pass(long n) => new Trace().Add(n); }")]
     [InlineData("class C { public void M(Trace t, Copy c) => t.Add(Size(c)); private static long Size(Copy c) => c.Bytes; }")]
@@ -88,8 +88,8 @@ public sealed class NameGateTests
     }
 
     [Fact]
-    public void PublicMember_IsNotFollowed() =>
-        Assert.False(MayMatter("class C { int M() => Get().Count; public Copy Get() => new Cache().Take(); }"));
+    public void CallerOfAPublicProducer_MayMatter() =>
+        Assert.True(MayMatter("class C { int M() => Get().Count; public Copy Get() => new Cache().Take(); }"));
 
     [Theory]
     [InlineData("class C { int M(D d) => d.Field().Count; } class D { public Taker Field = null!; }")]
@@ -124,8 +124,11 @@ public sealed class NameGateTests
     [InlineData("class C { object M(Special a) => a[0]; }", "[TracksMemory] public object this[int i] => null!;")]
     [InlineData("class C { object M(Special a) { var (x, y) = a; return x; } }", "public void Deconstruct([TracksMemory] out object x, out int y) { x = null!; y = 0; }")]
     [InlineData("class C { object M(Special a) { foreach (var x in a) return x; return a; } }", "public IEnumerator<object> GetEnumerator() => null!; [TracksMemory] public object Current => null!;")]
-    public void MarkedMember_UsedWithoutItsName_MayMatter(string source, string member) =>
-        Assert.True(MayMatter(source, other: "public class Special { " + member + " }"));
+    public void MarkedMember_UsedWithoutItsName_MayMatter(string source, string member)
+    {
+        var compilation = ContractCompilation.Create(source, "public class Special { " + member + " }");
+        Assert.True(compilation.Contracts().MayMatter(compilation.Body("M")));
+    }
 
     [Fact]
     public void PrimaryConstructor_OwnedParameter_MattersToEveryBodyThatMentionsIt()
@@ -148,35 +151,18 @@ public sealed class NameGateTests
     {
         var compilation = ContractCompilation.Create(Vocabulary, "class C { int M(Cache c) => c.Take().Count; }", "class D { }");
         var contracts = compilation.Contracts();
-        Assert.True(contracts.MayMatter(compilation.SyntaxTrees[1].GetRoot(TestContext.Current.CancellationToken)));
-        Assert.False(contracts.MayMatter(compilation.SyntaxTrees[2].GetRoot(TestContext.Current.CancellationToken)));
-    }
-
-    [Fact]
-    public void Work_EachFileIsReadOnceAndOnceMoreForEachHelper()
-    {
-        var files = Enumerable.Range(0, 50).Select(index => $"class F{index} {{ void A(List<int> l) => l.Add(1); int B() => A1(); int A1() => 0; }}");
-        var compilation = ContractCompilation.Create([Vocabulary, "class C { Cache c = new(); int M() => Get.Count; Copy Get => Deep; Copy Deep => c.Take(); }", .. files]);
-        var contracts = compilation.Contracts();
-        foreach (var tree in compilation.SyntaxTrees)
-        {
-            foreach (var member in tree.GetRoot(TestContext.Current.CancellationToken).DescendantNodes().OfType<Microsoft.CodeAnalysis.CSharp.Syntax.MethodDeclarationSyntax>())
-                contracts.MayMatter(member);
-        }
-
-        // 52 files once; that of the helpers again for `Deep` and for `Get`.
-        Assert.Equal(52 + 2, contracts.GateFilesRead);
+        Assert.Single(contracts.Names.UsersIn(compilation.SyntaxTrees[1]));
+        Assert.Empty(contracts.Names.UsersIn(compilation.SyntaxTrees[2]));
     }
 
     [Fact]
     public void Threads_AllGetTheSameAnswer()
     {
-        var compilation = ContractCompilation.Create(Vocabulary, "class C { Cache c = new(); int M() => Get.Count; Copy Get => c.Take(); int N() => 0; }");
+        var compilation = ContractCompilation.Create(Vocabulary, "class C { Cache c = new(); int M() => c.Take().Count; int N() => 0; }");
         var contracts = compilation.Contracts();
         var answers = new (bool, bool, bool)[64];
         Parallel.For(0, answers.Length, index => answers[index] = (
             contracts.MayMatter(compilation.Body("M")), contracts.MayMatter(compilation.Body("N")), contracts.For(compilation.Member("Cache", "Take")).Tracks is not null));
         Assert.All(answers, answer => Assert.Equal((true, false, true), answer));
-        Assert.Equal(2 + 1, contracts.GateFilesRead);
     }
 }

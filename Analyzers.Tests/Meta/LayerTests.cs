@@ -30,6 +30,7 @@ public class LayerTests
         "Options",
         "Symbols",
         "Spellings",
+        "Names",
         "Contracts",
         "Generator",
         "Lowering",

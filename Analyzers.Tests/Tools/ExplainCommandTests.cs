@@ -61,7 +61,7 @@ public sealed class ExplainCommandTests : IDisposable
 
         var text = await Explain(Helper, "Read", exitCode: 0);
 
-        Assert.Contains("Explorations:\n  slices, summaries", text);
+        Assert.Contains("Explorations:\n  First look: slices, summaries", text);
         Assert.Contains("Reader.Count (line 9) runs", text);
         Assert.Contains("at line 7 is withdrawn: the callers decide a latent fault", text);
     }

@@ -52,9 +52,7 @@ internal sealed class HeldAmountCheck : Check
             var origin = addition.Duty.Origin;
             exploration.Copies.Settle(origin.Source, Progress.Subtracted);
             exploration.Copies.Acquisitions.AddRange(addition.Nodes.Select(node => (origin.Source, node)));
-            if (addition.Mismatches.Count > 0)
-                exploration.Violations.AddRange(addition.Mismatches);
-            else if (normal.TrueForAll(loss => HasCaught(loss.Violation.Copy.Start, loss.Violation.Trail)))
+            if (normal.TrueForAll(loss => HasCaught(loss.Violation.Copy.Start, loss.Violation.Trail)))
                 exploration.Violations.AddRange(addition.Losses.Select(loss => loss.Violation));
             else if (addition.IsSubtractedInFinally)
                 JudgeEarlyExits(exploration, origin, normal);
@@ -145,7 +143,7 @@ internal sealed class HeldAmountCheck : Check
             return;
         // A 'finally' block is there to undo what came just before it.
         if (path.Instruction.Region.Finally is not null)
-            JudgeWrongUndo(path, candidates, amount);
+            DoubtWrongUndo(path, candidates, amount);
         candidates.ForEach(held => _additions[held.Site].IsUnclear = true);
         path.State.HeldAmounts = path.State.HeldAmounts.RemoveRange(candidates);
     }
@@ -159,24 +157,14 @@ internal sealed class HeldAmountCheck : Check
         one.Terms.Any(term => other.Terms.Any(part => part.Symbol.Inputs.Intersect(term.Symbol.Inputs).Any()));
 
     /// <summary>A cleanup subtracts an amount that is none of those which its trace has got.</summary>
-    private void JudgeWrongUndo(PathRun path, List<HeldAmount> ofTrace, Value amount)
+    private void DoubtWrongUndo(PathRun path, List<HeldAmount> ofTrace, Value amount)
     {
         var meant = ofTrace is [] ? [.. path.State.HeldAmounts.Where(held => held.Amount.Equals(amount))] : ofTrace;
         if (meant is not [{ Since: Activity.Work } only])
             return;
-        var addition = _additions[only.Site];
-        if (ofTrace is [])
-            path.Copies.Doubts.Add((addition.Duty.Origin, path.DoubtHere("it may be subtracted from another trace")));
-        else if (MixesCapacityAndLength(only.Amount, amount))
-            addition.Mismatches.Add(Loss(path, only) with { Reason = "a capacity and a length of one buffer differ" });
-        else
-            path.Copies.Doubts.Add((addition.Duty.Origin, path.DoubtHere(PlainAmount.MayDiffer)));
+        var reason = ofTrace is [] ? "it may be subtracted from another trace" : PlainAmount.MayDiffer;
+        path.Copies.Doubts.Add((_additions[only.Site].Duty.Origin, path.DoubtHere(reason)));
     }
-
-    private static bool MixesCapacityAndLength(Value added, Value subtracted) =>
-        (added, subtracted) is (Symbol { Field: { } one } first, Symbol { Field: { } other } second)
-        && first.Parent == second.Parent
-        && one.IsCapacity != other.IsCapacity;
 
     private void NoteLosses(PathRun path, Thrown? exception, Trail? trail)
     {
@@ -204,9 +192,6 @@ internal sealed class HeldAmountCheck : Check
         public List<PathNode> Nodes { get; } = [];
         public List<(Violation Violation, Activity Since)> Losses { get; } = [];
 
-        /// <summary>The paths that certainly subtract another amount.</summary>
-        public List<Violation> Mismatches { get; } = [];
-
         /// <summary>Some path subtracts the amount once its work has succeeded.</summary>
         public bool IsHeldForWork { get; set; }
 
@@ -215,6 +200,6 @@ internal sealed class HeldAmountCheck : Check
         /// <summary>Some path subtracts another amount, or leaves the subtraction to other code.</summary>
         public bool IsUnclear { get; set; }
 
-        public bool IsJudged => (IsHeldForWork && !IsUnclear) || Mismatches.Count > 0;
+        public bool IsJudged => IsHeldForWork && !IsUnclear;
     }
 }

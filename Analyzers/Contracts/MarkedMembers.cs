@@ -69,9 +69,9 @@ internal static class MarkedMembers
             .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
 
     /// <summary>The names that decide which bodies can matter.</summary>
-    public static NameRoles Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames, Func<ISymbol, bool> isOfCache)
+    public static AnnotatedNames Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames, Func<ISymbol, bool> isOfCache)
     {
-        var names = new NameRoles();
+        var names = new AnnotatedNames();
         foreach (var name in attributeNames)
         {
             // A number of bytes or a changing member has nothing to be analysed in its own body.
@@ -105,7 +105,7 @@ internal static class MarkedMembers
         if (contract.Bytes is not null)
             role |= MentionRole.Bytes;
         if (contract.Counts)
-            role |= MentionRole.TakesNumber;
+            role |= MentionRole.Copy | MentionRole.TakesNumber;
 
         // Any value may be released twice. A second disposal is wrong only for a copy, which has its own mention.
         if (contract.ReleasesReceiver && MemberNames.LastPart(member.Name) is not ("Dispose" or "DisposeAsync"))
@@ -128,7 +128,7 @@ internal static class MarkedMembers
     }
 
     /// <summary>A marked parameter of a primary constructor is a name in all bodies of its type.</summary>
-    private static void AddPrimaryParameters(NameRoles names, ISymbol member, MemberContract contract)
+    private static void AddPrimaryParameters(AnnotatedNames names, ISymbol member, MemberContract contract)
     {
         if (member is not IMethodSymbol { MethodKind: MethodKind.Constructor } constructor)
             return;

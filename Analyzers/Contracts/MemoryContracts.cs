@@ -22,7 +22,7 @@ internal sealed class MemoryContracts
     private readonly ImmutableHashSet<ISymbol> _single;
     private readonly ImmutableHashSet<ISymbol> _returned;
     private readonly ImmutableHashSet<ISymbol> _rented;
-    private readonly NameGate _gate;
+    private readonly Lazy<AnnotatedNames> _annotatedNames;
 
     // Answers are kept, not changed: which thread computes one first makes no difference.
     private readonly ConcurrentDictionary<ISymbol, MemberContract> _contracts = new(SymbolEqualityComparer.Default);
@@ -66,7 +66,11 @@ internal sealed class MemoryContracts
         AmountNames = MarkedMembers.AmountNames(marked);
         _returned = MarkedMembers.Returned(marked);
         _rented = MarkedMembers.Rented(marked);
-        _gate = new NameGate(compilation, () => MarkedMembers.Names(marked, source.Names, IsOfCache) is var names && checksPools ? MemoryOwners.AddNames(names, compilation) : names);
+        _annotatedNames = new(() =>
+        {
+            var names = MarkedMembers.Names(marked, source.Names, IsOfCache);
+            return (checksPools ? MemoryOwners.AddNames(names, compilation) : names).Complete(compilation);
+        });
     }
 
     /// <summary>Where the compilation's own source applies the attributes.</summary>
@@ -87,8 +91,8 @@ internal sealed class MemoryContracts
     /// <inheritdoc cref="MarkedMembers.AmountNames"/>
     public ImmutableArray<string> AmountNames { get; }
 
-    /// <summary>How often a file's text was read to answer <see cref="MayMatter"/>.</summary>
-    public int GateFilesRead => _gate.FilesRead;
+    /// <inheritdoc cref="AnnotatedNames"/>
+    public AnnotatedNames Names => _annotatedNames.Value;
 
     /// <summary>Reads attributes and annotation files; null where nothing is marked, so that nothing needs to be registered.</summary>
     public static MemoryContracts? TryCreate(
@@ -166,12 +170,6 @@ internal sealed class MemoryContracts
 
     /// <summary>Values of the type are handed out or reported one by one: a collection of them is many copies, whoever takes it as a whole.</summary>
     public bool IsSingleCopy(ITypeSymbol type) => _single.Contains(type.OriginalDefinition);
-
-    /// <summary>Whether analysing the body could matter: a set look-up a token, nothing semantic.</summary>
-    public bool MayMatter(SyntaxNode body) => _gate.MayMatter(body);
-
-    /// <summary>Whether a copy may come from the body, or be kept there, whatever is passed to it; decided by names as well.</summary>
-    public bool MayAcquire(SyntaxNode body) => _gate.MayAcquire(body);
 
     /// <summary>The members of a type that code at the position can name, and of its extension members those that may be marked: to reduce all of them takes long.</summary>
     public IEnumerable<ISymbol> MembersInReach(SemanticModel model, int position, ITypeSymbol type) => model.LookupSymbols(position, type)

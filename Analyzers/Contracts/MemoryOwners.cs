@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Names;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -12,11 +13,6 @@ internal static class MemoryOwners
     public const string TypeName = "IMemoryOwner";
     private const string MetadataName = TypeName + "`1";
 
-    private static readonly NameTable s_typeName = new(
-        new Dictionary<string, MentionRole> { [TypeName] = MentionRole.Copy },
-        new Dictionary<char, MentionRole>()
-    );
-    private static readonly ConditionalWeakTable<SyntaxTree, List<MemberDeclarationSyntax>> s_declarations = new();
     private static readonly ConditionalWeakTable<MetadataId, List<string>> s_inMetadata = new();
 
     public static bool IsOne(ITypeSymbol? type) => type is { MetadataName: MetadataName } && IsSystem(type);
@@ -33,9 +29,9 @@ internal static class MemoryOwners
                 && IsOne(ResultTypes.Of(method.OriginalDefinition));
 
     /// <summary>Adds the names by which a body can call an allocator. Nothing in the project is bound to find them.</summary>
-    public static NameRoles AddNames(NameRoles names, Compilation compilation)
+    public static AnnotatedNames AddNames(AnnotatedNames names, Compilation compilation)
     {
-        names.Add(TypeName, MentionRole.Copy);
+        names.Add(TypeName, MentionRole.Copy | MentionRole.Type);
         foreach (var member in compilation.SyntaxTrees.SelectMany(DeclarationsIn))
         {
             // Inference finds the callers of a method that has a body.
@@ -68,30 +64,20 @@ internal static class MemoryOwners
         return names;
     }
 
-    private static void Add(NameRoles names, MemberDeclarationSyntax member)
+    private static void Add(AnnotatedNames names, MemberDeclarationSyntax member)
     {
         if (member is DelegateDeclarationSyntax type)
             names.Add(type.Identifier.ValueText, MentionRole.Copy | MentionRole.Delegate);
         else
-            PrivateMembers.NamesOf(member).ToList().ForEach(name => names.Add(name, MentionRole.Copy));
+            Mentions.NamesOf(member).ToList().ForEach(name => names.Add(name, MentionRole.Copy));
     }
 
     /// <summary>The methods and delegate types that return an owner, and the fields and properties that hold such a <c>Func</c>.</summary>
-    private static List<MemberDeclarationSyntax> DeclarationsIn(SyntaxTree tree) =>
-        s_declarations.GetValue(tree, static tree =>
-        {
-            var mentions = new List<Mention>();
-            MentionScanner.Scan(tree.GetText(), s_typeName, mentions);
-            return
-            [
-                .. from mention in mentions
-                let member = tree.GetRoot()
-                    .FindToken(mention.Position)
-                    .Parent?.FirstAncestorOrSelf<MemberDeclarationSyntax>()
-                where ResultOf(member)?.Span.Contains(mention.Position) == true
-                select member,
-            ];
-        });
+    private static IEnumerable<MemberDeclarationSyntax> DeclarationsIn(SyntaxTree tree) =>
+        from token in Mentions.TokensOf(tree, TypeName)
+        let member = Mentions.MemberAround(token)
+        where ResultOf(member)?.Span.Contains(token.Span) == true
+        select member;
 
     private static TypeSyntax? ResultOf(MemberDeclarationSyntax? member) =>
         member switch

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Names;
 
 namespace MemTrace.Analyzers.Contracts;
 
@@ -19,15 +19,13 @@ internal sealed record SourceMarks(ImmutableArray<MarkedSite> Sites, ImmutableAr
     private static readonly ImmutableArray<string> OwnNames =
         [.. MemoryAttributeNames.Short, .. MemoryAttributeNames.Short.Select(static name => name + MemoryAttributeNames.Suffix)];
 
-    private static readonly TreeCache<List<Mention>> s_mentions = new();
-
     public static SourceMarks Find(Compilation compilation, CancellationToken cancellationToken)
     {
         var names = new HashSet<string>(OwnNames, StringComparer.Ordinal);
-        var hits = Scan(compilation, names, pass: 0, cancellationToken);
+        var hits = Scan(compilation, names, cancellationToken);
         // An alias is found where it is declared; what is applied by it, in the next round.
-        for (var pass = 1; Aliases(hits).Where(names.Add).ToArray().Length != 0; pass++)
-            hits = Scan(compilation, names, pass, cancellationToken);
+        while (Aliases(hits).Where(names.Add).ToArray().Length != 0)
+            hits = Scan(compilation, names, cancellationToken);
 
         var sites = ImmutableArray.CreateBuilder<MarkedSite>();
         foreach (var (tree, tokens) in hits)
@@ -46,27 +44,16 @@ internal sealed record SourceMarks(ImmutableArray<MarkedSite> Sites, ImmutableAr
         return new SourceMarks(sites.ToImmutable(), [.. names.OrderBy(static name => name, StringComparer.Ordinal)]);
     }
 
-    private static List<(SyntaxTree Tree, List<SyntaxToken> Tokens)> Scan(Compilation compilation, HashSet<string> names, int pass, CancellationToken cancellationToken)
+    private static List<(SyntaxTree Tree, List<SyntaxToken> Tokens)> Scan(Compilation compilation, HashSet<string> names, CancellationToken cancellationToken)
     {
-        var table = new NameTable(names.ToDictionary(static name => name, static _ => MentionRole.Copy));
         var result = new List<(SyntaxTree, List<SyntaxToken>)>();
-        var key = string.Join(",", names);
         foreach (var tree in compilation.SyntaxTrees)
         {
-            var mentions = s_mentions.Get([tree], pass, key, () =>
-            {
-                var found = new List<Mention>();
-                MentionScanner.Scan(tree.GetText(cancellationToken), table, found);
-                return found;
-            });
-            if (mentions.Count == 0)
-                continue;
-            var root = tree.GetRoot(cancellationToken);
-            result.Add((tree, mentions
-                .Select(mention => (mention.Position, Token: root.FindToken(mention.Position)))
-                .Where(static hit => hit.Token.Span.Contains(hit.Position))
-                .Select(static hit => hit.Token)
-                .ToList()));
+            cancellationToken.ThrowIfCancellationRequested();
+            var words = FileWords.Of(tree);
+            var tokens = names.SelectMany(name => words[name]).OrderBy(static token => token.SpanStart).ToList();
+            if (tokens.Count > 0)
+                result.Add((tree, tokens));
         }
 
         return result;

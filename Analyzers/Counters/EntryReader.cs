@@ -39,7 +39,15 @@ internal sealed class EntryReader
             var type = hasKeys ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
             if (_state[entry][field] is { } value)
                 _parts.Add(
-                    (value, new(name, DependsOnEntry: true, (other, of) => Read(other, of, field)) { Type = type })
+                    (
+                        value,
+                        new(name, field == Field.Key ? EntryParts.Key : EntryParts.Element, (other, of) =>
+                            Read(other, of, field)
+                        )
+                        {
+                            Type = type,
+                        }
+                    )
                 );
         }
     }
@@ -91,10 +99,9 @@ internal sealed class EntryReader
     {
         var (name, type) = holder.Type?.Declared(field) ?? (field.Name, null);
         var text = $"{holder.Text}.{(name == Field.Count.Name ? "Length" : name)}".TrimStart('.');
-        return new(text, holder.DependsOnEntry, (path, entry) => Read(path, holder.For(path, entry), field))
-        {
-            Type = type,
-        };
+        var reads =
+            field.IsItem && holder.Reads != EntryParts.None ? holder.Reads | EntryParts.InnerItem : holder.Reads;
+        return new(text, reads, (path, entry) => Read(path, holder.For(path, entry), field)) { Type = type };
     }
 
     /// <summary>A value that is still null has no size.</summary>
@@ -138,10 +145,8 @@ internal sealed class EntryReader
 
     private SizeTerm? SizeOf(Symbol measured, Portion portion, bool nearest) =>
         TermFor(measured, nearest) is { } whole
-            ? new(
-                $"{(portion == Portion.All ? "" : portion)}Bytes({whole.Text})",
-                whole.DependsOnEntry,
-                (path, entry) => whole.For(path, entry) is Symbol part ? Sizes.Measure(path, part, portion) : Value.Zero
+            ? new($"{(portion == Portion.All ? "" : portion)}Bytes({whole.Text})", whole.Reads, (path, entry) =>
+                whole.For(path, entry) is Symbol part ? Sizes.Measure(path, part, portion) : Value.Zero
             )
             : null;
 
@@ -152,7 +157,7 @@ internal sealed class EntryReader
             return null;
         return new(
             TextOf($"{formula.Function}", [.. operands.Select(operand => operand.Text).Where(text => text.Length > 0)]),
-            operands.Exists(operand => operand.DependsOnEntry),
+            operands.Aggregate(EntryParts.None, (all, operand) => all | operand.Reads),
             (path, entry) =>
                 Arithmetic.Compute(
                     path,
@@ -174,8 +179,8 @@ internal sealed class EntryReader
         if (!IsSetting(_state, value) || value.Holders.Any(holder => _scope.CollectionOf(_state, holder) is not null))
             return null;
         return value.Parent is { } holder ? Member(Setting(holder)!, value.Field!)
-            : value == _state.Statics ? new("", DependsOnEntry: false, (path, _) => path.State.Statics)
-            : new("", DependsOnEntry: false, (path, _) =>
+            : value == _state.Statics ? new("", EntryParts.None, (path, _) => path.State.Statics)
+            : new("", EntryParts.None, (path, _) =>
                 path.State.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) ?? Value.Null
             );
     }

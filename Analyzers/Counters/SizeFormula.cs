@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
@@ -11,10 +10,12 @@ internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, do
 {
     public int TermCount => terms.Count;
 
-    public bool DependsOnEntry => terms.Exists(summand => summand.Term.DependsOnEntry);
+    public EntryParts Reads => terms.Aggregate(EntryParts.None, (all, summand) => all | summand.Term.Reads);
+
+    public bool DependsOnEntry => Reads != EntryParts.None;
 
     /// <summary>It is the size of an element as a whole: not only of its key, and not of an item of a list inside it.</summary>
-    public bool CoversElement => !Text.Contains(".[") && Regex.IsMatch(Text, @"(?<![\w.])(value|item)\b");
+    public bool CoversElement => (Reads & ~EntryParts.Key) == EntryParts.Element;
 
     /// <summary>Equal formulas have equal texts.</summary>
     public string Text => field ??= Print();
@@ -45,10 +46,21 @@ internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, do
 
 /// <summary>One summand of a size.</summary>
 /// <param name="Text">It looks like C#.</param>
-/// <param name="DependsOnEntry">Otherwise it is a setting, such as a static field.</param>
+/// <param name="Reads">Nothing if it is a setting, such as a static field.</param>
 /// <param name="For">Its value for an entry.</param>
-internal sealed record SizeTerm(string Text, bool DependsOnEntry, Func<PathRun, Symbol, Value> For)
+internal sealed record SizeTerm(string Text, EntryParts Reads, Func<PathRun, Symbol, Value> For)
 {
     /// <summary>Its type according to the declaration of the collection, so that all members give its parts the same names.</summary>
     public IrType? Type { get; init; }
+}
+
+[Flags]
+internal enum EntryParts
+{
+    None = 0,
+    Key = 1,
+    Element = 2,
+
+    /// <summary>One item of a list that is inside the key or the element.</summary>
+    InnerItem = 4,
 }

@@ -209,6 +209,9 @@ internal enum CopyFlags
     /// <summary>Only a reservation counts the bytes that it lends, and the copies of them.</summary>
     BorrowsReserved = 1 << 20,
 
+    /// <summary>An asynchronous call that takes it over has failed, perhaps only after the transfer.</summary>
+    InFailedTask = 1 << 21,
+
     /// <summary>It is plain, and only a reservation counts it.</summary>
     Reserved = 1 << 22,
 

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -11,28 +12,13 @@ namespace MemTrace.Analyzers.Driver;
 /// <summary>Picks the members and types to check.</summary>
 internal static class Candidates
 {
-    /// <summary>The members of a file that may use an annotated member. Names pick them, and only those that they leave open are bound.</summary>
-    public static IEnumerable<IMethodSymbol> Seeds(SyntaxTree tree, LoweringContext context)
-    {
-        var (contracts, root) = (context.Contracts, tree.GetRoot(context.Cancellation));
-        if (!contracts.MayMatter(root))
-            return [];
-
-        var types = Declarations.TypesIn(root).FindAll(contracts.MayMatter);
-        var members = types
-            .SelectMany(type => type.Members)
-            .Where(member => member is not BaseTypeDeclarationSyntax && contracts.MayMatter(member));
-        return root.ChildNodes()
-            .OfType<GlobalStatementSyntax>()
-            .Take(1)
-            .Concat(members)
-            .Concat(types.Where(type => HeaderOf(type).Any(contracts.MayMatter)))
-            .SelectMany(member =>
-                context
-                    .Index.MethodsOf(member)
-                    .Where(method => contracts.MayAcquire(member) || UsesAnnotatedMember(method, context))
-            );
-    }
+    /// <summary>The members of a file that use an annotated member. Names pick those that are worth binding.</summary>
+    public static IEnumerable<IMethodSymbol> Seeds(SyntaxTree tree, LoweringContext context) =>
+        from user in context.Contracts.Names.UsersIn(tree)
+        from method in context.Index.MethodsOf(user.Member)
+        where user.Roles.HasFlag(MentionRole.Copy) || MayReportParameter(method, user.Member, user.Roles, context)
+        where UsesAnnotatedMember(method, context)
+        select method;
 
     /// <summary>The members of a group that a copy may reach, in the order of the source.</summary>
     public static IEnumerable<IMethodSymbol> Members(FileGroup group, LoweringContext context) =>
@@ -50,23 +36,33 @@ internal static class Candidates
             .OfType<INamedTypeSymbol>()
             .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default);
 
-    /// <summary>A name such as <c>Add</c> is in nearly every file, and seldom means the member of a trace.</summary>
+    /// <summary>Without a copy of its own, a member can only report what it gets: an object, the size of one, or a number.</summary>
+    private static bool MayReportParameter(
+        IMethodSymbol method,
+        SyntaxNode declaration,
+        MentionRole roles,
+        LoweringContext context
+    )
+    {
+        if (roles.HasFlag(MentionRole.TakesCopy))
+            return true;
+        var captured = method.ContainingType.GetMembers().OfType<IFieldSymbol>().Select(CapturedParameters.In);
+        var hasNumber = method.Parameters.Concat(captured).Any(parameter => NumericTypes.IsNumeric(parameter?.Type));
+        return roles.HasFlag(MentionRole.TakesNumber)
+            && (hasNumber || context.Contracts.Names.With(MentionRole.Bytes).Any(IsRead));
+
+        bool IsRead(string size) => context.NamesAround(method).Reaches(declaration, size);
+    }
+
+    /// <summary>A name such as <c>Add</c> or <c>Return</c> seldom means the annotated member. One that cannot be lowered may mean it.</summary>
     private static bool UsesAnnotatedMember(IMethodSymbol method, LoweringContext context) =>
         context.Contracts.For(method) != MemberContract.None
-        || context.Callees.TryLower(method) is { } member
-            && member
-                .Functions.SelectMany(function => function.Code)
-                .Any(instruction =>
-                    instruction
-                        is { Data: Acquisition or Accounting { IsDisposal: false } }
-                            or { Op: OpCode.Measure or OpCode.Reserve }
-                );
+        || context.Callees.TryLower(method) is not { } member
+        || member.Nested.Exists(nested => nested.Contract != MemberContract.None)
+        || member.Functions.Any(function => function.Code.Any(ComesFromAttribute));
 
-    /// <summary>The parts of a type's declaration that belong to its primary constructor.</summary>
-    private static IEnumerable<SyntaxNode> HeaderOf(TypeDeclarationSyntax type) =>
-        new SyntaxNode?[]
-        {
-            type.ParameterList,
-            type.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax,
-        }.OfType<SyntaxNode>();
+    private static bool ComesFromAttribute(Instruction instruction) =>
+        instruction
+            is { Data: Acquisition or Accounting { IsDisposal: false } or Field { Owned: not null } }
+                or { Op: OpCode.Measure or OpCode.Reserve };
 }

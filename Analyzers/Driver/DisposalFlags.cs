@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Names;
 using MemTrace.Analyzers.Spellings;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -47,15 +48,14 @@ internal sealed class DisposalFlags(LoweringContext context)
             : null;
     }
 
-    private IEnumerable<IMethodSymbol> WritersOf(IFieldSymbol member)
-    {
-        var name = MemberNames.KeyOf(member)!;
-        return context
+    private IEnumerable<IMethodSymbol> WritersOf(IFieldSymbol member) =>
+        context
             .NamesAround(member)
-            .Mentioning(name)
-            .Where(user => Assignments.NamesIn(user).Contains(name))
+            .UsesOf(MemberNames.KeyOf(member)!)
+            .Where(Assignments.MayBeWritten)
+            .Select(use => Mentions.MemberAround(use.Identifier)!)
+            .Distinct()
             .SelectMany(context.Index.MethodsOf);
-    }
 
     /// <summary>A disposal, or a private helper that only disposals call.</summary>
     private bool IsPartOfDisposal(IMethodSymbol method) =>

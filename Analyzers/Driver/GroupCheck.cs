@@ -97,11 +97,13 @@ internal sealed class GroupCheck
     {
         foreach (var file in group.Files)
         {
-            var members = file
-                .Root.DescendantNodes()
-                .OfType<MemberDeclarationSyntax>()
-                .Where(member => member is not (BaseNamespaceDeclarationSyntax or BaseTypeDeclarationSyntax));
-            if (members.FirstOrDefault(Context.Contracts.MayMatter) is { } member && SourceSite.Of(member) is var site)
+            if (
+                Context
+                    .Contracts.Names.UsersIn(file.Model.SyntaxTree)
+                    .Select(user => SourceSite.Of(user.Member))
+                    .FirstOrDefault() is
+                { } site
+            )
                 Verdicts.Add(new(Verdict.Undecided(null, new(site, reason), site), null));
         }
     }

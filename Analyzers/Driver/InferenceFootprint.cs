@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Names;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -72,7 +73,8 @@ internal sealed class InferenceFootprint
         && !context
             .Compilation.SyntaxTrees.Where(tree => !_files.Contains(tree))
             .Any(edited =>
-                Candidates.Seeds(edited, context).Any() || _searched.Any(name => Mentions.MayHave(edited, name))
+                Candidates.Seeds(edited, context).Any()
+                || _searched.Any(name => Mentions.TokensOf(edited, name) is not [])
             );
 
     /// <summary>A type is checked for the fields that it inherits, even if it names none of them.</summary>

@@ -28,6 +28,10 @@ internal static class Keepers
                 && loss.Copy.Origin.Site == verdict.Example.Copy.Origin.Site
             );
 
+    /// <summary>Whether some way out of a field was not followed. A plain record is followed as a whole, like a tuple.</summary>
+    public static bool IsPassedOn(Field field, LoweringContext context) =>
+        !field.IsInPlainRecord && !context.Inferred.FollowedFields.Contains((ISymbol)field.Member!);
+
     public static Verdict Explain(Verdict verdict, MemberCheck? check, LoweringContext context)
     {
         if (
@@ -45,6 +49,7 @@ internal static class Keepers
         var keeper = StoredLosses(verdict, check)
             .Where(loss => !IsOnlyShown(loss.Copy))
             .Select(loss => loss.Copy.StoredIn!)
+            .Where(field => !(verdict.IsAlsoDropped && IsPassedOn(field, context)))
             .FirstOrDefault(field => !check.Outcome.Ends.Any(end => end.IsClean && end.Copy.StoredIn == field))
             ?.Member;
         Failures.Catch(verdict.Site, () =>

@@ -154,7 +154,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             options = options with { MayChangeOwner = _ => true };
 
         // No doubt about a copy would lead to a second exploration, so the first one must be exact enough.
-        if (mayReportParameter && !context.Contracts.MayAcquire(member.Declaration))
+        if (mayReportParameter && !hasCopies)
             options = options with { StatesPerJoin = 8 };
         return new(
             method,

@@ -33,7 +33,13 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict => ("no member reports it as a number", WithoutNumber(verdict)),
             verdict => ("not every way out of the field was followed", InFieldThatIsPassedOn(verdict, check)),
             verdict => ("its holder has a size of its own", InMeasuredObject(verdict)),
-            verdict => ("no field is known to hold it", InUnknownField(verdict, check)),
+            verdict => ("the buffer outlives the call", InUnknownField(verdict, IsRentedAndLeft)),
+            verdict =>
+                (
+                    "a counter may measure its collection",
+                    InUnknownField(verdict, copy => IsOnlyInCounter(copy) && IsKeptOnSomePath(copy, check))
+                ),
+            verdict => ("its caller may own the collection", InUnknownField(verdict, IsParameterThatIsKept)),
             verdict => ("an implementation has storage of its own", InImplementation(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
         ];
@@ -98,15 +104,13 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             : verdict;
     }
 
-    /// <summary>Whatever gets the content of the field may release it. A plain record is followed as a whole, like a tuple.</summary>
+    /// <summary>Whatever gets the content of the field may release it.</summary>
     private Verdict InFieldThatIsPassedOn(Verdict verdict, MemberCheck? check) =>
-        verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath }
+        verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath, IsAlsoDropped: false }
         && Keepers
             .StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field =>
-                !field.IsInPlainRecord && !Context.Inferred.FollowedFields.Contains((ISymbol)field.Member!)
-            )
+            .FirstOrDefault(field => Keepers.IsPassedOn(field, Context))
             is { } keeper
             ? verdict with
             {
@@ -128,30 +132,27 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             ? verdict.Doubted($"it is stored in {keeper.Words}, whose object has a size of its own")
             : verdict;
 
-    /// <summary>The copy is in an object that outlives the call, so code that inference has not found may release it.</summary>
-    /// <remarks>An unowned collection is a fault for other copies. But a caller that lends one, or a counter, may see to its elements.</remarks>
-    private static Verdict InUnknownField(Verdict verdict, MemberCheck? check)
-    {
-        if (
-            verdict
-            is not { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath, Example.Copy: { StoredIn: null } copy }
-        )
-            return verdict;
-        var isRentedAndLeft = copy.Origin.Source.IsRented && copy.Has(CopyFlags.OutlivesCall);
-        var isOnlyInCounter = copy is { Trace.Counter: not null, Layout.NeedsRelease: false };
-        var mayBeSeenTo = isOnlyInCounter
-            ? IsKeptOnSomePath()
-            : copy is { IsKeptWithoutOwner: true, Origin.Source.Kind: AcquisitionKind.Parameter };
-        return isRentedAndLeft || mayBeSeenTo
+    /// <summary>The copy is in an object to which no known field leads, so code that inference has not found may release it.</summary>
+    private static Verdict InUnknownField(Verdict verdict, Func<Obligation, bool> mayHaveOtherUser) =>
+        verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath, Example.Copy: { StoredIn: null } copy }
+        && mayHaveOtherUser(copy)
             ? verdict.Doubted("it is stored in an object whose other users are not followed")
             : verdict;
 
-        // A merge may have forgotten the object on the path of the example.
-        bool IsKeptOnSomePath() =>
-            check?.Outcome.Ends.Any(end =>
-                !end.IsClean && end.Copy.Origin.Source == copy.Origin.Source && end.Copy.IsKeptWithoutOwner
-            ) == true;
-    }
+    private static bool IsRentedAndLeft(Obligation copy) =>
+        copy.Origin.Source.IsRented && copy.Has(CopyFlags.OutlivesCall);
+
+    private static bool IsOnlyInCounter(Obligation copy) =>
+        copy is { Trace.Counter: not null, Layout.NeedsRelease: false };
+
+    private static bool IsParameterThatIsKept(Obligation copy) =>
+        copy is { IsKeptWithoutOwner: true, Origin.Source.Kind: AcquisitionKind.Parameter };
+
+    /// <summary>A merge may have forgotten the object on the path of the example.</summary>
+    private static bool IsKeptOnSomePath(Obligation copy, MemberCheck? check) =>
+        check?.Outcome.Ends.Any(end =>
+            !end.IsClean && end.Copy.Origin.Source == copy.Origin.Source && end.Copy.IsKeptWithoutOwner
+        ) == true;
 
     /// <summary>Behind an interface, a store may stand for a disk or another machine, whose bytes the caller's trace does not count.</summary>
     private static Verdict InImplementation(Verdict verdict) =>

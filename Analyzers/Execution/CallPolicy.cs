@@ -428,9 +428,12 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         )
         && !MayEndPath(body);
 
+    /// <summary>A screening asks only what may happen, so it needs no exact result.</summary>
     private static bool IsResultOutsideSlice(PathRun path) =>
-        path.State.Frame.Slice is { } slice
-        && !(slice.Reads(path.Instruction.Result) && path.Instruction.Type?.Has(TypeTraits.Scalar) == true);
+        path.Explorer.Options.IsScreening
+            ? path.State.Frame.Slice is not null
+            : path.State.Frame.Slice is { } slice
+                && !(slice.Reads(path.Instruction.Result) && path.Instruction.Type?.Has(TypeTraits.Scalar) == true);
 
     /// <summary>Whatever its accessibility, such a method reads the state of the object, and a free result could contradict that.</summary>
     private bool AsksAnalyzedObject() =>
@@ -457,8 +460,13 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         (body.IsAsync || body.IsIterator || body.Code.Any(instruction => instruction.Op == OpCode.Closure))
         && _state.CopiesBehind(arguments, entersOwner: false).Count > 0;
 
-    private static bool MayEndPath(Function body) =>
-        CallTree.Contains(body, instruction => instruction.Op is OpCode.Throw or OpCode.Stop, _ => false);
+    /// <summary>A stop only takes a path away, which a screening can do without.</summary>
+    private bool MayEndPath(Function body) =>
+        CallTree.Contains(
+            body,
+            step => step.Op == OpCode.Throw || (step.Op == OpCode.Stop && !_options.IsScreening),
+            _ => false
+        );
 }
 
 /// <summary>Ordered from the strongest need to the weakest.</summary>

@@ -130,7 +130,11 @@ internal static class Calls
         {
             var running = path.State.Frame.Stack.Where(frame => frame.Function.Kind != FunctionKind.Synthetic).ToList();
             var recursion = running.Count(frame => frame.Function == body);
-            if (!isOptional && recursion >= MaxRecursion)
+            if (
+                !isOptional
+                && recursion
+                    >= (path.Explorer.Options.ChecksPools && path.Copies.AreAllRented ? Sampling.Bound : MaxRecursion)
+            )
             {
                 path.Cut();
                 return true;

@@ -108,12 +108,18 @@ internal static class Escapes
     /// <summary>Code that has escaped with the analyzed object may run at any time, so the fields that it uses are unknown.</summary>
     private static void EscapeFieldsUsedBy(PathRun path, Function code, Symbol owner, Doubt doubt)
     {
-        var fields = FieldsUsedBy(code);
+        var used = CallTree.Reachable(code, _ => false).Select(instruction => instruction.Data).ToList();
         path.AssumeOwnerState(PathRun.IdleWorker);
-        var unowned = path.State[owner]
-            .Fields.Where(entry => entry.Field.Owned is null && fields.Contains(entry.Field.Id));
+        var unowned = path.State[owner].Fields.Where(entry => entry.Field.Owned is null && IsUsed(entry.Field));
         Escape(path, unowned.Select(entry => entry.Value), doubt);
-        SideEffects.ForgetFields(path.State, owner, doubt, field => fields.Contains(field.Id));
+        SideEffects.ForgetFields(path.State, owner, doubt, IsUsed);
+
+        bool IsUsed(Field field) =>
+            used.Exists(member =>
+                member is Callee { Kind: CalleeKind.Helper or CalleeKind.Source } callee
+                    ? callee.MayAccess(field)
+                    : (member as Field)?.Id == field.Id
+            );
     }
 
     private static Function? CodeOf(HeapObject content) =>
@@ -137,13 +143,4 @@ internal static class Escapes
 
     private static bool IsLocal(Instruction instruction) =>
         instruction.Data is Field { Kind: FieldKind.ReadOnly or FieldKind.Reference };
-
-    private static HashSet<ulong> FieldsUsedBy(Function code) =>
-        [
-            .. CallTree
-                .Reachable(code, callee => callee.IsSmall)
-                .Select(instruction => instruction.Data)
-                .OfType<Field>()
-                .Select(field => field.Id),
-        ];
 }

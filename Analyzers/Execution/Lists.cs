@@ -87,11 +87,11 @@ internal static class Lists
             return content.Unread == Unread.Default || isFarObject
                     ? Symbol.Unknown(path.DoubtHere("the element at this index is not tracked"), type)
                 : path.Facts.Simplify(index) is { IsConstant: true } position
-                    ? Fields.Load(path, value, new Field($"[{position.Offset}]", type))
+                    ? Fields.Load(path, value, new Field($"[{position.Offset}]", type) { IsItem = true })
                 : Arithmetic.Compute(
                     path,
                     "[]",
-                    [Fields.Load(path, value, new Field("[]")), index],
+                    [Fields.Load(path, value, new Field("[]") { IsItem = true }), index],
                     type,
                     type?.Range ?? Interval.All
                 );

@@ -97,7 +97,7 @@ internal sealed class UnknownCall
 
         // The call that has released its receiver is a release, and those never throw.
         if (Receiver is null || !path.State.IsReleased(Receiver))
-            Exceptions.MayThrow(path, Callee, beforeThrow);
+            MayThrow(path, beforeThrow);
         foreach (var check in path.Checks)
             check.OnCallReturn(path, this);
 
@@ -211,5 +211,20 @@ internal sealed class UnknownCall
         SideEffects.Interleave(path);
         if (Receiver?.OwnerField is not null)
             path.AssumeOwnerState(PathRun.IdleWorker);
+    }
+
+    /// <summary>The failure of a task counts as an exception of its call. But a call that returns its task has taken over its arguments.</summary>
+    private void MayThrow(PathRun path, Action<State>? beforeThrow)
+    {
+        var state = path.State;
+        var mayTakeOver = Callee.Has(CalleeTraits.Annotated) && ResultType?.Has(TypeTraits.Task) == true;
+        Symbol[] taken = mayTakeOver
+            ? [.. Arguments.Where((_, position) => Callee.MayConsume(position)).SelectMany(state.CopiesIn)]
+            : [];
+        foreach (var copy in taken)
+            state.Flag(copy, CopyFlags.InFailedTask);
+        Exceptions.MayThrow(path, Callee, beforeThrow);
+        foreach (var copy in taken)
+            state.Update(copy, obligation => obligation.Without(CopyFlags.InFailedTask));
     }
 }

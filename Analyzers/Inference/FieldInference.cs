@@ -85,6 +85,16 @@ internal sealed class FieldInference(
         }
     }
 
+    /// <summary>
+    /// Adds the users of getters in other types. They matter only for a field that would otherwise count as never released.
+    /// </summary>
+    public void FollowLastWaysOut()
+    {
+        var unsettled = _fields.Values.Where(facts => facts is { IsSettled: false, IsPassedOn: false });
+        var getters = unsettled.SelectMany(facts => facts.Getters).Where(getter => !IsSpanOrMemory(getter.ReturnType));
+        addMembers(getters.SelectMany(getter => context.Index.CallersOf(getter).Members));
+    }
+
     public void Finish()
     {
         foreach (var (field, facts) in _fields.Select(entry => (entry.Key, entry.Value)))

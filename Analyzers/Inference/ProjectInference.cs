@@ -48,6 +48,8 @@ internal sealed class ProjectInference
             }
 
             Fields.FollowContents([.. _members], flows);
+            if (extent == Extent)
+                Fields.FollowLastWaysOut();
         }
 
         Fields.Finish();
@@ -86,6 +88,7 @@ internal sealed class ProjectInference
             GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made)) || MayBeAbandoned(member);
         var isConsumer = SettlesArgument(member, ofArguments);
         var needsCaller = !method.IsVisibleOutside() && MayNeedCaller(made, member);
+        var lendsToDelegate = needsCaller && _context.Contracts.HasLenders && made.Has(Effect.Invokes);
         if (isConsumer)
             _found.Consumers.Add(method);
         if (givesCopy || needsCaller)
@@ -93,7 +96,7 @@ internal sealed class ProjectInference
 
         // A virtual call is not followed.
         var isVirtual = (method.IsVirtual || method.IsOverride) && !method.IsPrivateCode();
-        if ((isConsumer || givesCopy) && !isVirtual)
+        if ((isConsumer || givesCopy || lendsToDelegate) && !isVirtual)
             Add(_context.Index.CallersOf(method).Members);
         else if (needsCaller)
             Add(_context.Index.Mentioning(method, onlyOwnType: true));

@@ -77,6 +77,9 @@ internal abstract class Callee(string name, CalleeKind kind)
     /// <summary>Whether it may access a field of its own type, directly or through other members.</summary>
     public virtual bool MayAccess(Field field) => true;
 
+    /// <summary>Whether an attribute transfers an argument to the callee, and the callee may release it before it is done.</summary>
+    public virtual bool MayConsume(int argument) => false;
+
     public override string ToString() => Name;
 
     private static bool MayThrowImplicitly(Instruction instruction) =>

@@ -41,13 +41,13 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>What becomes of an owner that is stored here, if the field is not <see cref="Owned"/>.</summary>
     public Custody Custody { get; set; }
 
+    /// <summary>It stands for an item of a list whose items are not tracked.</summary>
+    public bool IsItem { get; init; }
+
     public bool IsCounter { get; init; }
 
     /// <summary>It is a number that its type only writes and shows to others, so it steers nothing there.</summary>
     public bool IsStatistic { get; init; }
-
-    /// <summary>It is the room that a .NET buffer has, used or not.</summary>
-    public bool IsCapacity { get; init; }
 
     /// <summary>Its type has a disposal, so it is likely meant to own what it holds.</summary>
     public bool IsInDisposable { get; init; }

@@ -100,7 +100,7 @@ internal enum TypeTraits
     MemoryOwner = 67108864,
     Array = 134217728,
 
-    /// <summary>A scalar, or a struct without references that has nothing to do with copies, such as a vector or a pixel.</summary>
+    /// <summary>A scalar, or a struct of scalars that has nothing to do with copies, such as a key or a pixel.</summary>
     PlainData = 268435456,
 
     /// <summary>A .NET type whose length is its size, such as a byte array, a string or a <c>MemoryStream</c>.</summary>

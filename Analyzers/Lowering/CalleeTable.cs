@@ -1,6 +1,8 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Names;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
@@ -146,18 +148,25 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             : context.Callees.Of(target, target, mayBeOverridden ? CalleeTraits.Virtual : CalleeTraits.None);
     }
 
-    public override IrType? TypeOfArgument(int argument) =>
-        context.TypeOf(
-            method.OriginalDefinition.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1)?.Type
-        );
+    public override IrType? TypeOfArgument(int argument) => context.TypeOf(ParameterFor(argument)?.Type);
 
     public override Layout? ResultLayout(IrType result, Portion portion) =>
         context.Layouts.OfValue(ResultTypes.Awaited(((SourceType)result).Symbol)!, portion, isLazy: false);
 
     public override Field? ChannelReadFrom(int argument) =>
-        method.Definition().Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1) is { } parameter
-            ? ChannelReaders.FieldFor(parameter, context)
-            : null;
+        ParameterFor(argument) is { } parameter ? ChannelReaders.FieldFor(parameter, context) : null;
+
+    public override bool MayConsume(int argument)
+    {
+        if (
+            ParameterFor(argument) is not { } parameter
+            || context.Contracts.For(method).Parameter(parameter.Ordinal).Owns is null
+        )
+            return false;
+        var targets = Body is null ? Implementations : [this];
+        return targets is []
+            || targets.Any(target => context.Flows.OfArgument(target, argument).Has(Effect.Releases | Effect.Disposes));
+    }
 
     public override bool MayAccess(Field field) => Reaches(MemberNames.LastPart(field.Name)) || MayUseUnnamed(field);
 
@@ -176,6 +185,9 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             && made.IsException()
             && !made.SelfAndBases().Any(kind => ModelTable.Shipped.HasTag("misuse", kind.Name, "*"))
         );
+
+    private IParameterSymbol? ParameterFor(int argument) =>
+        method.Definition().Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1);
 
     private bool Reaches(string name) =>
         Declaration is { } declaration && context.NamesAround(method).Reaches(declaration, name);

@@ -82,7 +82,6 @@ internal sealed class FieldTable(LoweringContext context)
 
             IsCounter = context.Contracts.For(member).Counts,
             IsStatistic = context.Contracts.HasReports && NumericTypes.IsNumeric(type) && IsOnlyWritten(member),
-            IsCapacity = member.IsLibrary() && ModelTable.Shipped.HasTag("capacity", member.ContainingType.Name, name),
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,
         };
@@ -139,7 +138,7 @@ internal sealed class FieldTable(LoweringContext context)
         && property.IsAutomatic()
         && property.ContainingType.IsSealed
         && context.Project.HasSource(member)
-        && context.NamesAround(member).Mentioning(member.Name).All(user => Assignments.OnlyWrites(user, member.Name));
+        && context.NamesAround(member).UsesOf(member.Name).All(Assignments.IsOnlyWritten);
 
     private bool IsPlainRecord(INamedTypeSymbol type) =>
         type.IsRecord
@@ -205,10 +204,8 @@ internal sealed class FieldTable(LoweringContext context)
             == true;
 
     public IEnumerable<ExpressionSyntax> AssignedValues(ISymbol member) =>
-        context
-            .NamesAround(member)
-            .Mentioning(member.Name)
-            .SelectMany(user => user.DescendantNodes().OfType<AssignmentExpressionSyntax>())
-            .Where(assignment => MemberNames.WrittenIn(assignment.Left) == member.Name)
-            .Select(assignment => assignment.Right);
+        from use in context.NamesAround(member).UsesOf(member.Name)
+        let assignment = use.Qualified.Parent as AssignmentExpressionSyntax
+        where assignment?.Left == use.Qualified
+        select assignment.Right;
 }

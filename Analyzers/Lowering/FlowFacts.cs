@@ -43,6 +43,8 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
     /// <summary>A member of an object that holds copies is not even bound unless it names one of those fields, or the object itself.</summary>
     public virtual bool MayUse(Callee callee, int argument)
     {
+        if (callee is MethodCallee reader && CanOnlyReadSpan(reader, argument))
+            return false;
         if (callee is not MethodCallee { Method: { IsStatic: false } method } source || argument > 0)
             return true;
 
@@ -56,6 +58,25 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
             || !areAllItsOwn
             || source.MayUseItsObject
             || fields.Exists(field => source.MayAccess(context.Fields.Of(field)));
+    }
+
+    /// <summary>
+    /// Where no bytes are lent or counted, a span matters only if it outlives the call. The compiler allows that only through a
+    /// <c>ref struct</c> or a reference that the callee can write or return.
+    /// </summary>
+    private bool CanOnlyReadSpan(MethodCallee callee, int argument)
+    {
+        if (HasLenders || HasReports || callee.TypeOfArgument(argument) is not { Element: { } element } given)
+            return false;
+        var method = callee.Method;
+        var outputs = method
+            .Parameters.Where(parameter => parameter.RefKind != RefKind.None)
+            .Select(parameter => parameter.Type)
+            .Concat([method.ReturnType, method.ContainingType]);
+        var hasWayOut =
+            method.RefKind != RefKind.None
+            || outputs.Any(type => type is { IsRefLikeType: true } or IPointerTypeSymbol);
+        return given.Has(TypeTraits.Span) && element.Has(TypeTraits.PlainData) && !hasWayOut;
     }
 
     private List<ISymbol> HoldingFieldsOf(ITypeSymbol type) =>

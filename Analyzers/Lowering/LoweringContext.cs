@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flows;
+using MemTrace.Analyzers.Names;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Lowering;

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Names;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -50,7 +51,9 @@ internal sealed class MemberIndex(LoweringContext context)
             : isLocal ? context.NamesAround(member).Mentioning(name)
             : Everywhere(member, name);
         if (member is IMethodSymbol { MethodKind: MethodKind.Constructor })
-            declarations = declarations.Concat(MayCreateUnnamed(member.ContainingType));
+            declarations = declarations
+                .Where(user => Mentions.MayConstruct(user, name!))
+                .Concat(MayCreateUnnamed(member.ContainingType));
         else if (
             member is IMethodSymbol { MethodKind: MethodKind.Ordinary } method
             && !method.IsDisposal()
@@ -126,7 +129,7 @@ internal sealed class MemberIndex(LoweringContext context)
         var name = MemberNames.KeyOf(method);
         var namesakes =
             from tree in name is null ? [] : FilesWith(name)
-            from member in Mentions.DeclaredIn(tree)[name]
+            from member in Mentions.DeclaredIn(tree, name!)
             from other in MethodsOf(member)
             select other;
         return namesakes
@@ -141,8 +144,7 @@ internal sealed class MemberIndex(LoweringContext context)
     {
         var children =
             from tree in type.IsSealed ? [] : FilesThatName(type)
-            from declaration in Declarations.TypesIn(tree.GetRoot(context.Cancellation))
-            where declaration.BaseList?.DescendantTokens().Any(token => token.ValueText == type.Name) == true
+            from declaration in Mentions.In(tree, type.Name).OfType<TypeDeclarationSyntax>()
             let child = context.ModelOf(tree).GetDeclaredSymbol(declaration, context.Cancellation)
             where SymbolFacts.Same(child?.BaseType?.OriginalDefinition, type.OriginalDefinition)
             select child;
@@ -184,10 +186,7 @@ internal sealed class MemberIndex(LoweringContext context)
     private static IEnumerable<MemberDeclarationSyntax> Qualified(SyntaxTree tree, string type, string name)
     {
         HashSet<SyntaxNode> naming = [.. Mentions.In(tree, type)];
-        var isImported = tree.GetRoot()
-            .DescendantNodes(node => node is not TypeDeclarationSyntax)
-            .OfType<UsingDirectiveSyntax>()
-            .Any(directive => directive.DescendantTokens().Any(token => token.ValueText == type));
+        var isImported = Mentions.TokensOf(tree, type).Any(token => Mentions.MemberAround(token) is null);
         return Mentions.In(tree, name).Where(user => isImported || user.AncestorsAndSelf().Any(Names));
 
         bool Names(SyntaxNode node) =>
@@ -198,7 +197,9 @@ internal sealed class MemberIndex(LoweringContext context)
     private IEnumerable<MemberDeclarationSyntax> MayUseUnnamed(INamedTypeSymbol type) =>
         type.OutermostType()
             .DeclaringSyntaxReferences.SelectMany(part =>
-                Mentions.In(part.GetSyntax(context.Cancellation)).SelectMany(users => users)
+                part.GetSyntax(context.Cancellation)
+                    .DescendantNodes(node => node is TypeDeclarationSyntax)
+                    .OfType<MemberDeclarationSyntax>()
             )
             .Concat(FilesThatName(type).SelectMany(tree => Mentions.In(tree, type.Name)))
             .Distinct();
@@ -216,7 +217,9 @@ internal sealed class MemberIndex(LoweringContext context)
     private List<SyntaxTree> FilesWith(string name) =>
         _files.TryGetValue(name, out var known)
             ? known
-            : _files[name] = [.. context.Compilation.SyntaxTrees.Where(tree => Mentions.MayHave(tree, name))];
+            : _files[name] = [
+                .. context.Compilation.SyntaxTrees.Where(tree => Mentions.TokensOf(tree, name) is not []),
+            ];
 }
 
 /// <summary>The analyzed members that call a method, other than the method itself.</summary>

@@ -12,10 +12,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
 {
     private readonly IMethodSymbol _method = call.Method;
 
-    /// <summary>The type of the object that the call makes or returns.</summary>
+    /// <summary>The type of the object that the call makes or returns. An untyped copy has the type of its original.</summary>
     private ITypeSymbol ResultType =>
         call.IsCreation ? _method.ContainingType
-        : _method is { Name: nameof(Array.Clone), ContainingType.SpecialType: SpecialType.System_Array } ? ReceiverType
+        : _method.ReturnType.SpecialType == SpecialType.System_Object && HasRow("copies") ? ReceiverType
         : _method.ReturnType;
 
     private ITypeSymbol ReceiverType => call.Instance?.WithoutConversions().Type ?? _method.ContainingType;

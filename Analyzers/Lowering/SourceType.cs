@@ -122,7 +122,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Generic => AcceptedTypes.MentionsTypeParameter(Symbol),
             TypeTraits.View => IsSpanOrMemory(Symbol) || Symbol is IPointerTypeSymbol,
             TypeTraits.PlainData => Has(TypeTraits.Scalar)
-                || (Symbol.IsUnmanagedType && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
+                || (HasOnlyScalars() && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
             TypeTraits.ByteHolder => ByteHolders.IsOne(Symbol),
             TypeTraits.Span => Has(TypeTraits.Pointer) || (Symbol.IsRefLikeType && Has(TypeTraits.View)),
             TypeTraits.Array => Symbol is IArrayTypeSymbol,
@@ -163,6 +163,22 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
             _ => context.Fields.OwnedBy(Symbol).Count > 0,
         };
+
+    /// <summary>A string is a scalar too, unless it may be decoded payload or a copy.</summary>
+    private bool HasOnlyScalars()
+    {
+        var mayCountStrings = context.Contracts.HasLenders || context.Contracts.HasReports;
+        var parts = Symbol
+            .GetMembers()
+            .Where(part => part is (IFieldSymbol or IPropertySymbol) and { IsStatic: false });
+        var isOwnStruct = Symbol.TypeKind == TypeKind.Struct && !Has(TypeTraits.Library | TypeTraits.Disposable);
+        return Symbol.IsUnmanagedType
+            || (
+                isOwnStruct
+                && !mayCountStrings
+                && parts.All(part => context.TypeOf(part.HeldType()).Has(TypeTraits.Scalar))
+            );
+    }
 
     private Interval FindRange()
     {

@@ -10,12 +10,17 @@ internal sealed class ModelTable
 {
     private const string CountedPrefix = "counted ";
 
+    private static readonly string[] s_tags = Words(
+        "pure safe borrows volatile unknown waits throws stores closes readonly fails misuse moves counts views "
+            + "copies writes parses grows holds resizes wraps reads encodes feeds reserves expands edits"
+    );
+
     private static readonly Lazy<ModelTable> s_shipped = new(() => new(ReadResources()));
 
     private readonly Dictionary<string, string[]> _groups = [];
     private readonly Dictionary<string, List<Model>> _models = [];
     private readonly Dictionary<string, Interval> _ranges = [];
-    private readonly HashSet<string> _tags = [];
+    private readonly HashSet<(string Tag, string Type, string Member)> _tags = [];
 
     public ModelTable(string text)
     {
@@ -65,9 +70,7 @@ internal sealed class ModelTable
 
     /// <summary>Whether a row such as <c>pure</c> names the member.</summary>
     public bool HasTag(string tag, string type, string member) =>
-        _tags.Contains($"{tag} {type}.{member}")
-        || _tags.Contains($"{tag} {type}.*")
-        || _tags.Contains($"{tag} *.{member}");
+        _tags.Contains((tag, type, member)) || _tags.Contains((tag, type, "*")) || _tags.Contains((tag, "*", member));
 
     private static string ReadResources()
     {
@@ -106,22 +109,10 @@ internal sealed class ModelTable
                         )
                     );
                 break;
-            case "pure"
-            or "safe"
-            or "borrows"
-            or "volatile"
-            or "unknown"
-            or "waits"
-            or "throws"
-            or "stores"
-            or "closes"
-            or "readonly":
-            case "expands" or "fails" or "misuse":
-            case "edits":
-            case "copies" or "writes" or "parses" or "grows" or "holds" or "resizes" or "wraps" or "reads":
-            case "encodes" or "feeds" or "capacity" or "reserves":
-            case "moves" or "counts" or "views":
-                _tags.UnionWith(Members(words.Skip(1)).Select(member => $"{words[0]} {member}"));
+            case var tag when s_tags.Contains(tag):
+                _tags.UnionWith(
+                    Members(words.Skip(1)).Select(member => member.Split('.')).Select(name => (tag, name[0], name[^1]))
+                );
                 break;
             case "model" or "counted" or "cancelable" when parts.Length == 2 && words.Length > 1:
                 var parameters = Words(parts[1]).Select(parameter => parameter.Split(':')).ToList();

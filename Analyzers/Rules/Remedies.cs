@@ -42,6 +42,7 @@ internal static class Remedies
                 "how long the object",
             ]
         ),
+        ("Call the member before the try block, and await its task inside", ["may fail before or after"]),
         ("Dispose the object on every path, also before it is replaced or removed", ["is not disposed"]),
         (
             "Keep the copies in a collection that a counter measures, or add [OwnsMemory] to the field",

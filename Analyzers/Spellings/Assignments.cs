@@ -13,14 +13,11 @@ internal static class Assignments
             .Where(MayBeWritten)
             .Select(name => name.Identifier.ValueText);
 
-    /// <summary>Whether each use of a name is a statement that only changes its variable.</summary>
-    public static bool OnlyWrites(SyntaxNode code, string variable) =>
-        code.DescendantNodes()
-            .OfType<IdentifierNameSyntax>()
-            .Where(name => name.Identifier.ValueText == variable)
-            .All(name => MayBeWritten(name) && name.Parent?.Parent is ExpressionStatementSyntax);
+    /// <summary>Whether a use is a statement that only changes its variable.</summary>
+    public static bool IsOnlyWritten(ExpressionSyntax use) =>
+        MayBeWritten(use) && use.Parent?.Parent is ExpressionStatementSyntax;
 
-    private static bool MayBeWritten(ExpressionSyntax use) =>
+    public static bool MayBeWritten(ExpressionSyntax use) =>
         use.Parent switch
         {
             MemberAccessExpressionSyntax access => access.Name == use && MayBeWritten(access),

@@ -15,14 +15,15 @@ internal static class ByteHolders
         return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element) || IsPlainStruct(element));
     }
 
-    /// <summary>A struct of numbers, such as a sample or a pixel. One with a method or an attribute may be a handle for other bytes.</summary>
+    /// <summary>A struct of numbers, such as a sample or a pixel. One with a disposal or a memory attribute is a handle for other bytes.</summary>
     private static bool IsPlainStruct(ITypeSymbol type) =>
         type is INamedTypeSymbol { TypeKind: TypeKind.Struct, IsUnmanagedType: true, IsGenericType: false }
-        && type.GetMembers()
-            .All(member =>
-                member.IsStatic
-                || member.IsImplicitlyDeclared
-                || (member is not IMethodSymbol { MethodKind: MethodKind.Ordinary } && member.GetAttributes().IsEmpty)
+        && !type.GetMembers()
+            .Any(member =>
+                member.Name == nameof(IDisposable.Dispose)
+                || member
+                    .GetAttributes()
+                    .Any(attribute => attribute.AttributeClass?.ContainingNamespace.Name == nameof(MemTrace))
             );
 
     /// <summary>The type itself, or the one inside its collections, tasks and tuples. Null if there is none, or several.</summary>

@@ -121,6 +121,11 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             Judge(FindingKind.NotReleasedOnEveryPath, losses),
             Progress.Released | Progress.Subtracted
         );
+        var dropped = losses.FindAll(loss =>
+            loss.Copy is { IsKept: false, StoredIn: null, Origin.Source.IsRented: false }
+        );
+        if (dropped.Count < losses.Count && Judge(FindingKind.NotReleasedOnEveryPath, dropped) is { Doubt: null })
+            verdict = verdict! with { IsAlsoDropped = true };
         if (verdict is not { Cause: null, Reason: null } || !NeedException(losses))
             return verdict;
         return verdict with { Cause = ThrowsOn(verdict.Example!).First() };
@@ -256,6 +261,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
     {
         var example = violations
             .OrderBy(violation => violation.Exception is not null)
+            .ThenBy(violation => violation.Copy.Has(CopyFlags.InFailedTask))
             .ThenBy(violation => violation is { Kind: ViolationKind.Unreleased, Copy.IsKeptWithoutOwner: true })
             .First();
         var origin = example.Copy.Origin;

@@ -20,6 +20,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ("the object holds no copy that is known", HasNoKnownContent),
             ("no fork matters", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
+            ("a task that failed may have taken it over", IsInFailedTask),
             ("the path has an inexact fork", HasInexactFork),
             ("the paths that do the work are not understood", HasDoubtOnOtherPaths),
             ("the path assumes a state of the owner", AssumesStateOfOwner),
@@ -81,6 +82,11 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             loss.Kind is ViolationKind.Unreleased or ViolationKind.NotDisposed && loss.Copy.Has(CopyFlags.MayBeEmpty)
         )
             ? fault.Doubted("one of its flags, or an assertion, may say that it holds nothing")
+            : null;
+
+    private static Verdict? IsInFailedTask(Verdict fault, List<Violation> violations) =>
+        violations.TrueForAll(loss => IsLoss(loss) && loss.Copy.Has(CopyFlags.InFailedTask))
+            ? fault.Doubted("the task that takes it over may fail before or after it does so")
             : null;
 
     private Verdict? HasInexactFork(Verdict fault, List<Violation> violations) =>

@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Verdicts;
 internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 {
     /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
-    public List<(ExecutionOptions Options, Effort Effort)> Attempts { get; } = [];
+    public List<Attempt> Attempts { get; } = [];
 
     public bool RanOutOfBudget => Has(DoubtKind.OutOfBudget);
 

@@ -5,49 +5,58 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>Asks the cheap question first, and explores again only with a shortcut undone that may have caused a verdict.</summary>
-/// <remarks>
-/// The first exploration runs slices, uses summaries, and merges all states with equal obligations. With pools, it is only a
-/// screening. If it finds nothing about rented buffers, as it does for most members, the member is clean. Other copies get a
-/// second exploration if states were merged.
-/// </remarks>
-internal sealed class Refinement
+/// <remarks>This class has the retries. A derived class chooses among them, by the kind of copies that the first exploration has met.</remarks>
+internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
 {
     /// <summary>An exploration this short may be repeated on the chance that it settles something.</summary>
     public const int CheapSteps = 2_000;
 
-    /// <summary>The same, if only a doubt about a rented buffer is at stake. The sanitizer checks such buffers.</summary>
-    public const int ShortSteps = 500;
+    public const int FewStates = 2;
 
     /// <summary>Most explorations that need more steps than this do not finish within any budget.</summary>
     private const int FirstSteps = 5_000;
-
-    /// <summary>The budget for retries if all copies are rented buffers.</summary>
-    private const int RentedSteps = 12_000;
-    private const int FewStates = 2;
     private const int WideBound = 6;
     private const int MaxStatesPerJoin = 32;
-    private const int MaxSeparateSources = 12;
 
-    private readonly Function _entry;
-    private readonly Site _member;
+    protected Inquiry Inquiry { get; } = inquiry;
 
-    /// <summary>Some copy is no rented buffer, so nothing else will check it.</summary>
-    private readonly bool _isPatient;
-    private readonly Func<Verdict, bool> _isWanted;
-    private readonly List<(ExecutionOptions, Effort)> _attempts = [];
+    /// <summary>The best answer so far.</summary>
+    protected Outcome Outcome { get; set; } = first;
 
-    /// <summary>The options that gave <see cref="_outcome"/>.</summary>
-    private ExecutionOptions _options;
-    private Outcome _outcome;
+    /// <summary>The options that gave it.</summary>
+    protected ExecutionOptions Options { get; set; } = inquiry.Attempts[0].Options;
 
     /// <summary>What all retries together may still spend.</summary>
-    private int _budget;
+    protected int Budget { get; set; } = budget;
 
-    private Refinement(Function entry, Site member, ExecutionOptions options, Func<Verdict, bool>? isWanted)
+    protected Effort Effort => Outcome.Runs[0].Effort;
+
+    /// <summary>The same options, but a few states with equal obligations stay apart.</summary>
+    protected ExecutionOptions Unmerged =>
+        Options with
+        {
+            IsRough = false,
+            StatesPerJoin = Math.Max(FewStates, Options.StatesPerJoin),
+        };
+
+    /// <summary>The verdicts that more detail may change. Code without a model stays so, but a path to it may prove impossible.</summary>
+    protected virtual IEnumerable<Verdict> Curable => Outcome.Verdicts.Where(Inquiry.IsWanted);
+
+    protected virtual int StepsForRetry => Budget;
+
+    protected virtual bool MayGainFromMoreStates => Effort.Took(Shortcuts.Widened) && Curable.Any(MayComeFromMerge);
+
+    /// <summary>The first exploration runs slices, uses summaries, and merges all states with equal obligations.</summary>
+    public static Outcome Explore(
+        Function entry,
+        Site member,
+        ExecutionOptions options,
+        Func<Verdict, bool>? isWanted = null
+    )
     {
-        (_entry, _member, _isWanted) = (entry, member, isWanted ?? (_ => true));
+        var inquiry = new Inquiry(entry, member, isWanted ?? (_ => true));
         var isRough = options.StatesPerJoin <= FewStates;
-        _options = options with
+        var cheapest = options with
         {
             IsSliced = true,
             PrefersSummaries = true,
@@ -56,273 +65,94 @@ internal sealed class Refinement
             StatesPerJoin = isRough ? 0 : options.StatesPerJoin,
             Steps = FirstSteps,
         };
-        _outcome = Run(_options);
-        _isPatient = !Last.Copies.AreAllRented || !options.ChecksPools;
-        _budget = _isPatient ? options.Steps : RentedSteps;
-    }
-
-    private Run Last => _outcome.Runs[0];
-
-    private Effort Effort => Last.Effort;
-
-    private bool IsIncomplete => Effort.RanOutOfBudget || Gaps.Unfinished(Last) is not null;
-
-    private int MoreStates => Math.Min(MaxStatesPerJoin, Math.Max(FewStates, _options.StatesPerJoin * 4));
-
-    /// <summary>The verdicts that more detail may change. Code without a model stays so, but a path to it may prove impossible.</summary>
-    private IEnumerable<Verdict> Curable =>
-        _outcome.Verdicts.Where(verdict => _isWanted(verdict) && (_isPatient || IsWorthRetry(verdict)));
-
-    /// <param name="entry">The function.</param>
-    /// <param name="member">Where a doubt about all of it is shown.</param>
-    /// <param name="options">The limits.</param>
-    /// <param name="isWanted">Which verdicts are worth a retry. All if it is null.</param>
-    public static Outcome Explore(
-        Function entry,
-        Site member,
-        ExecutionOptions options,
-        Func<Verdict, bool>? isWanted = null
-    )
-    {
-        var refinement = new Refinement(entry, member, options, isWanted);
-        var outcome = refinement.WithProofs(refinement.Refine());
-        outcome.Attempts.AddRange(refinement._attempts);
+        var first = inquiry.Explore("First look", cheapest);
+        var outcome =
+            options.ChecksPools && first.Runs[0].Copies.AreAllRented
+                ? new RentedRefinement(inquiry, first).Refine()
+                : new CountedRefinement(inquiry, first, options.Steps).Refine();
+        outcome.Attempts.AddRange(inquiry.Attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
         return outcome;
     }
 
-    /// <summary>A rented buffer that was lost from sight is left to the sanitizer, unless a retry is cheap and may avoid that place.</summary>
-    private bool IsWorthRetry(Verdict verdict) =>
-        verdict is { Example: not null } or { Doubt: null or { IsShortcut: true } }
-        || (Effort.Steps < ShortSteps && verdict.Doubt.Keeper is null);
+    /// <summary>Retries if the best exploration took a shortcut, and has a verdict to cure.</summary>
+    protected bool Undo(Shortcuts shortcut, string purpose, ExecutionOptions options) =>
+        Effort.Shortcuts.HasFlag(shortcut) && Curable.Any() && Retry(purpose, options);
 
-    private Outcome Run(ExecutionOptions options)
+    protected void UndoSummariesAndSlices()
     {
-        var outcome = Outcome.Of(_entry, _member, options);
-        _attempts.Add((options, outcome.Runs[0].Effort));
-        return outcome;
+        Undo(Shortcuts.Summarized, "To run the summarized callees", Unmerged with { PrefersSummaries = false });
+        Undo(Shortcuts.Sliced, "To compute all values", Unmerged with { IsSliced = false });
     }
 
-    private Outcome Refine()
+    /// <summary>Undoes presumed disposals and the bounds, and gives the answer.</summary>
+    protected Outcome Conclude()
     {
-        if (_options.IsScreening && !TryLeaveScreening())
-            return _outcome;
-        if (_isPatient && IsIncomplete)
-            TryToComplete();
-        if (Effort.RanOutOfBudget)
-            return _options.Focus is null && _isPatient ? OneSourceAtATime() : _outcome;
-
-        UndoShortcuts();
-        RaiseBounds();
-        var scaled = UnreachedLimits() is { Count: > 0 } limits ? Again(_options with { Limits = limits }) : null;
-        return scaled?.Faults >= _outcome.Faults ? scaled : _outcome;
-    }
-
-    /// <summary>Explores with numbers, if the screening has left a question. Returns whether that exploration stands.</summary>
-    private bool TryLeaveScreening()
-    {
-        if (!_isPatient && (Effort.RanOutOfBudget || !_outcome.Verdicts.Exists(verdict => _isWanted(verdict))))
-            return false;
-
-        var rough = _options with { IsScreening = false };
-        if (!_isPatient && Effort.Steps < ShortSteps && Retry(Shortcuts.None, Finer(rough)))
-            return true;
-
-        var next = Run(rough);
-        if (next.RanOutOfBudget && !_isPatient)
-            return false;
-        (_outcome, _options) = (next, rough);
-        return true;
-    }
-
-    private void TryToComplete()
-    {
-        // Exact values can keep a function from paths that only merged ones allow.
-        Retry(Shortcuts.OutOfBudget, Finer(_options) with { IsSliced = false });
-        if (Effort.HasGoneFar && IsIncomplete)
-        {
-            _budget = FirstSteps * 4;
-            Retry(Shortcuts.None, _options with { Reach = Reach.Near });
-        }
-    }
-
-    private void UndoShortcuts()
-    {
-        // A long exploration can afford all values or more states, but seldom both.
-        if (_isPatient || Effort.Steps < CheapSteps)
-        {
-            Retry(Shortcuts.Widened, Finer(_options));
-            Retry(Shortcuts.Summarized, Finer(_options) with { PrefersSummaries = false });
-            Retry(Shortcuts.Sliced, Finer(_options) with { IsSliced = false });
-        }
-        else if (Curable.Any(MayChangeWithAllValues))
-        {
-            Retry(Shortcuts.Sliced, _options with { IsRough = false, IsSliced = false });
-        }
-
         if (Curable.Any(verdict => verdict.Doubt?.Kind == DoubtKind.PresumedRelease))
-            Retry(Shortcuts.None, _options with { RunsDisposals = true });
+            Retry("To run the presumed disposals", Options with { RunsDisposals = true });
+        while (
+            MayGainFromMoreStates && Retry("To keep more paths apart", Options with { StatesPerJoin = MoreStates() })
+        ) { }
+
+        if (Gaps.Unreached(Outcome.Runs[0]) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
+            Undo(
+                Shortcuts.Cut,
+                "To allow more copies",
+                Options with
+                {
+                    CopiesPerOrigin = WideBound,
+                    StatesPerJoin = 8,
+                }
+            );
+
+        var scaled = UnreachedLimits() is { Count: > 0 } limits
+            ? WithinBudget("To reach the limits", Options with { Limits = limits })
+            : null;
+        return scaled?.Faults >= Outcome.Faults ? scaled : Outcome;
+
+        int MoreStates() => Math.Min(MaxStatesPerJoin, Math.Max(FewStates, Options.StatesPerJoin * 4));
     }
 
-    /// <summary>More values bring more merges, so they do not cure a doubt that comes from one.</summary>
-    private static bool MayChangeWithAllValues(Verdict verdict) =>
-        verdict
-            is { Doubt: null or { Kind: DoubtKind.Sliced } }
-                or { Example: not null, Doubt.Kind: not DoubtKind.Merged };
-
-    private void RaiseBounds()
+    /// <summary>Returns whether the new exploration is the best one now.</summary>
+    protected bool Retry(string purpose, ExecutionOptions options)
     {
-        while (MayGainFromMoreStates && Retry(Shortcuts.Widened, _options with { StatesPerJoin = MoreStates })) { }
-        if (Gaps.Unreached(Last) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
-            Retry(Shortcuts.Cut, _options with { CopiesPerOrigin = WideBound, StatesPerJoin = 8 });
-    }
-
-    private static ExecutionOptions Finer(ExecutionOptions options) =>
-        options with
-        {
-            IsRough = false,
-            StatesPerJoin = Math.Max(FewStates, options.StatesPerJoin),
-        };
-
-    /// <summary>A fault needs only one exact path. So where too many paths leave a doubt, a few of them are followed in full.</summary>
-    private Outcome WithProofs(Outcome outcome)
-    {
-        if (
-            !_isPatient
-            || _options.Focus is { Kind: AcquisitionKind.Call }
-            || !outcome.Verdicts.Exists(IsForLackOfSteps)
-        )
-            return outcome;
-        var search = SeekProof();
-        var proven = search.Verdicts.FindAll(fault =>
-            fault is { Doubt: null, Example: not null } && !outcome.Verdicts.Exists(known => Outweighs(known, fault))
-        );
-        var others = outcome.Verdicts.Where(known => !proven.Exists(fault => IsSame(known, fault)));
-        return proven.Count == 0 ? outcome : new([.. proven, .. others], [.. outcome.Runs, .. search.Runs]);
-
-        static bool Outweighs(Verdict known, Verdict fault) =>
-            known.Doubt is null ? IsSame(known, fault) : MayExplain(known, fault);
-
-        // The search may have left out the paths on which the copy is lost from sight, and the missing work may be done there.
-        static bool MayExplain(Verdict doubt, Verdict fault) =>
-            doubt is { IsLostFromSight: true, Doubt.IsShortcut: false }
-            && doubt.Origin?.Source == fault.Origin?.Source
-            && FaultDoubts.IsOmission(fault.Example!);
-
-        static bool IsSame(Verdict one, Verdict other) =>
-            one.Origin?.Site == other.Origin?.Site
-            && one.Example?.Kind == other.Example?.Kind
-            && one.IsSuggestion == other.IsSuggestion;
-    }
-
-    /// <summary>Keeps more paths each time, until it proves a fault, has left out none, or has used its budget.</summary>
-    private Outcome SeekProof()
-    {
-        var options = _options with
-        {
-            SeeksProof = true,
-            IsRough = false,
-            IsSliced = false,
-            Reach = _options.Reach == Reach.Near ? Reach.Far : _options.Reach,
-            StatesPerJoin = FewStates,
-            Steps = 4 * FirstSteps,
-        };
-        while (true)
-        {
-            var search = Run(options);
-            var effort = search.Runs[0].Effort;
-            var hasProof = search.Verdicts.Exists(verdict => verdict is { Doubt: null, IsSuggestion: false });
-            if (hasProof || !effort.Took(Shortcuts.Pruned) || 3 * effort.Steps > options.Steps)
-                return search;
-            options = options with { StatesPerJoin = 4 * options.StatesPerJoin, Steps = options.Steps - effort.Steps };
-        }
-    }
-
-    private bool IsForLackOfSteps(Verdict verdict)
-    {
-        var isWorthProof =
-            _isWanted(verdict) && verdict is { IsSuggestion: false } or { Kind: FindingKind.NotReleasedOnException };
-        var isOfShortcut = verdict.Doubt is { IsShortcut: true } or { Kind: DoubtKind.OutOfBudget };
-        var hasSkippedCode = _options.Reach == Reach.Near || Effort.Took(Shortcuts.Sliced);
-        return isWorthProof && (isOfShortcut || (hasSkippedCode && verdict is { Doubt: not null, Example: not null }));
-    }
-
-    private bool MayGainFromMoreStates =>
-        Effort.Took(Shortcuts.Widened)
-        && (_isPatient || Effort.Steps < CheapSteps / 2)
-        && Curable.Any(verdict =>
-            verdict is { Doubt: { } doubt, IsSuggestion: false }
-            && (doubt.IsShortcut || (verdict.Example is not null && Effort.Steps < CheapSteps))
-        );
-
-    /// <summary>Explores with other options if the last exploration took a shortcut. Returns whether the new one stands.</summary>
-    private bool Retry(Shortcuts undone, ExecutionOptions options)
-    {
-        // A rough merge forgets the type of an object, and that a trace is null. That can hide a missing report.
-        var mayHideFault = _isPatient && _options.IsRough && undone == Shortcuts.Widened;
-        var mayCure = Effort.Shortcuts.HasFlag(undone) && options != _options && (mayHideFault || Curable.Any());
-        if (
-            !mayCure
-            || Again(options) is not { } refined
-            || DropsPresumedBuffer(refined)
-            || (Effort.Steps > CheapSteps && refined.Verdicts.Exists(ForgetsProof))
-        )
+        if (options == Options || WithinBudget(purpose, options) is not { } retried || KnowsLess(retried))
             return false;
-        (_outcome, _options) = (refined, options);
+        (Outcome, Options) = (retried, options);
         return true;
     }
 
-    /// <summary>An owner may rent only for more input than the bounds allow. So only a proof may replace the doubt that it is not disposed.</summary>
-    private bool DropsPresumedBuffer(Outcome retried) =>
-        _outcome.Has(DoubtKind.PresumedBuffer)
-        && !retried.Has(DoubtKind.PresumedBuffer)
-        && retried.Faults <= _outcome.Faults;
+    /// <summary>A merge may also have made up the path to a fault that has another doubt. Finding out is worth only a cheap retry.</summary>
+    private bool MayComeFromMerge(Verdict verdict) =>
+        verdict is { Doubt: { } doubt, IsSuggestion: false }
+        && (doubt.IsShortcut || (verdict.Example is not null && Effort.Steps < CheapSteps));
 
-    /// <summary>More detail makes more states. A retry that merges them, and so doubts a proven fault, knows less than before.</summary>
+    private bool KnowsLess(Outcome retried)
+    {
+        // An owner may rent only for more input than the bounds allow. So only a proof may replace the doubt that it is not disposed.
+        var dropsPresumedBuffer =
+            Outcome.Has(DoubtKind.PresumedBuffer)
+            && !retried.Has(DoubtKind.PresumedBuffer)
+            && retried.Faults <= Outcome.Faults;
+        return dropsPresumedBuffer || (Effort.Steps > CheapSteps && retried.Verdicts.Exists(ForgetsProof));
+    }
+
+    /// <summary>More detail makes more states. A retry that merges them may doubt a fault that was proved.</summary>
     private bool ForgetsProof(Verdict retried) =>
         retried.Doubt is { IsShortcut: true }
-        && _outcome.Verdicts.Exists(earlier =>
+        && Outcome.Verdicts.Exists(earlier =>
             earlier.Doubt is null && earlier.Kind == retried.Kind && earlier.Site == retried.Site
         );
 
     /// <summary>Null if the exploration does not fit into the budget. Every later one is finer, and is then not started.</summary>
-    private Outcome? Again(ExecutionOptions options)
+    private Outcome? WithinBudget(string purpose, ExecutionOptions options)
     {
-        if (_budget < Effort.Steps * 3 / 2)
+        if (Budget < Effort.Steps * 3 / 2)
             return null;
 
-        // A retry that finishes at all seldom takes more than a few times as long as the exploration before it.
-        var next = Run(
-            options with
-            {
-                Steps = _isPatient ? _budget : Math.Min(_budget, CheapSteps + 3 * Effort.Steps),
-            }
-        );
-        _budget = next.RanOutOfBudget ? 0 : _budget - next.Runs[0].Effort.Steps;
+        var next = Inquiry.Explore(purpose, options with { Steps = StepsForRetry });
+        Budget = next.RanOutOfBudget ? 0 : Budget - next.Runs[0].Effort.Steps;
         return next.RanOutOfBudget ? null : next;
-    }
-
-    /// <summary>Independent copies multiply the states. Following one source at a time only adds them up.</summary>
-    private Outcome OneSourceAtATime()
-    {
-        var (sources, verdicts, runs) = (Last.Copies.Sources.ToList(), new List<Verdict>(), _outcome.Runs.ToList());
-        if (sources.Count <= 1)
-            return _outcome;
-
-        for (var i = 0; i < sources.Count; i++)
-        {
-            if (
-                sources.Count > MaxSeparateSources
-                || Explore(_entry, _member, _options with { Focus = sources[i], Steps = 4 * FirstSteps }, _isWanted)
-                    is not { RanOutOfBudget: false } one
-            )
-                return new([.. verdicts, .. _outcome.Verdicts], runs);
-            verdicts.AddRange(one.Verdicts);
-            runs.AddRange(one.Runs);
-            sources.AddRange([.. one.Runs[0].Copies.Sources.Except(sources)]);
-        }
-
-        return new(verdicts, runs);
     }
 
     /// <summary>The literal limits that no count has reached, perhaps only because of the bounds.</summary>

@@ -48,6 +48,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
 
     public KeptOn KeptOn { get; init; }
 
+    /// <summary>Some faulty paths store the copy, and the others prove the fault without them.</summary>
+    public bool IsAlsoDropped { get; init; }
+
     /// <summary>The change to a collection for which its counter has no update at all.</summary>
     public ChangeKind? Uncounted { get; init; }
 

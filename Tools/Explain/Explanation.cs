@@ -58,7 +58,7 @@ internal static class Explanation
                 "Explorations",
                 outcomes
                     .SelectMany(outcome => outcome.Attempts)
-                    .Select(attempt => Describe(attempt.Options, attempt.Effort))
+                    .Select(attempt => $"{attempt.Purpose}: {Describe(attempt.Options, attempt.Effort)}")
             );
             Section(
                 "Calls",

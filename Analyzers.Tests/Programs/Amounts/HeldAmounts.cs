@@ -118,14 +118,14 @@ namespace FinallySubtractsAnotherNumber.Faulty
     {
         public async Task SendAsync(System.Buffers.ArrayBufferWriter<byte> json)
         {
-            trace.Add(json.Capacity); // MT2001
+            trace.Add(json.Capacity);
             try
             {
                 await peer.WriteAsync(json.WrittenMemory);
             }
             finally
             {
-                trace.Subtract(json.WrittenCount);
+                trace.Subtract(json.WrittenCount); // MT5001
             }
         }
     }

@@ -19,5 +19,11 @@ internal enum MentionRole
     Bytes = 8,
 
     /// <summary>A marked delegate type: whatever has it in its signature brings its contract to bodies that do not name it.</summary>
-    Delegate = 16,
+    Delegate = 16 | Type,
+
+    /// <summary>It is the name of a type, which may have an alias.</summary>
+    Type = 32,
+
+    /// <summary>A type with an annotated constructor. A derived class may call that without a name.</summary>
+    Constructor = 64 | Type,
 }

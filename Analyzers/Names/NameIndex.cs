@@ -1,20 +1,24 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
-namespace MemTrace.Analyzers.Lowering;
+namespace MemTrace.Analyzers.Names;
 
 /// <summary>Which members of a type mention which names. It answers "may this call touch that field?" without binding.</summary>
 internal sealed class NameIndex(ISymbol type)
 {
-    private readonly ILookup<string, MemberDeclarationSyntax>[] _parts =
-    [
-        .. type.DeclaringSyntaxReferences.Select(part => Mentions.In(part.GetSyntax())),
-    ];
+    private readonly Dictionary<string, List<MemberDeclarationSyntax>> _users = [];
 
     private readonly Dictionary<string, HashSet<SyntaxNode>> _reaching = [];
 
     public IEnumerable<MemberDeclarationSyntax> Mentioning(string name) =>
-        _parts.SelectMany(part => part[name]).Where(member => member is not TypeDeclarationSyntax);
+        _users.TryGetValue(name, out var known)
+            ? known
+            : _users[name] = [
+                .. InParts(file => Mentions.In(file, name)).Where(member => member is not TypeDeclarationSyntax),
+            ];
+
+    public IEnumerable<IdentifierNameSyntax> UsesOf(string name) =>
+        InParts(file => Mentions.TokensOf(file, name).Select(token => token.Parent).OfType<IdentifierNameSyntax>());
 
     /// <summary>Whether a member mentions the name, or mentions another member that does.</summary>
     public bool Reaches(SyntaxNode declaration, string name)
@@ -34,4 +38,10 @@ internal sealed class NameIndex(ISymbol type)
 
         return declaration is TypeDeclarationSyntax || declaration.AncestorsAndSelf().Any(members.Contains);
     }
+
+    private IEnumerable<T> InParts<T>(Func<SyntaxTree, IEnumerable<T>> find)
+        where T : SyntaxNode =>
+        type.DeclaringSyntaxReferences.SelectMany(part =>
+            find(part.SyntaxTree).Where(node => part.Span.Contains(node.Span))
+        );
 }
