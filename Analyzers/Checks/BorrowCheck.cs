@@ -26,6 +26,8 @@ internal sealed class BorrowCheck : Check
     /// <summary>What becomes of the borrows is not known. A copy that has lent them is still checked.</summary>
     public override void OnCall(PathRun path, UnknownCall call)
     {
+        if (!path.State.HasCheckedCopy)
+            return;
         var arguments = call.Callee.Has(CalleeTraits.MayKeepBytes)
             ? call.Arguments.Where(argument => argument != call.Receiver)
             : [];

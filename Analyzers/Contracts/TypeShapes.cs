@@ -314,12 +314,12 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
             return array.ElementType;
         if (InlineArray(type) is { } slots)
             return slots.Element;
-        if (type is not INamedTypeSymbol named)
+        if (type is not INamedTypeSymbol named || PlainTypes.IsScalar(type))
             return null;
         foreach (var candidate in named.AllInterfaces.Insert(0, named))
         {
             if (candidate.OriginalDefinition.SpecialType is SpecialType.System_Collections_Generic_IEnumerable_T ||
-                candidate.OriginalDefinition.MetadataName is "IAsyncEnumerable`1" or "ConfiguredCancelableAsyncEnumerable`1" or "IEnumerator`1" or "IAsyncEnumerator`1")
+                candidate is { Arity: 1, Name: "IAsyncEnumerable" or "ConfiguredCancelableAsyncEnumerable" or "IEnumerator" or "IAsyncEnumerator" })
             {
                 return candidate.TypeArguments[0];
             }

@@ -16,7 +16,7 @@ internal sealed class Frame(Function function, Frame? caller, int capacity = 0)
 
     public int Position { get; set; }
 
-    public Dictionary<int, Value> Registers { get; } = new(capacity);
+    public SortedList<int, Value> Registers { get; } = new(capacity);
 
     /// <summary>The enumerator that this frame belongs to, if the function is an iterator.</summary>
     public Symbol? Enumerator { get; set; }

@@ -75,11 +75,12 @@ internal sealed record HeapObject
         while (at < Fields.Length && Fields[at].Field.Id < field.Id)
             at++;
         var isKnown = at < Fields.Length && Fields[at].Field.Id == field.Id;
-        var others = isKnown ? Fields.RemoveAt(at) : Fields;
+        if (value is null)
+            return isKnown ? this with { Fields = Fields.RemoveAt(at) } : this;
 
         // A callee writes a ref argument as it writes any variable. The cell keeps its kind and type.
         field = isKnown && IsReferenceCell ? Fields[at].Field : field;
-        return this with { Fields = value is null ? others : others.Insert(at, (field, value)) };
+        return this with { Fields = isKnown ? Fields.SetItem(at, (field, value)) : Fields.Insert(at, (field, value)) };
     }
 
     public HeapObject WithItems(ImmutableArray<Value> items) =>

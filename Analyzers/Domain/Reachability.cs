@@ -42,8 +42,17 @@ internal static class Reachability
         field.Owned is { } source
         && !(source.IsInferred && holder.Source == SymbolSource.Created && !holder.Has(TypeTraits.Disposable));
 
+    /// <summary>
+    /// Whether a value is a constant, or has no parts and is no part of a copy. Most values are, and no check needs to hear of them.
+    /// </summary>
+    public static bool LeadsNowhere(this State state, Value? value) =>
+        value is null or { IsConstant: true }
+        || (value is Symbol { Copy: null, Formula: null } symbol && !state.Heap.ContainsKey(symbol));
+
     public static List<Symbol> CopiesIn(this State state, Value value) =>
-        state.Copies.IsEmpty ? [] : state.Contents(value).FindAll(symbol => state.ObligationOf(symbol) is not null);
+        state.Copies.IsEmpty || state.LeadsNowhere(value)
+            ? []
+            : state.Contents(value).FindAll(symbol => state.ObligationOf(symbol) is not null);
 
     /// <summary>Every symbol that code could get from the values, also through sizes, delegates and iterators.</summary>
     public static List<Symbol> Reach(this State state, IEnumerable<Value> values, bool entersOwner = true)

@@ -14,7 +14,7 @@ internal abstract class Value
 
     public virtual double Offset => 0;
 
-    public bool IsConstant => Terms.Length == 0;
+    public bool IsConstant => this is Sum { Terms: [] };
 
     // Adding zero turns a negative zero into a positive one, so that both hash alike.
     public static Value Of(double constant) => new Sum([], constant + 0.0);

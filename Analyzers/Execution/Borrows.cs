@@ -48,7 +48,7 @@ internal static class Borrows
 
     /// <summary>The lenders of the borrows in a value. Copied payload is included, because keeping it matters too.</summary>
     public static List<Symbol> LendersIn(State state, Value value) =>
-        state.Copies.IsEmpty || value is not Symbol
+        !state.HasCheckedCopy || state.LeadsNowhere(value)
             ? []
             :
             [

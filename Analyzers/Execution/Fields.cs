@@ -115,7 +115,7 @@ internal static class Fields
 
         // An empty owner matters too, because it may be filled later.
         var mayMatter =
-            !path.State.Copies.IsEmpty
+            (!path.State.Copies.IsEmpty && !(path.State.LeadsNowhere(store.Old) && path.State.LeadsNowhere(store.New)))
             || store.New?.Has(TypeTraits.Owner) == true
             || path.Explorer.Options.Counter is not null;
         foreach (var check in mayMatter ? path.Checks : [])

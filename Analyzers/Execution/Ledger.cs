@@ -82,6 +82,8 @@ internal static class Ledger
     public static void Use(PathRun path, Value value, UseKind kind)
     {
         var state = path.State;
+        if (state.LeadsNowhere(value))
+            return;
         var used = value is Symbol { Copy: { } copy } part && ShowsBytesOfCopy(state, part, kind) ? copy : value;
         IReadOnlyList<Symbol> copies =
             kind == UseKind.Whole ? state.CopiesIn(used)

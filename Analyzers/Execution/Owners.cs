@@ -26,8 +26,10 @@ internal static class Owners
     /// <summary>The copies that the new owners in a value hold, at any depth. A new owner may also be a copy itself.</summary>
     public static List<Symbol> CarriedBy(this State state, Value value)
     {
-        var (copies, holders) = (new List<Symbol>(), state.Copies.IsEmpty ? [] : state.Contents(value));
-        copies.AddRange(holders.Where(holder => state.ObligationOf(holder) is { Origin.Source.IsNewOwner: true }));
+        if (!state.HasCheckedCopy || state.LeadsNowhere(value))
+            return [];
+        var holders = state.Contents(value);
+        var copies = holders.FindAll(holder => state.ObligationOf(holder) is { Origin.Source.IsNewOwner: true });
         for (var i = 0; i < holders.Count; i++)
         {
             foreach (var (_, content) in OwnedFieldsOfNew(state, holders[i]))

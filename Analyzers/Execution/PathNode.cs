@@ -6,9 +6,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>A stretch of a path between two forks or joins. Together the nodes form the graph of explored paths.</summary>
 internal sealed class PathNode
 {
-    public List<PathNode> Next { get; } = [];
+    public List<PathNode> Next { get; } = new(2);
 
-    public List<PathNode> Previous { get; } = [];
+    public List<PathNode> Previous { get; } = new(1);
 
     /// <summary>Set if the fork at its end is inexact: some successor is possible, but it is not known which.</summary>
     public Doubt? Doubt { get; set; }

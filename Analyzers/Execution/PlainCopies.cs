@@ -74,13 +74,18 @@ internal static class PlainCopies
             path.Abandon([copy], path.DoubtHere("its length changes while it is counted"));
     }
 
-    /// <summary>An object that counts the size of a copy is judged with that copy, and is no owner of its own.</summary>
+    /// <summary>An object that counts a copy is judged with that copy. It is an owner of its own if it has only the duty to subtract.</summary>
     public static Value Substitute(State state, Value counting, Value owner)
     {
-        if (state.CopiesBehind([counting]).Count == 0)
+        if (state.CopiesBehind([counting]).TrueForAll(IsLeftToObject))
             return owner;
         state.CopiesIn(owner).ForEach(copy => state.Flag(copy, CopyFlags.Exempt));
         return counting;
+
+        bool IsLeftToObject(Symbol copy) =>
+            state[copy].Obligation!.Has(CopyFlags.SizeStored)
+            && !state.IsOpen(copy)
+            && !state.CopiesIn(counting).Contains(copy);
     }
 
     /// <summary>Copied payload is left out, because <see cref="PayloadCopies"/> also counts it by its source and destination.</summary>

@@ -76,7 +76,10 @@ internal sealed class RemainingWork(ExecutionOptions options)
         {
             var position = pending.Pop();
             if (!slice[position])
-                function.Liveness.Predecessors(position).ForEach(pending.Push);
+            {
+                foreach (var previous in function.Liveness.Predecessors(position))
+                    pending.Push(previous);
+            }
             slice[position] = true;
         }
 

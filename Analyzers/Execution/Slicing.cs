@@ -48,7 +48,7 @@ internal static class Slicing
 
         if (instruction.Op == OpCode.Branch && !frame.Registers.ContainsKey(instruction.Args[0]))
         {
-            path.Fork(other => other.JumpTo(instruction.Target!), Doubt.Sliced(path.Site));
+            path.Fork(static other => other.JumpTo(other.Instruction.Target!), Doubt.Sliced(path.Site));
         }
         else if (IsNumber(instruction, frame))
         {

@@ -37,7 +37,9 @@ internal static class Views
     /// <summary>The same for a value and for all the objects and collections in it.</summary>
     public static List<Symbol> ShownIn(State state, Value value)
     {
-        var holders = state.Copies.IsEmpty ? [] : state.Contents(value).FindAll(holder => holder.Copy is null);
+        if (!state.HasCheckedCopy || state.LeadsNowhere(value))
+            return [];
+        var holders = state.Contents(value).FindAll(holder => holder.Copy is null);
         var inner = holders.SelectMany(holder =>
             state[holder]
                 .Fields.Where(entry => !Reachability.Owns(holder, entry.Field) && entry.Field != Field.Count)
@@ -66,6 +68,8 @@ internal static class Views
     /// <summary>Lets what a call without a body gives out show the bytes that it got.</summary>
     public static void Pass(State state, UnknownCall call, Value result, Value? cursor)
     {
+        if (cursor is null && !call.Callee.Has(CalleeTraits.Wraps))
+            return;
         var cells = call.Arguments.OfType<Symbol>().Where(argument => state[argument].IsReferenceCell).ToList();
         if (cursor is not null)
         {
@@ -89,12 +93,14 @@ internal static class Views
     /// to stay in that buffer, because pointer arithmetic never leaves one.
     /// </summary>
     public static Value? CursorOf(State state, UnknownCall call) =>
-        call
-            .Arguments.Where(argument => state[argument].IsReferenceCell)
-            .Select(cell => CellOf(state, cell))
-            .Where(cell => cell.Field.Type?.Has(TypeTraits.Pointer) == true && ShownBy(state, cell.Value).Count > 0)
-            .Select(cell => cell.Value)
-            .FirstOrDefault();
+        !state.HasCheckedCopy
+            ? null
+            : call
+                .Arguments.Where(argument => state[argument].IsReferenceCell)
+                .Select(cell => CellOf(state, cell))
+                .Where(cell => cell.Field.Type?.Has(TypeTraits.Pointer) == true && ShownBy(state, cell.Value).Count > 0)
+                .Select(cell => cell.Value)
+                .FirstOrDefault();
 
     private static bool IsEmpty(State state, Symbol view) =>
         (state[view][Field.Count] ?? state[view][s_length]) is { } length && state.Facts.RangeOf(length).Max <= 0;

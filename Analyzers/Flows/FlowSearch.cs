@@ -443,6 +443,8 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
     /// <summary>Adds what a callee does with a value that has this relation to the one that is followed.</summary>
     private void Receive(Instruction call, Flow callee, Relation relation)
     {
+        if (callee is { Whole: Effect.None, Parts: Effect.None, Length: Effect.None, TakesContent: false })
+            return;
         var ofParts = relation == Relation.Whole ? Relation.Part : relation;
 
         // What the callee returns or leaves in an argument is not kept unless this function keeps it.
@@ -467,10 +469,14 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         if (relation == Relation.Length)
             return;
 
-        flow.Refilled.UnionWith(relation == Relation.Whole ? callee.Refilled : []);
+        if (relation == Relation.Whole)
+            flow.Refilled.UnionWith(callee.Refilled);
         (relation == Relation.Whole ? flow.Fields : flow.FieldsOfParts).UnionWith(callee.Fields);
         flow.FieldsOfParts.UnionWith(callee.FieldsOfParts);
-        foreach (var holder in callee.Holders.Where(holder => holder.Key < call.Args.Length).ToList())
-            Hold(call.Args[holder.Key], holder.Value.HasFlag(Relation.Whole) ? relation : Relation.Part);
+        foreach (var holder in callee.Holders.ToArray())
+        {
+            if (holder.Key < call.Args.Length)
+                Hold(call.Args[holder.Key], holder.Value.HasFlag(Relation.Whole) ? relation : Relation.Part);
+        }
     }
 }

@@ -12,10 +12,14 @@ internal sealed class FlowTable(IFlowFacts facts)
     private readonly Dictionary<(Function, FlowStart), Flow> _solved = [];
 
     private readonly Dictionary<(Function, ulong, bool, bool), Slice> _slices = [];
+    private readonly Dictionary<(Callee, int), Function?> _users = [];
 
     /// <summary>The flows of the current question, while it is being solved. They only grow.</summary>
     private readonly Dictionary<(Function, FlowStart), Flow> _open = [];
     private readonly HashSet<(Function, FlowStart)> _visited = [];
+
+    /// <summary>Those that are being searched. Only a question about one of these can get an incomplete answer.</summary>
+    private readonly HashSet<Flow> _searching = [];
     private bool _hasReusedOpenFlow;
     private bool _hasGrown;
 
@@ -23,9 +27,7 @@ internal sealed class FlowTable(IFlowFacts facts)
 
     /// <summary>What a callee does with an argument. A callee without a body only borrows it.</summary>
     public Flow OfArgument(Callee callee, int argument) =>
-        facts.MayUse(callee, argument) && callee.Body is { } body
-            ? Of(body, new FlowStart.Parameter(argument))
-            : Flow.None;
+        BodyThatUses(callee, argument) is { } body ? Of(body, new FlowStart.Parameter(argument)) : Flow.None;
 
     /// <summary>The implementations of a virtual callee that may report or release an argument. Inference has found all that could.</summary>
     public IEnumerable<Callee> SettlingTargets(Callee callee, int argument) =>
@@ -58,6 +60,11 @@ internal sealed class FlowTable(IFlowFacts facts)
         return _visited.Count > 0 ? Visit(key) : Solve(key);
     }
 
+    private Function? BodyThatUses(Callee callee, int argument) =>
+        _users.TryGetValue((callee, argument), out var known)
+            ? known
+            : _users[(callee, argument)] = facts.MayUse(callee, argument) ? callee.Body : null;
+
     private Flow Solve((Function, FlowStart) key)
     {
         try
@@ -77,6 +84,7 @@ internal sealed class FlowTable(IFlowFacts facts)
         {
             _visited.Clear();
             _open.Clear();
+            _searching.Clear();
         }
     }
 
@@ -85,13 +93,15 @@ internal sealed class FlowTable(IFlowFacts facts)
         var flow = _open.TryGetValue(key, out var earlier) ? earlier : _open[key] = new();
         if (!_visited.Add(key))
         {
-            _hasReusedOpenFlow = true;
+            _hasReusedOpenFlow |= _searching.Contains(flow);
             return flow;
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
         var extent = flow.Extent;
+        _searching.Add(flow);
         new FlowSearch(key.Function, this, flow).Run(key.Start);
+        _searching.Remove(flow);
         _hasGrown |= flow.Extent != extent;
         return flow;
     }

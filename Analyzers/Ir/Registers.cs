@@ -13,14 +13,26 @@ internal sealed class Registers
     {
         var count = 1 + code.Max(instruction => instruction.Args.Aggregate(instruction.Result, Math.Max));
         (_code, _writers, _readers) = (code, new int[count][], new (int, int)[count][]);
-        for (var position = 0; position < code.Length; position++)
+        var (writes, reads) = (new int[count], new int[count]);
+        foreach (var instruction in code)
+        {
+            if (instruction.Result >= 0)
+                writes[instruction.Result]++;
+            foreach (var register in instruction.Args)
+                reads[register]++;
+        }
+
+        // Each row is filled from its end, so that the counts say where the next entry goes.
+        for (var position = code.Length - 1; position >= 0; position--)
         {
             var (result, args) = (code[position].Result, code[position].Args);
             if (result >= 0)
-                _writers[result] = [.. Writers(result), position];
-            for (var argument = 0; argument < args.Length; argument++)
-                _readers[args[argument]] = [.. Readers(args[argument]), (position, argument)];
+                Prepend(ref _writers[result], ref writes[result], position);
+            for (var argument = args.Length - 1; argument >= 0; argument--)
+                Prepend(ref _readers[args[argument]], ref reads[args[argument]], (position, argument));
         }
+
+        static void Prepend<T>(ref T[]? row, ref int free, T entry) => (row ??= new T[free])[--free] = entry;
     }
 
     /// <summary>Positions. A parameter has none unless it is assigned.</summary>

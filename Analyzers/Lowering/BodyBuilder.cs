@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Lowering;
 
@@ -69,29 +70,21 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
         );
     }
 
-    public int Value(IOperation operation) => At(operation.Syntax, () => Expressions.Lower(operation));
-
-    /// <summary>Lowers something with another site.</summary>
-    public T At<T>(SyntaxNode node, Func<T> lower)
+    public int Value(IOperation operation)
     {
-        RuntimeHelpers.EnsureSufficientExecutionStack();
-        var outer = Site;
-        Site = SourceSite.Of(
-            node.Parent is Microsoft.CodeAnalysis.CSharp.Syntax.ConditionalAccessExpressionSyntax whole
-            && whole.WhenNotNull == node
-                ? whole
-                : node
-        );
-        var result = lower();
+        var outer = MoveTo(operation.Syntax);
+        var result = Expressions.Lower(operation);
         Site = outer;
         return result;
     }
 
-    public void At(SyntaxNode node, Action lower) => At(node, () =>
-        {
-            lower();
-            return 0;
-        });
+    /// <summary>Lowers something with another site.</summary>
+    public void At(SyntaxNode node, Action lower)
+    {
+        var outer = MoveTo(node);
+        lower();
+        Site = outer;
+    }
 
     public SourceType? TypeOf(ITypeSymbol? type) => Context.TypeOf(type);
 
@@ -147,6 +140,17 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
         )
             variable = method.Parameters[ordinal];
         return _registers.TryGetValue(variable, out var register) ? register : _registers[variable] = NewRegister();
+    }
+
+    /// <summary>Makes a node the site of the next instructions, and returns the site before it.</summary>
+    private Site? MoveTo(SyntaxNode node)
+    {
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        var outer = Site;
+        Site = SourceSite.Of(
+            node.Parent is ConditionalAccessExpressionSyntax whole && whole.WhenNotNull == node ? whole : node
+        );
+        return outer;
     }
 }
 

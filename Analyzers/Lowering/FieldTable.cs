@@ -77,6 +77,7 @@ internal sealed class FieldTable(LoweringContext context)
                     ? null
                     : member.OriginalDefinition,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
+            HasListedElements = kind == FieldKind.Preset && ListsElements(InitializerOf(member)),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
             Lends = context.Contracts.For(member).Lends,
 
@@ -163,38 +164,53 @@ internal sealed class FieldTable(LoweringContext context)
             && !NumericTypes.IsNumeric(type)
             && CapturedParameters.In(captured) is { } parameter
             && !AssignedValues(parameter).Any();
-        var initializer = member
+        var isPreset =
+            type.TypeKind == TypeKind.Delegate
+                ? HasOwnTarget(member, isReadOnly)
+                : isReadOnly && HasFixedValue(member, type);
+        return isPreset ? FieldKind.Preset
+            : isReadOnly ? FieldKind.ReadOnly
+            : FieldKind.Mutable;
+    }
+
+    /// <summary>Whether its type chooses what a delegate field calls. A parameter leaves that choice to the callers.</summary>
+    private bool HasOwnTarget(ISymbol member, bool isReadOnly)
+    {
+        var isSetOnlyByType =
+            !member.IsImplicitlyDeclared && member.IsInSource() && (member.IsPrivateCode() || isReadOnly);
+        var startsWithTarget =
+            InitializerOf(member) is { } first && (member.IsStatic || first is not IdentifierNameSyntax);
+        return isSetOnlyByType && (startsWithTarget || !AssignedValues(member).All(IsParameter));
+    }
+
+    /// <summary>Whether a read-only member has the same value in every run. A shared collection may be filled later.</summary>
+    private static bool HasFixedValue(ISymbol member, ITypeSymbol type)
+    {
+        var initializer = InitializerOf(member);
+        var isWrittenOut =
+            initializer
+            is LiteralExpressionSyntax
+                or CollectionExpressionSyntax { Elements.Count: > 0 }
+                or InitializerExpressionSyntax;
+        var isSharedValue =
+            member.IsStatic && (member.IsLibrary() || (initializer is not null && TypeShapes.ElementOf(type) is null));
+        return member is not IPropertySymbol { SetMethod: not null } && (isWrittenOut || isSharedValue);
+    }
+
+    private static ExpressionSyntax? InitializerOf(ISymbol member) =>
+        member
             .OriginalDefinition.DeclaringSyntaxReferences.FirstOrDefault()
             ?.GetSyntax()
             .ChildNodes()
             .OfType<EqualsValueClauseSyntax>()
             .FirstOrDefault()
             ?.Value;
-        var isPreset =
-            type.TypeKind == TypeKind.Delegate
-                ? member is { IsImplicitlyDeclared: false }
-                    && member.IsInSource()
-                    && (member.IsPrivateCode() || isReadOnly)
-                    && (
-                        initializer is not null && (member.IsStatic || initializer is not IdentifierNameSyntax)
-                        || AssignedValues(member).Any(value => !IsParameter(value))
-                    )
-                : (
-                    isReadOnly
-                    && member is not IPropertySymbol { SetMethod: not null }
-                    && (
-                        initializer
-                            is LiteralExpressionSyntax
-                                or CollectionExpressionSyntax { Elements.Count: > 0 }
-                                or InitializerExpressionSyntax
-                        || member.IsStatic
-                            && (member.IsLibrary() || (initializer is not null && TypeShapes.ElementOf(type) is null))
-                    )
-                );
-        return isPreset ? FieldKind.Preset
-            : isReadOnly ? FieldKind.ReadOnly
-            : FieldKind.Mutable;
-    }
+
+    private static bool ListsElements(ExpressionSyntax? value) =>
+        value is InitializerExpressionSyntax { Expressions.Count: > 0 }
+        || (
+            value is CollectionExpressionSyntax list && list.Elements.Any(element => element is ExpressionElementSyntax)
+        );
 
     private static bool IsParameter(ExpressionSyntax value) =>
         value is IdentifierNameSyntax name

@@ -36,7 +36,8 @@ internal sealed class NameIndex(ISymbol type)
             }
         }
 
-        return declaration is TypeDeclarationSyntax || declaration.AncestorsAndSelf().Any(members.Contains);
+        return declaration is TypeDeclarationSyntax
+            || members.Contains(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? declaration);
     }
 
     private IEnumerable<T> InParts<T>(Func<SyntaxTree, IEnumerable<T>> find)

@@ -40,20 +40,25 @@ internal sealed class Certainty
     /// <param name="isInexact">Which forks are inexact.</param>
     public PathNode? Obstacle(HashSet<PathNode> faults, HashSet<PathNode> acquisitions, Func<PathNode, bool> isInexact)
     {
-        var hasExactPath = Closure(faults, node => node.Previous.Where(previous => !isInexact(previous)))
-            .Contains(_start);
+        var hasExactPath = Closure([_start], node => isInexact(node) ? [] : node.Next).Exists(faults.Contains);
         return hasExactPath ? null : new Game(this, faults, acquisitions, isInexact).Obstacle();
     }
 
     private static HashSet<PathNode> Ancestors(IEnumerable<PathNode> nodes) =>
         [.. Closure(nodes, node => node.Previous)];
 
-    private static List<PathNode> Closure(IEnumerable<PathNode> first, Func<PathNode, IEnumerable<PathNode>> neighbors)
+    private static List<PathNode> Closure(IEnumerable<PathNode> first, Func<PathNode, List<PathNode>> neighbors)
     {
         var nodes = first.ToList();
         var seen = new HashSet<PathNode>(nodes);
         for (var i = 0; i < nodes.Count; i++)
-            nodes.AddRange(neighbors(nodes[i]).Where(seen.Add));
+        {
+            foreach (var neighbor in neighbors(nodes[i]))
+            {
+                if (seen.Add(neighbor))
+                    nodes.Add(neighbor);
+            }
+        }
         return nodes;
     }
 
