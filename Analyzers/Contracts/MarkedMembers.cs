@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Names;
 
 namespace MemTrace.Analyzers.Contracts;
 
@@ -89,6 +90,9 @@ internal static class MarkedMembers
             if (Borrows(member, contract).Any() && isOfCache(member))
                 names.AddMember(name, MentionRole.Copy);
 
+            // An assignment to 'this' overwrites the fields of a struct without naming one.
+            if (contract.Owns is not null && member.ContainingType is { IsValueType: true })
+                names.Add(Mentions.This, MentionRole.Copy);
             AddPrimaryParameters(names, member, contract);
             if (contract.Tracks is not null && ImplicitUses.StandInFor(member) is { } standIn)
                 names.AddMember(standIn, MentionRole.Copy);

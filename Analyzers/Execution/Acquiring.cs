@@ -146,7 +146,9 @@ internal static class Acquiring
         var state = path.State;
         if (name is null || state.Unwrap(value) is not Symbol copy || state[copy].Obligation is not { } obligation)
             return value;
-        if (obligation.Origin.Depth == state.Frame.Depth)
+        // A variable that gets a buffer out of its object is only a view of it.
+        var isInObject = obligation.Origin.Source.IsRented && obligation.Has(CopyFlags.Stored);
+        if (obligation.Origin.Depth == state.Frame.Depth && !isInObject)
             path.Copies.Name(obligation.Origin, name);
         if (obligation is { IsContent: true, Variable: null } && state.Frame.Function.Kind != FunctionKind.Synthetic)
             state.Update(copy, content => content with { Variable = name });

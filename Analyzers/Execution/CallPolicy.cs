@@ -49,6 +49,16 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     public static bool MayRunForResult(PathRun path, Callee callee) =>
         callee.Kind == CalleeKind.Helper && (IsResultOutsideSlice(path) || callee.IsSmall);
 
+    /// <summary>
+    /// Whether the check of an owner asks an object inside it a question, such as whether it is disposed. The answer is state of that
+    /// owner, which no caller can choose.
+    /// </summary>
+    public static bool AsksPartOfOwner(PathRun path, Callee callee, Symbol? receiver) =>
+        path.Explorer.Options.Reach == Reach.Unlimited
+        && receiver is { OwnerField: not null } or { Source: SymbolSource.Created }
+        && callee.IsFollowable
+        && path.Instruction.Type?.Has(TypeTraits.Boolean) == true;
+
     /// <summary>The owners that go to another type, or to a helper that is too large to run, each with what may happen to it there.</summary>
     public IEnumerable<(Symbol Owner, Flow Contract)> OwnersByContract()
     {
@@ -414,7 +424,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
                 && callee.IsSmall
                 && (MayEndPath(callee.Body!) || MayUseArgumentLater(callee.Body!));
 
-        return (callee.Kind == CalleeKind.Helper || AsksAnalyzedObject() || ReadsNewObject() || IsPartOfKnownObject())
+        var readsKnownState = AsksAnalyzedObject() || AsksPartOfOwner(path, callee, _receiver) || IsPartOfKnownObject();
+        return (callee.Kind == CalleeKind.Helper || readsKnownState || ReadsNewObject())
             && callee.IsSmall
             && !OnlyComputes(callee.Body!);
     }

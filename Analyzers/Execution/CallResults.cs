@@ -106,7 +106,12 @@ internal static class CallResults
         // A more detailed exploration follows a small helper, and must not be contradicted.
         var isOtherWork =
             path.Explorer.Options.Counter?.IsInvolved(call.Callee) == false && call.Callee.Body?.IsAsync == true;
-        var couldBeFollowed = !isOtherWork && CallPolicy.MayRunForResult(path, call.Callee);
+        var couldBeFollowed =
+            !isOtherWork
+            && (
+                CallPolicy.MayRunForResult(path, call.Callee)
+                || CallPolicy.AsksPartOfOwner(path, call.Callee, call.Receiver)
+            );
         if (couldBeFollowed && path.State.Frame.Slice is not null)
             return Doubt.Sliced(path.Site);
 

@@ -34,7 +34,11 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
         _field.Type?.Has(TypeTraits.Boolean | TypeTraits.HoldsCopies) == true
         && parent.Copy is null
         && path.State.CopiesIn(parent) is [_, ..] copies
-        && (_field.Kind == FieldKind.Computed || copies.Exists(copy => copy.Range.Contains(Constants.Null)));
+        && (
+            _field.Kind == FieldKind.Computed
+            || copies.Exists(copy => copy.Range.Contains(Constants.Null))
+            || copies.Exists(IsOnlyInferred)
+        );
 
     /// <summary>The path has tested a volatile number at another place, and the two values may have to agree.</summary>
     private bool WasTestedBefore =>
@@ -85,4 +89,8 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
                 isPreset ? DoubtKind.Constant : DoubtKind.NotModeled
             );
     }
+
+    /// <summary>Without an attribute, nothing says that every array in a field is a rented one.</summary>
+    private bool IsOnlyInferred(Symbol copy) =>
+        path.State[copy].Obligation?.Origin.Source is { IsInferred: true, IsRented: true };
 }

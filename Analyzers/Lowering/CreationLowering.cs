@@ -63,6 +63,12 @@ internal sealed class CreationLowering(BodyBuilder code)
             _ => null,
         };
 
+    private bool EnumeratesCopies(ITypeSymbol? sequence)
+    {
+        var (start, current) = TypeShapes.EnumerationOf(sequence);
+        return (code.Context.Contracts.For(start).Tracks ?? code.Context.Contracts.For(current).Tracks) is not null;
+    }
+
     private int New(IOperation creation) => code.Emit(OpCode.New, [], type: code.TypeOf(creation.Type));
 
     private int Initialize(int target, IEnumerable<IOperation>? initializers)
@@ -94,13 +100,7 @@ internal sealed class CreationLowering(BodyBuilder code)
         var spreads = new List<int>();
         foreach (var element in elements.Skip(first.Length))
         {
-            if (
-                element is ISpreadOperation custom
-                && code
-                    .Context.Contracts.For(TypeShapes.EnumerationOf(custom.Operand.WithoutConversions().Type).Current)
-                    .Tracks
-                    is not null
-            )
+            if (element is ISpreadOperation custom && EnumeratesCopies(custom.Operand.WithoutConversions().Type))
                 code.Do(
                     OpCode.Append,
                     [list, code.Unsupported("spreading a custom enumerator", [code.Value(custom.Operand)])]

@@ -117,6 +117,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
 
     private Verdict? NotReleased(List<Violation> losses)
     {
+        losses = ThoseThatProve(losses);
         var verdict = Explain(
             Judge(FindingKind.NotReleasedOnEveryPath, losses),
             Progress.Released | Progress.Subtracted
@@ -124,12 +125,30 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         var dropped = losses.FindAll(loss =>
             loss.Copy is { IsKept: false, StoredIn: null, Origin.Source.IsRented: false }
         );
-        if (dropped.Count < losses.Count && Judge(FindingKind.NotReleasedOnEveryPath, dropped) is { Doubt: null })
+        if (dropped.Count < losses.Count && ProveLeak(dropped))
             verdict = verdict! with { IsAlsoDropped = true };
-        if (verdict is not { Cause: null, Reason: null } || !NeedException(losses))
+        if (verdict is not { Cause: null, Reason: null, Example: { } example })
             return verdict;
-        return verdict with { Cause = ThrowsOn(verdict.Example!).First() };
+        if (NeedException(losses))
+            return verdict with { Cause = ThrowsOn(example).First() };
+
+        // If only paths with a 'throw' lose the copy, the cause is the last test before it.
+        var steps = losses.TrueForAll(loss => loss.Exception is not null)
+            ? Trail.Between(example.Copy.Start, example.Trail)
+            : [];
+        return verdict with { Cause = steps.FindLast(step => step.Step != TrailStep.Leave) };
     }
+
+    /// <summary>A message prefers a path without an exception. But it must not name one that is in doubt, if the others are the proof.</summary>
+    private List<Violation> ThoseThatProve(List<Violation> losses)
+    {
+        var normal = losses.FindAll(loss => loss.Exception is null);
+        var thrown = losses.FindAll(loss => loss.Exception is not null);
+        return normal is not [] && ProveLeak(thrown) && !ProveLeak(normal) ? thrown : losses;
+    }
+
+    private bool ProveLeak(List<Violation> losses) =>
+        Judge(FindingKind.NotReleasedOnEveryPath, losses) is { Doubt: null };
 
     /// <summary>No path without an exception has the fault, so the message has to name the call that throws.</summary>
     private static bool NeedException(List<Violation> violations) =>

@@ -520,7 +520,7 @@ namespace FlagOfTheInnerStructSkipsItsDisposal.Correct
 
         public bool Closed => seen.Closed;
 
-        public void Dispose() // MT5001
+        public void Dispose()
         {
             if (!Closed)
                 seen.Dispose();
@@ -1121,5 +1121,177 @@ namespace AWorkItemCarriesTheBufferToItsRelease
             var bytes = ArrayPool<byte>.Shared.Rent(8);
             ThreadPool.UnsafeQueueUserWorkItem(new Write(output, bytes), preferLocal: false); // MT5001
         }
+    }
+}
+
+namespace DisposalAsksItsLatch.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    struct Latch
+    {
+        private int _state;
+
+        public bool TryClose() => Interlocked.Exchange(ref _state, 1) == 0;
+    }
+
+    public sealed class Page : IDisposable
+    {
+        private readonly byte[] _bytes = ArrayPool<byte>.Shared.Rent(64);
+        private Latch _latch = new();
+
+        public void Dispose()
+        {
+            if (_latch.TryClose())
+                ArrayPool<byte>.Shared.Return(_bytes);
+        }
+    }
+}
+
+namespace DisposalAsksItsLatch.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    struct Latch
+    {
+        private int _state;
+
+        public bool TryClose() => Interlocked.Exchange(ref _state, 1) == 0;
+    }
+
+    public sealed class Page : IDisposable
+    {
+        private readonly byte[] _bytes = ArrayPool<byte>.Shared.Rent(64);
+        private Latch _latch = new();
+
+        public void Dispose() // MT3004
+        {
+            if (!_latch.TryClose())
+                ArrayPool<byte>.Shared.Return(_bytes);
+        }
+    }
+}
+
+namespace ElementSaysWhetherItIsRented.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+    using System.Threading.Channels;
+
+    public sealed class Inbox
+    {
+        private readonly Channel<Item> _items = Channel.CreateUnbounded<Item>();
+
+        public void Post()
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(8);
+            if (!_items.Writer.TryWrite(new(bytes, true)))
+                ArrayPool<byte>.Shared.Return(bytes);
+        }
+
+        public async Task RunAsync()
+        {
+            await foreach (var item in _items.Reader.ReadAllAsync())
+            {
+                if (item.IsRented) // MT5001
+                    ArrayPool<byte>.Shared.Return(item.Bytes);
+            }
+        }
+
+        private readonly record struct Item(byte[] Bytes, bool IsRented);
+    }
+}
+
+namespace TaskThatTookTheBufferFails.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public interface ILink
+    {
+        Task SendAsync([OwnsMemory(MemoryPortion.None)] byte[] frame);
+    }
+
+    public static class Client
+    {
+        public static async Task PingAsync(ILink link)
+        {
+            var frame = ArrayPool<byte>.Shared.Rent(8); // MT5001
+            try
+            {
+                await link.SendAsync(frame);
+            }
+            catch (System.IO.IOException) { }
+        }
+
+        public static async Task StartFirstAsync(ILink link)
+        {
+            var sent = link.SendAsync(ArrayPool<byte>.Shared.Rent(8));
+            try
+            {
+                await sent;
+            }
+            catch (System.IO.IOException) { }
+        }
+    }
+}
+
+namespace SearchInASliceDecidesTheRelease.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Lines
+    {
+        public static void Skip(System.IO.Stream input)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(64);
+            if (bytes.AsSpan(0, input.Read(bytes)).IndexOf((byte)10) < 0)
+                input.Close();
+            ArrayPool<byte>.Shared.Return(bytes);
+        }
+    }
+}
+
+namespace SearchInASliceDecidesTheRelease.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public static class Lines
+    {
+        public static void Skip(System.IO.Stream input)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(64); // MT2001
+            if (bytes.AsSpan(0, input.Read(bytes)).IndexOf((byte)10) < 0)
+                return;
+            ArrayPool<byte>.Shared.Return(bytes);
+        }
+    }
+}
+
+namespace GetterIsReleasedByAnotherType.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Box<T>
+    {
+        private T _item = default!;
+
+        public void Put(T item) => _item = item;
+
+        public T Get() => _item;
+    }
+
+    public sealed class Scratch : IDisposable
+    {
+        private readonly Box<IDisposable> _box = new();
+
+        public Scratch() => _box.Put(MemoryPool<byte>.Shared.Rent(8)); // MT5001
+
+        public void Dispose() => _box.Get().Dispose();
     }
 }

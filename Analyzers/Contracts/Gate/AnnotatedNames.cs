@@ -72,14 +72,18 @@ internal sealed class AnnotatedNames
             ? file.GetRoot().DescendantNodes(node => node is not BlockSyntax).OfType<MemberDeclarationSyntax>()
             : FileWords
                 .Of(file)[word]
-                .Where(token => !HasNameBesideIt(token))
+                .Where(MayStandForMember)
                 .Select(Mentions.MemberAround)
                 .OfType<MemberDeclarationSyntax>();
 
-    /// <summary>Only <c>new(…)</c> and <c>base(…)</c> leave out the name of what they call.</summary>
-    private static bool HasNameBesideIt(SyntaxToken token) =>
-        token.Kind() is SyntaxKind.NewKeyword or SyntaxKind.BaseKeyword
-        && !token.GetNextToken().IsKind(SyntaxKind.OpenParenToken);
+    /// <summary>These keywords stand for a member only in <c>new(…)</c>, <c>base(…)</c> and <c>this = …</c>.</summary>
+    private static bool MayStandForMember(SyntaxToken word) =>
+        word.Kind() switch
+        {
+            SyntaxKind.NewKeyword or SyntaxKind.BaseKeyword => word.GetNextToken().IsKind(SyntaxKind.OpenParenToken),
+            SyntaxKind.ThisKeyword => word.GetNextToken().IsKind(SyntaxKind.EqualsToken),
+            _ => true,
+        };
 
     private void AddDeclarationAround(SyntaxToken type, MentionRole role)
     {

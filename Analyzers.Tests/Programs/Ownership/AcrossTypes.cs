@@ -1,0 +1,427 @@
+namespace TwoTracesInOneHelper.Correct
+{
+    sealed class Lanes(MemoryTrace root)
+    {
+        public readonly MemoryTrace Reads = root.Child("reads");
+        public readonly MemoryTrace Writes = root.Child("writes");
+    }
+
+    public sealed class Node(EntryCache cache, MemoryTrace root)
+    {
+        private readonly Lanes _lanes = new(root);
+
+        public void Read()
+        {
+            using var entries = cache.CopyRange(1, 9);
+            _lanes.Reads.Add(entries.TotalBytes);
+            _lanes.Reads.Subtract(entries.TotalBytes);
+        }
+    }
+}
+
+namespace TwoTracesInOneHelper.Faulty
+{
+    sealed class Lanes(MemoryTrace root)
+    {
+        public readonly MemoryTrace Reads = root.Child("reads");
+        public readonly MemoryTrace Writes = root.Child("writes");
+    }
+
+    public sealed class Node(EntryCache cache, MemoryTrace root)
+    {
+        private readonly Lanes _lanes = new(root);
+
+        public void Read()
+        {
+            using var entries = cache.CopyRange(1, 9);
+            _lanes.Reads.Add(entries.TotalBytes);
+            _lanes.Writes.Subtract(entries.TotalBytes); // MT2006
+        }
+    }
+}
+
+namespace CallbackReturnsABorrow.Correct
+{
+    sealed class Reader(EntryCache cache, MemoryTrace trace)
+    {
+        public T With<T>(Func<CachedEntries, T> read)
+        {
+            using var entries = cache.CopyRange(1, 9);
+            trace.Report(entries);
+            return read(entries);
+        }
+    }
+
+    public sealed class Cluster(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Reader _reader = new(cache, trace);
+
+        public object? Last { get; private set; }
+
+        public void Refresh() => Last = _reader.With(entries => entries[0].Index);
+    }
+}
+
+namespace CallbackReturnsABorrow.Faulty
+{
+    sealed class Reader(EntryCache cache, MemoryTrace trace)
+    {
+        public T With<T>(Func<CachedEntries, T> read)
+        {
+            using var entries = cache.CopyRange(1, 9);
+            trace.Report(entries);
+            return read(entries);
+        }
+    }
+
+    public sealed class Cluster(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Reader _reader = new(cache, trace);
+
+        public object? Last { get; private set; }
+
+        public void Refresh() => Last = _reader.With(entries => entries[0].Data); // MT1007
+    }
+}
+
+namespace ListedObserverKeepsABorrow.Correct
+{
+    interface IObserver
+    {
+        void See(LogEntry entry);
+    }
+
+    sealed class Audit : IObserver
+    {
+        private readonly Queue<object> _recent = new();
+
+        public void See(LogEntry entry) => _recent.Enqueue(entry.Index);
+    }
+
+    public sealed class Hub(EntryCache cache)
+    {
+        private readonly IObserver[] _observers = [new Audit()];
+
+        public void Publish(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            foreach (var observer in _observers)
+                observer.See(entry);
+        }
+    }
+}
+
+namespace ListedObserverKeepsABorrow.Faulty
+{
+    interface IObserver
+    {
+        void See(LogEntry entry);
+    }
+
+    sealed class Audit : IObserver
+    {
+        private readonly Queue<object> _recent = new();
+
+        public void See(LogEntry entry) => _recent.Enqueue(entry.Data);
+    }
+
+    public sealed class Hub(EntryCache cache)
+    {
+        private readonly IObserver[] _observers = [new Audit()];
+
+        public void Publish(long index)
+        {
+            if (!cache.TryGetEntry(index, out var entry))
+                return;
+            foreach (var observer in _observers)
+                observer.See(entry); // MT1007
+        }
+    }
+}
+
+namespace GenericMailboxRefuses.Correct
+{
+    using System.Threading.Channels;
+
+    sealed class Mailbox<T>
+        where T : IDisposable
+    {
+        private readonly Channel<T> _items = Channel.CreateBounded<T>(8);
+
+        public bool Offer(T item) => _items.Writer.TryWrite(item);
+
+        public void Drain(Action<T> handle)
+        {
+            while (_items.Reader.TryRead(out var item))
+                handle(item);
+        }
+    }
+
+    public sealed class Pipeline(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Mailbox<CachedEntries> _box = new();
+
+        public void Commit()
+        {
+            var entries = cache.CopyRange(1, 9); // MT5001
+            trace.Report(entries);
+            if (!_box.Offer(entries))
+                entries.Dispose();
+        }
+
+        public void Apply() => _box.Drain(entries => entries.Dispose());
+    }
+}
+
+namespace GenericMailboxRefuses.Faulty
+{
+    using System.Threading.Channels;
+
+    sealed class Mailbox<T>
+        where T : IDisposable
+    {
+        private readonly Channel<T> _items = Channel.CreateBounded<T>(8);
+
+        public bool Offer(T item) => _items.Writer.TryWrite(item);
+
+        public void Drain(Action<T> handle)
+        {
+            while (_items.Reader.TryRead(out var item))
+                handle(item);
+        }
+    }
+
+    public sealed class Pipeline(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Mailbox<CachedEntries> _box = new();
+
+        public void Commit()
+        {
+            var entries = cache.CopyRange(1, 9); // MT2001
+            trace.Report(entries);
+            _box.Offer(entries);
+        }
+
+        public void Apply() => _box.Drain(entries => entries.Dispose());
+    }
+}
+
+namespace ScopeCountsCopiedPayload.Correct
+{
+    readonly struct Charge : IDisposable
+    {
+        private readonly MemoryTrace _trace;
+        private readonly long _bytes;
+
+        public Charge(MemoryTrace trace, long bytes)
+        {
+            _trace = trace;
+            _bytes = bytes;
+            trace.Add(bytes);
+        }
+
+        public void Dispose() => _trace.Subtract(_bytes);
+    }
+
+    public sealed class Server(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(System.IO.Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            var body = entry.Data.ToArray();
+            using var charge = new Charge(trace, body.Length);
+            await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace ScopeCountsCopiedPayload.Faulty
+{
+    readonly struct Charge : IDisposable
+    {
+        private readonly MemoryTrace _trace;
+        private readonly long _bytes;
+
+        public Charge(MemoryTrace trace, long bytes)
+        {
+            _trace = trace;
+            _bytes = bytes;
+            trace.Add(bytes);
+        }
+
+        public void Dispose() => _trace.Subtract(_bytes);
+    }
+
+    public sealed class Server(EntryCache cache, MemoryTrace trace)
+    {
+        public async Task SendAsync(System.IO.Stream peer)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            var body = entry.Data.ToArray();
+            var charge = new Charge(trace, body.Length); // MT2001
+            await peer.WriteAsync(body);
+        }
+    }
+}
+
+namespace OneQueueIsNotUnderstood.Correct
+{
+    sealed class SizedQueue<T>(Func<T, int> sizeOf)
+    {
+        private readonly Queue<T> _items = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Enqueue(T item)
+        {
+            _items.Enqueue(item);
+            _bytes += sizeOf(item); // MT5001
+        }
+
+        public void Drop() => _bytes -= sizeOf(_items.Dequeue());
+    }
+
+    public sealed class Link(EntryCache cache)
+    {
+        private readonly SizedQueue<byte[]> _normal = new(frame => frame.Length);
+        private readonly SizedQueue<byte[]> _urgent = new(frame => frame.Length);
+
+        public void Post(bool isUrgent)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            var frame = entry.Data.ToArray();
+            if (isUrgent)
+                _urgent.Enqueue(frame);
+            else
+                _normal.Enqueue(frame);
+        }
+    }
+}
+
+namespace OneQueueIsNotUnderstood.Faulty
+{
+    sealed class SizedQueue<T>(Func<T, int> sizeOf)
+    {
+        private readonly Queue<T> _items = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Enqueue(T item)
+        {
+            _items.Enqueue(item);
+            _bytes += sizeOf(item);
+        }
+
+        public void Drop() => _bytes -= sizeOf(_items.Dequeue());
+    }
+
+    public sealed class Link(EntryCache cache)
+    {
+        private readonly SizedQueue<byte[]> _normal = new(frame => frame.Length);
+        private readonly Queue<byte[]> _urgent = new();
+
+        public void Post(bool isUrgent)
+        {
+            if (!cache.TryGetEntry(1, out var entry))
+                return;
+            var frame = entry.Data.ToArray(); // MT1007
+            if (isUrgent)
+                _urgent.Enqueue(frame);
+            else
+                _normal.Enqueue(frame);
+        }
+    }
+}
+
+namespace ArrayOfStructsWithAMethod.Correct
+{
+    public struct Sample
+    {
+        public double Value;
+
+        public readonly double Scaled(double factor) => Value * factor;
+    }
+
+    public interface ISeries
+    {
+        [TracksMemory]
+        Sample[] Read();
+    }
+
+    public sealed class Query(ISeries series, MemoryTrace trace)
+    {
+        public void Run(bool isCounted)
+        {
+            var samples = series.Read();
+            trace.Add(samples.Length * 8);
+            trace.Subtract(samples.Length * 8);
+        }
+    }
+}
+
+namespace ArrayOfStructsWithAMethod.Faulty
+{
+    public struct Sample
+    {
+        public double Value;
+
+        public readonly double Scaled(double factor) => Value * factor;
+    }
+
+    public interface ISeries
+    {
+        [TracksMemory]
+        Sample[] Read();
+    }
+
+    public sealed class Query(ISeries series, MemoryTrace trace)
+    {
+        public void Run(bool isCounted)
+        {
+            var samples = series.Read(); // MT1002
+            if (!isCounted)
+                return;
+            trace.Add(samples.Length * 8);
+            trace.Subtract(samples.Length * 8);
+        }
+    }
+}
+
+namespace StructOverwritesItself.Correct
+{
+    public struct Holder : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _entries;
+
+        public void Reset()
+        {
+            Dispose();
+            this = default;
+        }
+
+        public readonly void Dispose() => _entries?.Dispose();
+    }
+}
+
+namespace StructOverwritesItself.Faulty
+{
+    public struct Holder : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _entries;
+
+        public void Reset()
+        {
+            this = default; // MT2001
+        }
+
+        public readonly void Dispose() => _entries?.Dispose();
+    }
+}
