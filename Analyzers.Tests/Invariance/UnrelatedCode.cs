@@ -19,6 +19,8 @@ internal static class UnrelatedCode
             from method in type.Members.OfType<MethodDeclarationSyntax>()
             where IsPlainCommand(method)
             let parameters = method.ParameterList.Parameters
+            let nested = type.Members.OfType<BaseTypeDeclarationSyntax>().Select(inner => inner.Identifier.Text)
+            where !method.ParameterList.DescendantTokens().Any(name => nested.Contains(name.Text))
             let declared = string.Concat(parameters.Select(parameter => $", {parameter.Type} {parameter.Identifier}"))
             let passed = string.Join(", ", parameters.Select(parameter => parameter.Identifier))
             select $"class Caller{method.SpanStart} {{ void Call({type.Identifier} called{declared}) => called.{method.Identifier}({passed}); }}"

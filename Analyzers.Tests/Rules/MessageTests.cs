@@ -30,6 +30,11 @@ public sealed class MessageTests
             + "Report the copy on every path, for example right after it is made."
     )]
     [InlineData(
+        "var lease = cache.RentReported(); if (flag) { lease.Dispose(); return; } try { sink.Look(lease); if (typeof(int).IsPublic) lease.Dispose(); } catch (IOException) { }",
+        "'lease' (from 'Cache.RentReported') is reported but not released when 'sink.Look(lease)' throws. "
+            + "Release the copy on every path, or transfer its ownership."
+    )]
+    [InlineData(
         "var batch = cache.Take(); trace.Add(batch.DanglingBytes);",
         "'batch' (from 'Cache.Take') is reported only in part, without its non-dangling bytes. Report the whole copy."
     )]

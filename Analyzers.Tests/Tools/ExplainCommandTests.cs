@@ -35,7 +35,7 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Contains("(line 5) ends open: line 6 True, line 7 Leave", text);
         Assert.Contains("is Unreported at line 5: line 6 True", text);
         Assert.Contains("Verdicts:\n  NotReportedOnEveryPath at line 5", text);
-        Assert.Contains("checked:\n  NotReportedOnEveryPath at line 5", text);
+        Assert.Contains("checked:\n  NotReportedOnEveryPath at line 5: MT1002 '", text);
     }
 
     [Fact]

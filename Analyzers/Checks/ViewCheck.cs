@@ -23,6 +23,8 @@ internal sealed class ViewCheck : Check
         var (state, frame) = (path.State, path.State.Frame);
         if (!state.Copies.Any(copy => Views.IsGone(state, copy)))
             return;
+        // The own check of another type does not see what its caller's delegate returns, so the call has to show that.
+        var call = frame.Function.Code.Any(step => step.Op == OpCode.Invoke) ? path.ForeignCall() : null;
         Leave(result, "returned");
 
         // The caller of a member that returns false does not read its out parameters.
@@ -38,7 +40,7 @@ internal sealed class ViewCheck : Check
                     BorrowCheck.Fail(
                         path,
                         buffer,
-                        new(LastJumpIn(path, frame.Function) ?? path.Site, how),
+                        new(call ?? LastJumpIn(path, frame.Function) ?? path.Site, how),
                         CopyFlags.Exempt
                     );
             }

@@ -110,7 +110,9 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         && Keepers
             .StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
-            .FirstOrDefault(field => Keepers.IsPassedOn(field, Context))
+            .FirstOrDefault(field =>
+                Keepers.IsPassedOn(field, Context) || (verdict.Origin!.Source.IsRented && IsCollectionOfCaller(field))
+            )
             is { } keeper
             ? verdict with
             {
@@ -123,6 +125,10 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                 },
             }
             : verdict;
+
+    /// <summary>Whoever has passed a collection to an object still has it, and may take its elements out.</summary>
+    private bool IsCollectionOfCaller(Field field) =>
+        field.Type?.Has(TypeTraits.Resizable) == true && Context.Fields.GetsArgument((ISymbol)field.Member!);
 
     /// <summary>Code that counts an object by its <c>[MemoryBytes]</c> may mean the plain bytes which that object has taken over.</summary>
     private Verdict InMeasuredObject(Verdict verdict) =>

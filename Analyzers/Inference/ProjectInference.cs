@@ -88,7 +88,7 @@ internal sealed class ProjectInference
             GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made)) || MayBeAbandoned(member);
         var isConsumer = SettlesArgument(member, ofArguments);
         var needsCaller = !method.IsVisibleOutside() && MayNeedCaller(made, member);
-        var lendsToDelegate = needsCaller && _context.Contracts.HasLenders && made.Has(Effect.Invokes);
+        var lendsToDelegate = needsCaller && LendsToDelegate(made, member);
         if (isConsumer)
             _found.Consumers.Add(method);
         if (givesCopy || needsCaller)
@@ -126,6 +126,12 @@ internal sealed class ProjectInference
             .Any(type => type is not null && !(mayBeKept && IsSpanOrMemory(type)));
     }
 
+    /// <summary>Whether a delegate from the caller may get a copy that the member or one of its callees has made.</summary>
+    private static bool LendsToDelegate(Flow made, MemberCode member) =>
+        made.Has(Effect.Invokes)
+        && !made.TakesContent
+        && member.Method.Parameters.Any(parameter => parameter.Type.TypeKind == TypeKind.Delegate);
+
     /// <summary>An iterator with a release outside <c>finally</c> skips it if a caller stops early.</summary>
     private static bool MayBeAbandoned(MemberCode member) =>
         member.Body.IsIterator
@@ -148,7 +154,7 @@ internal sealed class ProjectInference
 
         // The caller decides how far an iterator runs, and what a delegate does.
         var isSteeredByCaller = member.Has(OpCode.Acquire) && (member.Body.IsIterator || made.Has(Effect.Invokes));
-        return mayLeaveReport || isSteeredByCaller;
+        return mayLeaveReport || isSteeredByCaller || LendsToDelegate(made, member);
     }
 
     /// <summary>Any argument may be reported or released, so this flow stays in the members that are known to matter.</summary>

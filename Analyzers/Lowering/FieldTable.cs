@@ -61,6 +61,12 @@ internal sealed class FieldTable(LoweringContext context)
             isInferred: context.Contracts.For(member).Owns is null
         );
 
+    /// <summary>Whether a field stands for a parameter, or is set to one.</summary>
+    public bool GetsArgument(ISymbol member) =>
+        (member is IFieldSymbol field && CapturedParameters.In(field) is not null)
+        || InitializerOf(member) is IdentifierNameSyntax
+        || AssignedValues(member).Any(IsParameter);
+
     private Field Create(ISymbol member, Site? use)
     {
         var name = NameOf(member);

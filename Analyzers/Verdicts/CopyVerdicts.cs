@@ -142,8 +142,8 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
     /// <summary>A message prefers a path without an exception. But it must not name one that is in doubt, if the others are the proof.</summary>
     private List<Violation> ThoseThatProve(List<Violation> losses)
     {
-        var normal = losses.FindAll(loss => loss.Exception is null);
-        var thrown = losses.FindAll(loss => loss.Exception is not null);
+        var thrown = losses.FindAll(loss => ThrowsOn(loss).Any());
+        var normal = losses.FindAll(loss => !ThrowsOn(loss).Any());
         return normal is not [] && ProveLeak(thrown) && !ProveLeak(normal) ? thrown : losses;
     }
 

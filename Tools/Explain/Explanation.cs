@@ -1,3 +1,4 @@
+using System.Globalization;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Execution;
@@ -14,6 +15,16 @@ namespace MemTrace.Explain;
 /// <summary>Prints the IR, the paths and the verdicts of one method.</summary>
 internal static class Explanation
 {
+    private static readonly (Shortcuts Shortcut, string Words)[] s_shortcuts =
+    [
+        (Shortcuts.Sliced | Shortcuts.Shortened, "skipped unrelated code"),
+        (Shortcuts.Widened | Shortcuts.ForgotContent, "merged paths"),
+        (Shortcuts.Sampled, "gave collections up to two elements"),
+        (Shortcuts.Summarized, "left callees to their summaries"),
+        (Shortcuts.Cut | Shortcuts.CutAtIndex | Shortcuts.Pruned, "cut off paths"),
+        (Shortcuts.OutOfBudget, "ran out of steps"),
+    ];
+
     public static void Write(LoadedProject loaded, SyntaxNode declaration, IMethodSymbol method, TextWriter output)
     {
         output.WriteLine($"{method}, {SourceSite.Of(method)} of {declaration.SyntaxTree.FilePath}\n");
@@ -80,11 +91,21 @@ internal static class Explanation
             );
             Section("Paths", outcomes.SelectMany(outcome => outcome.Ends).Select(Describe));
             Section("Violations", outcomes.SelectMany(outcome => outcome.Violations).Select(Describe));
-            Section("Verdicts", outcomes.SelectMany(outcome => outcome.Verdicts).Select(Describe));
+            Section(
+                "Verdicts",
+                outcomes
+                    .SelectMany(outcome => outcome.Verdicts)
+                    .Select(verdict =>
+                        Describe(verdict)
+                        + (verdict.InOwnCode(method) is null ? ", left to the check of that other type" : "")
+                    )
+            );
         }
         else
         {
-            output.WriteLine("The method has no copies, so it is not explored.\n");
+            output.WriteLine(
+                "The method has no copies, so it is not explored. Of the check of a counter, only the findings are shown.\n"
+            );
         }
 
         Section(
@@ -122,7 +143,16 @@ internal static class Explanation
 
     private static string Describe(ExecutionOptions options, Effort effort) =>
         $"{(options.IsSliced ? "slices" : "all values")}, {(options.PrefersSummaries ? "summaries" : "callees in place")}, "
-        + $"{options.StatesPerJoin} states apart at a join: {effort.Steps} steps, shortcuts: {effort.Shortcuts}";
+        + $"{options.StatesPerJoin} states apart at a join: {effort.Steps} steps, {Describe(effort)}";
+
+    private static string Describe(Effort effort) =>
+        string.Join(
+            ", ",
+            s_shortcuts
+                .Where(one => effort.Took(one.Shortcut))
+                .Select(one => one.Words)
+                .DefaultIfEmpty("took no shortcut")
+        );
 
     private static string Describe(Treatment treatment) =>
         treatment switch
@@ -131,7 +161,7 @@ internal static class Explanation
             Treatment.TooLarge => "is too large to run, and has no summary that fits",
             Treatment.Summarize => "is replaced by its summary",
             Treatment.RunForResult => "runs only for its result",
-            Treatment.Borrow => "only borrows",
+            Treatment.Borrow => "only borrows, so its body does not run",
             _ => "is left to its attributes, its implementations or its own check",
         };
 
@@ -155,7 +185,18 @@ internal static class Explanation
 
     private static string Describe(Finding finding) =>
         $"{finding.Kind} at line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}"
-        + (finding.Reason.Length > 0 ? $": {finding.Reason}" : "");
+        + $": {MessageOf(finding)}";
+
+    private static string MessageOf(Finding finding)
+    {
+        var rule = typeof(FlowRule)
+            .Assembly.GetExportedTypes()
+            .Where(type => type.IsSubclassOf(typeof(FlowRule)))
+            .Select(type => (FlowRule)Activator.CreateInstance(type)!)
+            .Single(analyzer => analyzer.Kind == finding.Kind)
+            .SupportedDiagnostics[0];
+        return $"{rule.Id} {FindingDiagnostic.Create(rule, finding, rule.DefaultSeverity).GetMessage(CultureInfo.InvariantCulture)}";
+    }
 
     private static string Describe(Obligation copy) => $"{copy.Origin.Source.Name} ({copy.Origin.Site})";
 

@@ -425,3 +425,103 @@ namespace StructOverwritesItself.Faulty
         public readonly void Dispose() => _entries?.Dispose();
     }
 }
+
+namespace CallbackReturnsAView.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    static class Scratch
+    {
+        public static T Use<T>(Func<Memory<byte>, T> read)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(8);
+            try
+            {
+                return read(bytes.AsMemory(0, 8));
+            }
+            finally
+            {
+                ArrayPool<byte>.Shared.Return(bytes);
+            }
+        }
+    }
+
+    public static class Table
+    {
+        public static Memory<byte> Read() => Scratch.Use(room => room.ToArray());
+    }
+}
+
+namespace CallbackReturnsAView.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    static class Scratch
+    {
+        public static T Use<T>(Func<Memory<byte>, T> read)
+        {
+            var bytes = ArrayPool<byte>.Shared.Rent(8);
+            try
+            {
+                return read(bytes.AsMemory(0, 8));
+            }
+            finally
+            {
+                ArrayPool<byte>.Shared.Return(bytes);
+            }
+        }
+    }
+
+    public static class Table
+    {
+        public static Memory<byte> Read() => Scratch.Use(room => room); // MT1007
+    }
+}
+
+namespace CallbackGetsTheCopyOfAHelper.Correct
+{
+    public sealed class Inspector(EntryCache cache, MemoryTrace trace)
+    {
+        public object? Last { get; private set; }
+
+        public void Refresh() => Last = With(entry => entry.Index);
+
+        private T With<T>(Func<LogEntry, T> read)
+        {
+            using var entries = Take();
+            return read(entries[0]);
+        }
+
+        private CachedEntries Take()
+        {
+            var entries = cache.CopyRange(1, 9);
+            trace.Report(entries);
+            return entries;
+        }
+    }
+}
+
+namespace CallbackGetsTheCopyOfAHelper.Faulty
+{
+    public sealed class Inspector(EntryCache cache, MemoryTrace trace)
+    {
+        public object? Last { get; private set; }
+
+        public void Refresh() => Last = With(entry => entry.Data); // MT1007
+
+        private T With<T>(Func<LogEntry, T> read)
+        {
+            using var entries = Take();
+            return read(entries[0]);
+        }
+
+        private CachedEntries Take()
+        {
+            var entries = cache.CopyRange(1, 9);
+            trace.Report(entries);
+            return entries;
+        }
+    }
+}

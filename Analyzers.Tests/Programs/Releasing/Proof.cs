@@ -1295,3 +1295,33 @@ namespace GetterIsReleasedByAnotherType.Correct
         public void Dispose() => _box.Get().Dispose();
     }
 }
+
+namespace ListOfBuffersComesFromTheCaller.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Rewriter
+    {
+        private readonly List<byte[]> _rented;
+
+        public Rewriter(List<byte[]> rented) => _rented = rented;
+
+        public void Grow() => _rented.Add(ArrayPool<byte>.Shared.Rent(8)); // MT5001
+    }
+}
+
+namespace ListOfBuffersComesFromTheCaller.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Rewriter
+    {
+        private readonly List<byte[]> _rented;
+
+        public Rewriter(List<byte[]> rented) => _rented = new(rented.Count);
+
+        public void Grow() => _rented.Add(ArrayPool<byte>.Shared.Rent(8)); // MT2001
+    }
+}
