@@ -37,7 +37,6 @@ internal sealed record TraceId(Symbol Holder, Field? Counter)
                 { Function: Child, Operands: [_, { IsConstant: true } name] },
                 { Function: Child, Operands: [_, { IsConstant: true } otherName] }
             ) => !name.Equals(otherName),
-            _ when AreSiblings(Holder, other.Holder) => true,
             _ => IsNamed && other.IsNamed && (Field is null || Field.Id != other.Field?.Id),
         };
     }
@@ -47,10 +46,4 @@ internal sealed record TraceId(Symbol Holder, Field? Counter)
         || Holder
             is { Source: SymbolSource.Created }
                 or { Parent: null, Doubt: null, Site: not null, Role: InputRole.Plain or InputRole.Borrowed };
-
-    private static bool AreSiblings(Symbol one, Symbol other) =>
-        one.Parent == other.Parent && IsFixedField(one) && IsFixedField(other) && one.Field!.Id != other.Field!.Id;
-
-    private static bool IsFixedField(Symbol trace) =>
-        trace is { Doubt: null, Field: { Member: not null, Kind: FieldKind.ReadOnly } };
 }

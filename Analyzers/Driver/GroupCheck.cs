@@ -97,13 +97,8 @@ internal sealed class GroupCheck
     {
         foreach (var file in group.Files)
         {
-            if (
-                Context
-                    .Contracts.Names.UsersIn(file.Model.SyntaxTree)
-                    .Select(user => SourceSite.Of(user.Member))
-                    .FirstOrDefault() is
-                { } site
-            )
+            var users = Context.Contracts.Names.UsersIn(file.Model.SyntaxTree);
+            if (users.Select(user => SourceSite.Of(user.Member)).FirstOrDefault() is { } site)
                 Verdicts.Add(new(Verdict.Undecided(null, new(site, reason), site), null));
         }
     }

@@ -116,7 +116,7 @@ internal static class Arithmetic
         if (formula.Depth > MaxDepth && function is not IrType)
             return Symbol.Unknown(path.DoubtHere("the value has too many steps"), type);
         var symbols = operands.SelectMany(operand => operand.Terms).Select(term => term.Symbol).ToList();
-        if (symbols.TrueForAll(symbol => !IsFree(path.State, symbol)))
+        if (symbols.TrueForAll(symbol => symbol.Source == SymbolSource.Created || symbol.Doubt is not null))
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
                 ?? path.DoubtHere($"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model") with
                 {
@@ -131,12 +131,6 @@ internal static class Arithmetic
                 HasHiddenRange = function is not ("%" or "[]"),
             });
     }
-
-    /// <summary>The path decides what is in an object that it has made. But the bytes of a slice are as free as those of its buffer.</summary>
-    private static bool IsFree(State state, Symbol operand) =>
-        operand.Source == SymbolSource.Created
-            ? state[operand].Doubt is null && state.Unwrap(operand) is Symbol { Copy: not null }
-            : operand.Doubt is null;
 
     private static double? Fold(string function, long left, long right) =>
         function switch

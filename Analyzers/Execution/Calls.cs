@@ -130,11 +130,9 @@ internal static class Calls
         {
             var running = path.State.Frame.Stack.Where(frame => frame.Function.Kind != FunctionKind.Synthetic).ToList();
             var recursion = running.Count(frame => frame.Function == body);
-            if (
-                !isOptional
-                && recursion
-                    >= (path.Explorer.Options.ChecksPools && path.Copies.AreAllRented ? Sampling.Bound : MaxRecursion)
-            )
+            var maxDepth =
+                path.Explorer.Options.ChecksPools && path.Copies.AreAllRented ? Sampling.Bound : MaxRecursion;
+            if (!isOptional && recursion >= maxDepth)
             {
                 path.Cut();
                 return true;

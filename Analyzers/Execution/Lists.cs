@@ -28,13 +28,12 @@ internal static class Lists
             );
         if (content.Unread == Unread.Default)
             path.State.Heap[list] = content with { Unread = Unread.Input, Doubt = doubt };
-        var isAsDeclared = list.Field is { HasListedElements: true } && content.Unread == Unread.Full;
         var count = PlainCopies.LengthOf(path, list)
             ?? new Symbol(SymbolSource.Input)
             {
                 Parent = list,
                 Field = Field.Count,
-                Range = Interval.AtLeast(isAsDeclared ? 1 : 0),
+                Range = Interval.AtLeast(0),
                 Doubt = doubt,
                 HasHiddenRange = list.HasHiddenRange,
             };

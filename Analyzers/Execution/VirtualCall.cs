@@ -68,22 +68,9 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
             other =>
             {
                 other.IsForImplementation |= doubt is null;
-                if (
-                    !Calls.TryEnter(
-                        other,
-                        target,
-                        doubt is null ? [AnyInstance(), .. arguments.Skip(1)] : arguments,
-                        Treatment.Run
-                    )
-                )
+                if (!Calls.TryEnter(other, target, arguments, Treatment.Run))
                     other.Drop();
             },
             doubt
         );
-
-    /// <summary>It is not tracked which object a declaration has chosen. What an implementation keeps does not depend on that.</summary>
-    private Value AnyInstance() =>
-        arguments[0] is Symbol { Doubt.IsConstant: true } chosen
-            ? new Symbol(SymbolSource.Input, chosen.Type) { Parent = chosen.Parent, Field = chosen.Field }
-            : arguments[0];
 }

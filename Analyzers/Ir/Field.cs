@@ -44,9 +44,6 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>It stands for an item of a list whose items are not tracked.</summary>
     public bool IsItem { get; init; }
 
-    /// <summary>Its declaration lists elements for it.</summary>
-    public bool HasListedElements { get; init; }
-
     public bool IsCounter { get; init; }
 
     /// <summary>It is a number that its type only writes and shows to others, so it steers nothing there.</summary>

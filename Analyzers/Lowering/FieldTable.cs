@@ -83,7 +83,6 @@ internal sealed class FieldTable(LoweringContext context)
                     ? null
                     : member.OriginalDefinition,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
-            HasListedElements = kind == FieldKind.Preset && ListsElements(InitializerOf(member)),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
             Lends = context.Contracts.For(member).Lends,
 
@@ -211,12 +210,6 @@ internal sealed class FieldTable(LoweringContext context)
             .OfType<EqualsValueClauseSyntax>()
             .FirstOrDefault()
             ?.Value;
-
-    private static bool ListsElements(ExpressionSyntax? value) =>
-        value is InitializerExpressionSyntax { Expressions.Count: > 0 }
-        || (
-            value is CollectionExpressionSyntax list && list.Elements.Any(element => element is ExpressionElementSyntax)
-        );
 
     private static bool IsParameter(ExpressionSyntax value) =>
         value is IdentifierNameSyntax name

@@ -1,9 +1,9 @@
-namespace TwoTracesInOneHelper.Correct
+namespace OneTraceInTwoFieldsOfAHelper.Correct
 {
     sealed class Lanes(MemoryTrace root)
     {
-        public readonly MemoryTrace Reads = root.Child("reads");
-        public readonly MemoryTrace Writes = root.Child("writes");
+        public readonly MemoryTrace Incoming = root.Child("queue");
+        public readonly MemoryTrace Outgoing = root.Child("queue");
     }
 
     public sealed class Node(EntryCache cache, MemoryTrace root)
@@ -13,18 +13,18 @@ namespace TwoTracesInOneHelper.Correct
         public void Read()
         {
             using var entries = cache.CopyRange(1, 9);
-            _lanes.Reads.Add(entries.TotalBytes);
-            _lanes.Reads.Subtract(entries.TotalBytes);
+            _lanes.Incoming.Add(entries.TotalBytes);
+            _lanes.Outgoing.Subtract(entries.TotalBytes);
         }
     }
 }
 
-namespace TwoTracesInOneHelper.Faulty
+namespace OneTraceInTwoFieldsOfAHelper.Faulty
 {
     sealed class Lanes(MemoryTrace root)
     {
-        public readonly MemoryTrace Reads = root.Child("reads");
-        public readonly MemoryTrace Writes = root.Child("writes");
+        public readonly MemoryTrace Incoming = root.Child("queue");
+        public readonly MemoryTrace Outgoing = root.Child("queue");
     }
 
     public sealed class Node(EntryCache cache, MemoryTrace root)
@@ -33,9 +33,8 @@ namespace TwoTracesInOneHelper.Faulty
 
         public void Read()
         {
-            using var entries = cache.CopyRange(1, 9);
-            _lanes.Reads.Add(entries.TotalBytes);
-            _lanes.Writes.Subtract(entries.TotalBytes); // MT2006
+            using var entries = cache.CopyRange(1, 9); // MT2001
+            _lanes.Incoming.Add(entries.TotalBytes);
         }
     }
 }
@@ -84,35 +83,7 @@ namespace CallbackReturnsABorrow.Faulty
     }
 }
 
-namespace ListedObserverKeepsABorrow.Correct
-{
-    interface IObserver
-    {
-        void See(LogEntry entry);
-    }
-
-    sealed class Audit : IObserver
-    {
-        private readonly Queue<object> _recent = new();
-
-        public void See(LogEntry entry) => _recent.Enqueue(entry.Index);
-    }
-
-    public sealed class Hub(EntryCache cache)
-    {
-        private readonly IObserver[] _observers = [new Audit()];
-
-        public void Publish(long index)
-        {
-            if (!cache.TryGetEntry(index, out var entry))
-                return;
-            foreach (var observer in _observers)
-                observer.See(entry);
-        }
-    }
-}
-
-namespace ListedObserverKeepsABorrow.Faulty
+namespace ObserverThatKeepsIsNotListed.Undecided
 {
     interface IObserver
     {
@@ -126,16 +97,21 @@ namespace ListedObserverKeepsABorrow.Faulty
         public void See(LogEntry entry) => _recent.Enqueue(entry.Data);
     }
 
+    sealed class Probe : IObserver
+    {
+        public void See(LogEntry entry) => System.Console.WriteLine(entry.Index);
+    }
+
     public sealed class Hub(EntryCache cache)
     {
-        private readonly IObserver[] _observers = [new Audit()];
+        private readonly IObserver[] _observers = [new Probe()];
 
         public void Publish(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
-            foreach (var observer in _observers)
-                observer.See(entry); // MT1007
+            foreach (var observer in _observers) // MT5001
+                observer.See(entry);
         }
     }
 }

@@ -1238,36 +1238,19 @@ namespace TaskThatTookTheBufferFails.Correct
     }
 }
 
-namespace SearchInASliceDecidesTheRelease.Correct
+namespace SearchCannotEndBehindItsSlice.Undecided
 {
-    // option: build_property.MemTracePools = true
-    using System.Buffers;
-
-    public static class Lines
+    public sealed class Reader(EntryCache cache, MemoryTrace trace)
     {
-        public static void Skip(System.IO.Stream input)
+        public void Read()
         {
-            var bytes = ArrayPool<byte>.Shared.Rent(64);
-            if (bytes.AsSpan(0, input.Read(bytes)).IndexOf((byte)10) < 0)
-                input.Close();
-            ArrayPool<byte>.Shared.Return(bytes);
-        }
-    }
-}
-
-namespace SearchInASliceDecidesTheRelease.Faulty
-{
-    // option: build_property.MemTracePools = true
-    using System.Buffers;
-
-    public static class Lines
-    {
-        public static void Skip(System.IO.Stream input)
-        {
-            var bytes = ArrayPool<byte>.Shared.Rent(64); // MT2001
-            if (bytes.AsSpan(0, input.Read(bytes)).IndexOf((byte)10) < 0)
+            if (!cache.TryGetEntry(1, out var first))
                 return;
-            ArrayPool<byte>.Shared.Return(bytes);
+            var entries = cache.CopyRange(1, 9);
+            trace.Report(entries);
+            if (first.Data.Span.Slice(1, 4).IndexOf((byte)0) >= 4) // MT5001
+                return;
+            entries.Dispose();
         }
     }
 }
