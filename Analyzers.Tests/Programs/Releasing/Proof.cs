@@ -310,8 +310,8 @@ namespace ArrayIsFoundThroughItsMemory.Correct
         {
             Memory<byte> view = ArrayPool<byte>.Shared.Rent(64).AsMemory(0, 8);
             input.ReadExactly(view.Span);
-            if (System.Runtime.InteropServices.MemoryMarshal.TryGetArray<byte>(view, out var segment))
-                ArrayPool<byte>.Shared.Return(segment.Array!); // MT5001
+            if (System.Runtime.InteropServices.MemoryMarshal.TryGetArray<byte>(view, out var segment)) // MT5001
+                ArrayPool<byte>.Shared.Return(segment.Array!);
         }
     }
 }
