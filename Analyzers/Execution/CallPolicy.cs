@@ -51,11 +51,12 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
     /// <summary>
     /// Whether the check of an owner asks an object inside it a question, such as whether it is disposed. The answer is state of that
-    /// owner, which no caller can choose.
+    /// owner, which no caller can choose. A copy is no such part: its state comes from its source.
     /// </summary>
     public static bool AsksPartOfOwner(PathRun path, Callee callee, Symbol? receiver) =>
         path.Explorer.Options.Reach == Reach.Unlimited
         && receiver is { OwnerField: not null } or { Source: SymbolSource.Created }
+        && path.State[receiver].Obligation is not { Origin.Source.IsRented: false }
         && callee.IsFollowable
         && path.Instruction.Type?.Has(TypeTraits.Boolean) == true;
 

@@ -501,3 +501,63 @@ namespace CallbackGetsTheCopyOfAHelper.Faulty
         }
     }
 }
+
+namespace DisposalAsksItsCopy.Correct
+{
+    public sealed class Loan : System.IDisposable
+    {
+        public bool IsFull => false;
+
+        [ReleasesMemory]
+        public void Dispose() { }
+    }
+
+    public interface ILender
+    {
+        [TracksMemory(MemoryPortion.None)]
+        Loan Borrow();
+    }
+
+    public sealed class Holder(ILender lender) : System.IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Loan _loan = lender.Borrow();
+
+        public void Dispose()
+        {
+            if (_loan.IsFull)
+                System.Console.WriteLine();
+            _loan.Dispose();
+        }
+    }
+}
+
+namespace DisposalAsksItsCopy.Faulty
+{
+    public sealed class Loan : System.IDisposable
+    {
+        public bool IsFull => false;
+
+        [ReleasesMemory]
+        public void Dispose() { }
+    }
+
+    public interface ILender
+    {
+        [TracksMemory(MemoryPortion.None)]
+        Loan Borrow();
+    }
+
+    public sealed class Holder(ILender lender) : System.IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Loan _loan = lender.Borrow();
+
+        public void Dispose() // MT3004
+        {
+            if (_loan.IsFull)
+                return;
+            _loan.Dispose();
+        }
+    }
+}
