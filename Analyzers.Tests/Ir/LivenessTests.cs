@@ -42,6 +42,6 @@ public class LivenessTests
     public void What_a_handler_reads_is_live_only_where_code_can_throw(bool canThrow)
     {
         _code.Try(() => _code.Emit(canThrow ? OpCode.Invoke : OpCode.Length, [0]), _ => _code.Report(1));
-        Assert.Equal(canThrow, _code.Build().Liveness.At(0).Contains(1));
+        Assert.Equal(canThrow, _code.Build().Liveness.IsLive(register: 1, position: 0));
     }
 }

@@ -27,13 +27,11 @@ internal static class ProgramCoverage
         "MT3001",
     ];
 
-    /// <summary>The programs with a place that the analysis neither judges nor warns about.</summary>
-    private static readonly string[] s_withUnjudgedPlace = ["Ownership/NewOwners/OverloadLeavesABufferInAField.Faulty"];
-
     /// <summary>The programs with a doubt about an owned field or a trace, whose places are all clean by themselves.</summary>
     private static readonly string[] s_withDoubtAboutNoPlace =
     [
         "Amounts/CountedCopies/ElementIsCountedInAFieldOfItsOwn.Correct",
+        "Amounts/TracesBesideCollections/ElementIsQueuedAgainAndSubtracted.Faulty",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
         "Releasing/Proof/AWorkerEmptiesTheFieldBeforeTheDisposal",
         "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",
@@ -55,10 +53,7 @@ internal static class ProgramCoverage
         var token = TestContext.Current.CancellationToken;
         var model = SharedAnalysis.Of(compilation, options).Project(token)!.Context(token).ModelOf(tree);
         Assert.All(TrackedUses.In(model), use => Assert.Single(coverage.Copies, place => place.Site.Span == use.Span));
-        Assert.Equal(
-            s_withUnjudgedPlace.Contains(program.Name),
-            coverage.Copies.Any(place => place is { Gap: not null, Findings: [] })
-        );
+        Assert.DoesNotContain(coverage.Copies, place => place is { Gap: not null, Findings: [] });
         AssertAgreesWithComments(program, coverage);
     }
 

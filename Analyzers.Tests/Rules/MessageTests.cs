@@ -35,6 +35,11 @@ public sealed class MessageTests
             + "Release the copy on every path, or transfer its ownership."
     )]
     [InlineData(
+        "var take = () => (cache.RentReported(), cache.RentReported()); var (first, second) = take(); first.Dispose();",
+        "'second' (from 'Cache.RentReported') is reported but not released. "
+            + "Release the copy on every path, or transfer its ownership."
+    )]
+    [InlineData(
         "var batch = cache.Take(); trace.Add(batch.DanglingBytes);",
         "'batch' (from 'Cache.Take') is reported only in part, without its non-dangling bytes. Report the whole copy."
     )]

@@ -90,7 +90,7 @@ public sealed class PoolTests
             """,
             [
                 "The buffer in '_input' could not be checked: it depends on what the field holds at each call. The same holds for '_output'. "
-                    + "Clear the owned field where you release its copy, and test that field for null in place of a flag.",
+                    + "Release a copy exactly where it leaves its field or collection, and test the field itself in place of any flag.",
             ],
             pools: "true"
         );

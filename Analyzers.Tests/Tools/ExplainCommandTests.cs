@@ -35,7 +35,7 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Contains("(line 5) ends open: line 6 True, line 7 Leave", text);
         Assert.Contains("is Unreported at line 5: line 6 True", text);
         Assert.Contains("Verdicts:\n  NotReportedOnEveryPath at line 5", text);
-        Assert.Contains("checked:\n  NotReportedOnEveryPath at line 5: MT1002 '", text);
+        Assert.Contains("Findings:\n  line 5: MT1002: '", text);
     }
 
     [Fact]
@@ -62,8 +62,9 @@ public sealed class ExplainCommandTests : IDisposable
         var text = await Explain(Helper, "Read", exitCode: 0);
 
         Assert.Contains("Explorations:\n  First look: slices, summaries", text);
-        Assert.Contains("Reader.Count (line 9) runs", text);
-        Assert.Contains("at line 7 is withdrawn: the callers decide a latent fault", text);
+        Assert.Contains("line 9: 'Reader.Count' is followed", text);
+        Assert.Contains("ruled out:\n  line 7: 'copy' is not reported", text);
+        Assert.Contains("Why it is not shown here: all callers are known", text);
     }
 
     [Fact]

@@ -60,6 +60,26 @@ internal sealed class AmountCheck : Check
     public override void OnCall(PathRun path, UnknownCall call) =>
         call.Sizes.ForEach(size => path.State.Flag(size.Copy!, CopyFlags.SizeLent));
 
+    /// <summary>The state forgets an object after its last use, so what it holds is noted as each call ends.</summary>
+    public override void OnReturn(PathRun path, Value result)
+    {
+        var state = path.State;
+        foreach (var copy in state.Copies)
+        {
+            if (
+                state.ObligationOf(copy)?.Trace
+                    is { Counter: not null, Holder: { Source: SymbolSource.Created } holder }
+                && state.Heap.ContainsKey(holder)
+            )
+                state.Update(copy, counted =>
+                    counted with
+                    {
+                        IsBesideItsCounter = state.Reach([holder]).Contains(copy),
+                    }
+                );
+        }
+    }
+
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         if (boundary is not (Boundary.Exposed or Boundary.Lent))
@@ -78,6 +98,8 @@ internal sealed class AmountCheck : Check
 
     public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
     {
+        if (path.State[copy].Obligation!.IsBesideItsCounter)
+            path.State.Flag(copy, CopyFlags.SizeStored);
         if (!path.State.OwesOnlyNumber(copy))
             return;
 

@@ -144,6 +144,7 @@ internal sealed class BackgroundUseCheck : Check
         !seen.Add(task)
         || function
             .Registers.Readers(task)
+            .ToArray()
             .Select(reader => function.Code[reader.Position])
             .All(read =>
                 read.Op is OpCode.Use or OpCode.Suspend or OpCode.Await

@@ -91,6 +91,8 @@ internal sealed class OwnerCheck : Check
                 Value[] owners = [.. values, path.State.Statics];
                 Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
                 Array.ForEach(owners, owner => CheckKept(path, owner, boundary, _ => true));
+                if (!path.State.IsDisposed && !path.IsOver)
+                    Array.ForEach(owners, owner => DoubtEmptiedElements(path, owner));
                 break;
             case Boundary.Discarded:
                 Discard(path.State, (Symbol)values[0]);
@@ -306,6 +308,16 @@ internal sealed class OwnerCheck : Check
             );
         }
     }
+
+    /// <summary>A new disposable element may know that its copy is gone, so a release beside it proves no fault.</summary>
+    private static void DoubtEmptiedElements(PathRun path, Value owner) =>
+        path.Copies.Doubts.AddRange(
+            from entry in path.State[owner].Fields
+            where entry.Field.Owned is { Layout: ListLayout, IsRented: false }
+            from copy in path.State.CarriedBy(entry.Value).Where(path.State.IsReleased)
+            let released = path.State[copy].Obligation!
+            select ((Origin?)released.Origin, Doubt.ReleasedInCollection(released.LastEvent))
+        );
 
     /// <summary>The copies in the new objects that an owner holds, if those own them by an attribute and have no disposal.</summary>
     private static IEnumerable<(Field Field, Symbol Copy)> CopiesInCarriers(State state, Value owner) =>

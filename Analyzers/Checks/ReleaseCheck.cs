@@ -144,9 +144,8 @@ internal sealed class ReleaseCheck : Check
         var ofHandlers =
             from frame in state.Frame.Stack
             where frame.Instruction.Region.Handler is not null
-            from register in frame.Function.Liveness.At(frame.Instruction.Region.Handler!.Position)
-            where frame.Registers.ContainsKey(register)
-            from value in SeenByCleanup(state, frame.Registers[register])
+            from held in frame.ValuesLiveAt(frame.Instruction.Region.Handler!.Position)
+            from value in SeenByCleanup(state, held)
             select value;
         return ofHandlers.Concat(state.Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true }));
     }
@@ -154,10 +153,7 @@ internal sealed class ReleaseCheck : Check
     /// <summary>An iterator that is stopped runs only its <c>finally</c> blocks.</summary>
     private static IEnumerable<Value> SeenByCleanup(State state, Value value) =>
         state[value].Behavior is Iterator { Frame: { Instruction: { Op: OpCode.Yield, Target: { } cleanup } } stopped }
-            ? stopped
-                .Function.Liveness.At(cleanup.Position)
-                .Where(stopped.Registers.ContainsKey)
-                .Select(register => stopped.Registers[register])
+            ? stopped.ValuesLiveAt(cleanup.Position)
             : [value];
 
     private static bool IsHeldOnlyHere(State state, Symbol copy)

@@ -11,6 +11,7 @@ namespace MemTrace.Analyzers.Checks;
 /// </remarks>
 internal sealed class UncountedCopyCheck : Check
 {
+    private const string MayBeHeld = "a task or callback may still have it when nothing counts it";
     private const CopyFlags Watched = CopyFlags.Reserved | CopyFlags.Uncounted;
 
     public override void OnReserve(PathRun path, Value amount)
@@ -85,8 +86,18 @@ internal sealed class UncountedCopyCheck : Check
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
+        if (boundary != Boundary.Awaited)
+            return;
+
+        // A buffer that the code has counted itself is not followed any more, so it may have been emptied since.
         var state = path.State;
-        foreach (var copy in boundary == Boundary.Awaited ? values.SelectMany(value => BytesIn(state, value)) : [])
+        path.Copies.Doubts.AddRange(
+            from copy in state.Copies
+            let plain = state[copy].Obligation!
+            where IsUncounted(state, copy) && !path.IsOver && values.Contains(plain.Destination)
+            select ((Origin?)plain.Origin, path.DoubtHere(MayBeHeld))
+        );
+        foreach (var copy in values.SelectMany(value => BytesIn(state, value)))
         {
             if (
                 state[copy].Obligation is { Kept.By: not RetainedBy.LateCall } or { Kept: null }
@@ -172,9 +183,7 @@ internal sealed class UncountedCopyCheck : Check
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
         else if (BackgroundUseCheck.PendingUse(path, plain) is { } call && !state.IsEmpty(copy))
-            path.Copies.Doubts.Add(
-                (plain.Origin, new(call, "a task or callback may still have it when nothing counts it"))
-            );
+            path.Copies.Doubts.Add((plain.Origin, new(call, MayBeHeld)));
     }
 
     /// <summary>The finding is the one for copied payload, whatever has made the copy.</summary>

@@ -37,18 +37,10 @@ internal sealed class EntryReader
         void AddRoot(Field field, string name)
         {
             var type = hasKeys ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
+            var reads = field == Field.Key ? EntryParts.Key : EntryParts.Element;
+            var term = new SizeTerm(name, reads, (anyPath, anyEntry) => Read(anyPath, anyEntry, field)) { Type = type };
             if (_state[entry][field] is { } value)
-                _parts.Add(
-                    (
-                        value,
-                        new(name, field == Field.Key ? EntryParts.Key : EntryParts.Element, (other, of) =>
-                            Read(other, of, field)
-                        )
-                        {
-                            Type = type,
-                        }
-                    )
-                );
+                _parts.Add((value, term));
         }
     }
 

@@ -29,8 +29,13 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
             return null;
 
-        // The measure that comes closest shows best what was meant.
-        var best = drifts.IndexOf(drifts.OrderBy(drift => drift.Terms.Length).First());
+        // The measure that comes closest shows best what was meant. One of a mirror drifts with a changed element too, and cannot name it.
+        var modified = Changes.FindAll(change => change.Kind == ChangeKind.Modified);
+        var best = Enumerable
+            .Range(0, drifts.Count)
+            .OrderBy(index => !modified.Exists(change => measures[index].SizeIn(change.Collection) is not null))
+            .ThenBy(index => drifts[index].Terms.Length)
+            .First();
         return OfDrift(drifts[best], measures[best], isInLoop);
     }
 
@@ -130,6 +135,16 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         var isRepeated = sign < 0 && amount.All(term => wrongSizes.IsOfRemovedElement(term.Symbol));
         var isExplained = _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
         var isExact = sign != 0 && !isExplained && amount.All(term => term.Symbol.Doubt is null);
+
+        // A trace is excused for amounts that match no element, and this one does match one.
+        if (isRepeated && !isExact && !_scope.Counter.IsCounter)
+            return Unclear(
+                update,
+                "this element is subtracted, and may be back in its collection or subtracted already"
+            ) with
+            {
+                HasUpdate = true,
+            };
         var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Counters.Mismatch.NoElement);
         var isFromContent = amount
             .Zip(entries, (term, entry) => entry is not null || term.Symbol.Root.Role == InputRole.This)
@@ -196,8 +211,11 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
                 ? "subtracted"
                 : "added";
         var isForOthers = ownTerms.Count == 0 && (_tally.Update is null || Changes.Count > 1);
+
+        // A new element under the same key adds the size of that key.
+        var isForSuccessor = IsReplaced(change) && SignOf(_tally.Counted.Terms) > 0 && ownTerms.Count > 0;
         var amount = verb == "added" ? _tally.Counted : _tally.Counted.Times(-1);
-        return isForOthers ? $"nothing is {verb} for it"
+        return isForOthers || isForSuccessor ? $"nothing is {verb} for it"
             : reader.FormulasFor(amount) is [var formula, ..] ? $"'{formula.Text}' is {verb}"
             : $"another amount is {verb}";
     }
@@ -242,6 +260,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
     public object? Member { get; init; }
 
+    /// <summary>The fault that an undecided path would be. Only people read this.</summary>
+    public string? Suspicion { get; init; }
+
     /// <summary>The fault of an update that is known to be for an element.</summary>
     public Mismatch AsStray() =>
         this with
@@ -251,7 +272,13 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
                 Sign > 0 ? "a size is added, and no element enters" : "a size is subtracted, and no element leaves",
         };
 
-    public Mismatch Undecided(string reason) => this with { Kind = MismatchKind.Unclear, Reason = reason };
+    public Mismatch Undecided(string reason) =>
+        this with
+        {
+            Kind = MismatchKind.Unclear,
+            Reason = reason,
+            Suspicion = Kind == MismatchKind.Fault ? Reason : Suspicion,
+        };
 }
 
 internal enum MismatchKind

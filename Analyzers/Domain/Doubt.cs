@@ -20,6 +20,9 @@ internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKi
 
     public static Doubt Merged(Site? site) => new(site, ValueNotKept, DoubtKind.Merged);
 
+    public static Doubt ReleasedInCollection(Site? release) =>
+        new(release, "it stays in a collection after its release, and may be used again");
+
     public static Doubt OutOfBudget(Site member) => new(member, "the member has too many paths", DoubtKind.OutOfBudget);
 }
 

@@ -439,7 +439,10 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     private ulong StatusOf(Symbol symbol, Obligation copy)
     {
         var status = Mix(Mix((ulong)_state.Whole(symbol), Id(copy.Origin)), (ulong)(copy.Flags & ~CopyFlags.Stored));
-        status = Mix(Mix(status, Bits(copy.LaterUse is not null, copy.ExtraAmount is not null)), Id(copy.WrongAmount));
+        status = Mix(
+            Mix(status, Bits(copy.LaterUse is not null, copy.ExtraAmount is not null, copy.IsBesideItsCounter)),
+            Id(copy.WrongAmount)
+        );
         status = Mix(Mix(Mix(status, Id(copy.RemovedAt)), (ulong)(copy.KeptPortion + 1 ?? 0)), Id(copy.Kept));
         status = Mix(Mix(status, Id(copy.Resize?.Site)), (ulong)Math.Min(copy.Resize?.Charged.Terms.Length ?? 0, 7));
         return copy is { NeedsRelease: true, Trace: { } trace }

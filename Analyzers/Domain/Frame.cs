@@ -48,10 +48,14 @@ internal sealed class Frame(Function function, Frame? caller, int capacity = 0)
         }
     }
 
+    /// <summary>The values that the code from a position on may still read.</summary>
+    public IEnumerable<Value> ValuesLiveAt(int position) =>
+        Function.Liveness.At(position).ToArray().Where(Registers.ContainsKey).Select(register => Registers[register]);
+
     /// <summary>A copy that has only the live registers.</summary>
     public Frame Clone(Frame? newCaller)
     {
-        var clone = new Frame(Function, newCaller, Function.Liveness.At(Position).Count + 8)
+        var clone = new Frame(Function, newCaller, Function.Liveness.At(Position).Length + 8)
         {
             Position = Position,
             Enumerator = Enumerator,

@@ -46,6 +46,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>What it was reported to, if that is known.</summary>
     public TraceId? Trace { get; init; }
 
+    /// <summary>A new object holds it, and has the counter that counts it. If that object is dropped, both end together.</summary>
+    public bool IsBesideItsCounter { get; init; }
+
     /// <summary>Set while the trace does not have its current size.</summary>
     public Resize? Resize { get; init; }
 
@@ -57,6 +60,12 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 
     /// <summary>The first variable that has held the content of a field on this path.</summary>
     public string? Variable { get; init; }
+
+    /// <summary>The first variable that has held a new copy on this path, and the origin that the copy had then.</summary>
+    public (Origin Origin, string Name)? Local { get; init; }
+
+    /// <summary>That variable, unless it is in a callee that has returned the copy. One call may give several copies, each to its own variable.</summary>
+    public string? LocalName => Local?.Origin.Site == Origin.Site ? Local?.Name : null;
 
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
     public bool IsPayload => Origin.Source.Loan is Loan.Payload or Loan.Parsed;
@@ -185,7 +194,7 @@ internal enum CopyFlags
     /// <summary>Its report was refused, and it was not used since.</summary>
     Refused = 4096,
 
-    /// <summary>Its size was stored in a field or collection, which transfers the release of that number.</summary>
+    /// <summary>This path need not subtract its size. It has stored that number for other code, or the counter that had it is reset or gone.</summary>
     SizeStored = 8192,
 
     /// <summary>Its borrows need no more checks.</summary>

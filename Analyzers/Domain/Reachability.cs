@@ -80,6 +80,13 @@ internal static class Reachability
 
         void Add(Value value)
         {
+            // The terms and the inputs of such a symbol are only itself, and it makes them on first use.
+            if (value is Symbol { Source: not SymbolSource.Computed, Role: not InputRole.This } single)
+            {
+                AddNew(single);
+                return;
+            }
+
             foreach (var (symbol, _) in value.Terms)
             {
                 foreach (var input in symbol.Inputs)

@@ -21,11 +21,19 @@ internal sealed class CallerRules(MemberChecks members)
             ("a delegate has no known callers", suspect => suspect.Check.Nested is not null, InDelegate),
             ("a derived class may empty the field", IsLeftForDerivedClass, suspect => NeedingHistory(suspect.Verdict)),
             ("no caller matters", NeedsNoCaller, suspect => suspect.Verdict),
-            ("the callers get the copy", suspect => IsLeftToCaller(suspect.Verdict), AtCallers),
-            ("other types call the member", IsCalledByOtherTypes, ForAnyCaller),
+            (
+                "the callers can reach the copy through a result, argument or field, so it is checked there",
+                suspect => IsLeftToCaller(suspect.Verdict),
+                AtCallers
+            ),
+            (
+                "other types of the project call the member, and each may know that the field is empty by then",
+                IsCalledByOtherTypes,
+                ForAnyCaller
+            ),
             ("the member is public", IsPublic, suspect => suspect.Verdict),
             (
-                "the callers decide a latent fault",
+                "all callers are known, so the fault counts only if one of them leads to it",
                 _ => true,
                 suspect => new LatentFault(suspect, members, this).Decide(CallersOf(suspect))
             ),

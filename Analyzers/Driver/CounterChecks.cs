@@ -89,6 +89,15 @@ internal sealed class CounterChecks
     /// <summary>The places at which the counter changes, if it measures anything.</summary>
     public IEnumerable<Site> Updates => Measured.Count > 0 && _counter.IsCounter ? _users.UpdateSites() : [];
 
+    /// <summary>The sizes of elements, of which a path must match one.</summary>
+    public IReadOnlyList<Measure> Sizes => _measures;
+
+    /// <summary>The changes from which those sizes were inferred.</summary>
+    public List<SampledChange> SizedChanges => Measures.SizedChanges(_samples);
+
+    /// <summary>The members that were compared with the counter.</summary>
+    public IReadOnlyDictionary<ISymbol, Result> Results => _results;
+
     public bool IsUpdatedBy(IMethodSymbol member) => _users.UpdatesItself(member);
 
     /// <summary>The faults, and at most one doubt.</summary>
@@ -110,9 +119,16 @@ internal sealed class CounterChecks
             Variable = _counter.Name,
             Uncounted = fault.Uncounted,
             Caller = fault.Member,
+            Evidence = fault.Node,
         });
         if (doubt is not null && IsShownDoubt(doubt))
-            verdicts.Add(Undecided(new(doubt.Site, doubt.Reason)));
+            verdicts.Add(
+                Undecided(new(doubt.Site, doubt.Reason)) with
+                {
+                    Evidence = doubt.Node,
+                    Reason = doubt.Suspicion,
+                }
+            );
         verdicts.AddRange(Leftovers(isMeasured).Take(1).Select(Undecided));
         return verdicts;
 
@@ -463,10 +479,11 @@ internal sealed class CounterChecks
             },
             Flows = users.Flows,
             Statistics = _context.Project.Statistics,
+            Observer = _context.Project.Observer,
             Cancellation = _context.Cancellation,
         };
 
     /// <param name="Shown">The mismatches that the member answers for.</param>
     /// <param name="IsLeftToCallers">It has others, which its callers may make up for or rule out.</param>
-    private sealed record Result(List<Mismatch> Shown, bool IsLeftToCallers);
+    public sealed record Result(List<Mismatch> Shown, bool IsLeftToCallers);
 }

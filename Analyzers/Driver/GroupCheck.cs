@@ -20,11 +20,10 @@ internal sealed class GroupCheck
 
     /// <summary>The places at which such a counter changes.</summary>
     private readonly HashSet<Site> _sizeUpdates = [];
-    private readonly TypeCounters _counters;
 
     public GroupCheck(FileGroup group, MemberChecks members)
     {
-        (_members, _counters, Rules) = (members, new(members.Context), new(members, Checks));
+        (_members, Counters, Rules) = (members, new(members.Context), new(members, Checks));
         if ((Context.Inferred.Failure ?? Failures.Catch(() => CheckAll(group))) is { } reason)
             GiveUp(group, reason);
     }
@@ -32,6 +31,8 @@ internal sealed class GroupCheck
     public LoweringContext Context => _members.Context;
 
     public MemberChecks Members => _members;
+
+    public TypeCounters Counters { get; }
 
     public VerdictRules Rules { get; }
 
@@ -109,15 +110,15 @@ internal sealed class GroupCheck
         {
             Collect(type, null, SourceSite.Of(type)!, () =>
             {
-                var checks = _counters.Of(type, counter);
+                var checks = Counters.Of(type, counter);
                 _measured.UnionWith(
                     checks
                         .Measured.Select(collection => Context.Fields.Of((ISymbol)collection.Member!).Owned)
                         .OfType<Acquisition>()
                 );
                 _sizeUpdates.UnionWith(checks.Updates);
-                var verdicts = checks.Verdicts(_counters.IsMeasured, isIdle: () =>
-                    _counters.IsIdle(type, counter, _members)
+                var verdicts = checks.Verdicts(Counters.IsMeasured, isIdle: () =>
+                    Counters.IsIdle(type, counter, _members)
                 );
                 return verdicts.Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
             });
@@ -163,7 +164,7 @@ internal sealed class GroupCheck
     private IEnumerable<Verdict> UncheckedSubtractions(Outcome seen) =>
         from run in seen.Runs
         from open in run.Checks.PlainCopies.OpenCounts
-        where !open.Fields.Any(_counters.IsMeasured)
+        where !open.Fields.Any(Counters.IsMeasured)
         select Verdict.Undecided(open.Origin, new(null, open.Reason), open.Origin.Site) with
         {
             Variable = seen.NameOf(open.Origin),

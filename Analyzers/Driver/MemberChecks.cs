@@ -31,6 +31,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             SizeUses = context.SizeFlowsOf(type).Of,
             UsesPool = context.SizeFlowsOf(type).UsesPool,
             Statistics = context.Project.Statistics,
+            Observer = context.Project.Observer,
             Cancellation = context.Cancellation,
         };
 

@@ -37,8 +37,13 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             var related = life.Verdicts.FindAll(verdict =>
                 verdict.Origin?.Source.Kind == AcquisitionKind.Field && !verdict.IsDoubtedSuggestion
             );
-            if (related.Exists(verdict => (verdict.Doubt is null) && Confirms(verdict, suspect)))
-                return suspect with { Doubt = null };
+            if (related.Find(verdict => verdict.Doubt is null && Confirms(verdict, suspect)) is { } proof)
+                return suspect with { Doubt = null, Evidence = proof.Example?.Node };
+            if (
+                suspect.Evidence is null
+                && related.Find(verdict => verdict.Example is not null && Confirms(verdict, suspect)) is { } hint
+            )
+                suspect = suspect with { Evidence = hint.Example!.Node };
             if (life.RanOutOfBudget || (calls == MaxCalls && (related.Count > 0 || !IsConclusive(life, suspect))))
                 return suspect;
         }
@@ -58,8 +63,8 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
                 verdict.Origin?.Source == suspect.Origin!.Source
                 && verdict.Kind is FindingKind.UsedAfterRelease or FindingKind.Undecided
             );
-            if (related.Exists(verdict => verdict.Doubt is null))
-                return suspect with { Doubt = null };
+            if (related.Find(verdict => verdict.Doubt is null) is { } proof)
+                return suspect with { Doubt = null, Evidence = proof.Example?.Node };
             isPossible |= related.Count > 0;
         }
 
@@ -123,13 +128,19 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             && property.IsAutomatic()
         );
 
-    private static bool Confirms(Verdict found, Verdict suspect) =>
-        found.Example!.Kind == suspect.Example!.Kind
-        && (
-            found.Example.Kind == ViolationKind.NotDisposed
-                ? found.Origin!.Source == suspect.Origin!.Source
-                : found.Site == suspect.Site || found.Example.Copy.LastEvent == suspect.Site
-        );
+    private static bool Confirms(Verdict found, Verdict suspect)
+    {
+        if (found.Example!.Kind != suspect.Example!.Kind)
+            return false;
+        if (found.Example.Kind == ViolationKind.NotDisposed)
+            return found.Origin!.Source == suspect.Origin!.Source;
+
+        // A report or release may go wrong only in a later call. But a store is not to blame if another call drops what it has stored.
+        var mayShowLater =
+            found.Example.Kind is not (ViolationKind.Unreleased or ViolationKind.Unreported)
+            || found.Example.Copy.RemovedAt is null;
+        return found.Site == suspect.Site || (mayShowLater && found.Example.Copy.LastEvent == suspect.Site);
+    }
 
     private Outcome? Run(int calls) =>
         new OwnerLives(type, checks).Build(calls) is { } lives

@@ -29,7 +29,11 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         [
             verdict => check is null ? ("", verdict) : new CallerRules(members).Apply(new(check, verdict, [])),
             verdict => ("the field may be empty between calls", InScratchField(verdict)),
-            verdict => ("the lives of the owner decide", ByHistory(verdict, type, check)),
+            verdict =>
+                (
+                    "such a fault counts only if a constructor, up to three calls and the disposal lead to it",
+                    ByHistory(verdict, type, check)
+                ),
             verdict => ("no member reports it as a number", WithoutNumber(verdict)),
             verdict => ("not every way out of the field was followed", InFieldThatIsPassedOn(verdict, check)),
             verdict => ("its holder has a size of its own", InMeasuredObject(verdict)),

@@ -148,8 +148,12 @@ internal static class Acquiring
             return value;
         // A variable that gets a buffer out of its object is only a view of it.
         var isInObject = obligation.Origin.Source.IsRented && obligation.Has(CopyFlags.Stored);
-        if (obligation.Origin.Depth == state.Frame.Depth && !isInObject)
+        if (obligation.Origin.Depth == state.Frame.Depth && !isInObject && obligation.LocalName is null)
+        {
             path.Copies.Name(obligation.Origin, name);
+            state.Update(copy, made => made with { Local = (made.Origin, name) });
+        }
+
         if (obligation is { IsContent: true, Variable: null } && state.Frame.Function.Kind != FunctionKind.Synthetic)
             state.Update(copy, content => content with { Variable = name });
         return value;

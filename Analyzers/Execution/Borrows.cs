@@ -84,11 +84,7 @@ internal static class Borrows
 
     /// <summary>The values that an iterator still needs when it is resumed. None if it has ended.</summary>
     public static IEnumerable<Value> ReadLaterBy(Frame? iterator) =>
-        iterator
-            ?.Function.Liveness.At(iterator.ResumePosition)
-            .Where(iterator.Registers.ContainsKey)
-            .Select(register => iterator.Registers[register])
-        ?? [];
+        iterator?.ValuesLiveAt(iterator.ResumePosition) ?? [];
 
     public static bool HasBorrow(State state, Value value) =>
         LendersIn(state, value).Exists(lender => !state[lender].Obligation!.IsPayload);

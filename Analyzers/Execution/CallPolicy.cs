@@ -53,12 +53,17 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// Whether the check of an owner asks an object inside it a question, such as whether it is disposed. The answer is state of that
     /// owner, which no caller can choose. A copy is no such part: its state comes from its source.
     /// </summary>
-    public static bool AsksPartOfOwner(PathRun path, Callee callee, Symbol? receiver) =>
-        path.Explorer.Options.Reach == Reach.Unlimited
-        && receiver is { OwnerField: not null } or { Source: SymbolSource.Created }
-        && path.State[receiver].Obligation is not { Origin.Source.IsRented: false }
-        && callee.IsFollowable
-        && path.Instruction.Type?.Has(TypeTraits.Boolean) == true;
+    public static bool AsksPartOfOwner(PathRun path, Callee callee, Symbol? receiver)
+    {
+        var checksOwner = path.Explorer.Options.Reach == Reach.Unlimited;
+        if (!checksOwner || receiver is null)
+            return false;
+
+        var isPart = receiver is { OwnerField: not null } or { Source: SymbolSource.Created };
+        var isCountedCopy = path.State[receiver].Obligation is { Origin.Source.IsRented: false };
+        var isQuestion = callee.IsFollowable && path.Instruction.Type?.Has(TypeTraits.Boolean) == true;
+        return isPart && !isCountedCopy && isQuestion;
+    }
 
     /// <summary>The owners that go to another type, or to a helper that is too large to run, each with what may happen to it there.</summary>
     public IEnumerable<(Symbol Owner, Flow Contract)> OwnersByContract()
@@ -142,6 +147,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     /// <summary>Takes back the needs of the arguments that are borrows, if the callee leaves those as they were.</summary>
     private void SpareBorrows(List<Treatment> needs)
     {
+        if (needs.TrueForAll(need => need == Treatment.Borrow))
+            return;
         var lent = Enumerable
             .Range(0, arguments.Length)
             .Where(index => arguments[index] is not Symbol { Role: InputRole.This } && LeadsToCopies(arguments[index]))
@@ -216,12 +223,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
     private bool HasOtherName(Symbol copy) =>
         !arguments.Contains(copy)
         && _state
-            .Frame.Function.Liveness.At(_state.Frame.Position + 1)
-            .Any(register =>
-                _state.Frame.Registers.TryGetValue(register, out var value)
-                && !arguments.Contains(value)
-                && (value == copy || Views.ShownBy(_state, value).Contains(copy))
-            );
+            .Frame.ValuesLiveAt(_state.Frame.Position + 1)
+            .Any(value => !arguments.Contains(value) && (value == copy || Views.ShownBy(_state, value).Contains(copy)));
 
     /// <summary>What the callee does with an argument. Without inferred contracts, that is anything.</summary>
     private Flow ContractOf(int argument) =>
@@ -272,12 +275,7 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         if (
             _state.Referent(argument) is Symbol owner
             && owner.Has(TypeTraits.Owner)
-            && (
-                owner == argument
-                || ContractOf(index).Holders.ContainsKey(index) == false
-                    && IsFull(owner)
-                    && !ContractOf(index).ChangesFullOwner
-            )
+            && (owner == argument || StaysInItsVariable(owner, index))
         )
             return ForOwner(owner, index);
 
@@ -301,6 +299,12 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
             : Fits(contract) ? Treatment.Run
             : Treatment.TooLarge;
     }
+
+    /// <summary>Whether an owner that goes by reference comes back as it was. It is then treated like one that goes by value.</summary>
+    private bool StaysInItsVariable(Symbol owner, int index) =>
+        ContractOf(index) is { ChangesFullOwner: false } contract
+        && !contract.Holders.ContainsKey(index)
+        && IsFull(owner);
 
     /// <summary>Any value may be released twice, or be a parameter that must not be reported.</summary>
     private Treatment ForOtherValue(int index)
@@ -396,14 +400,17 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
     /// <summary>Whether a value leads to a copy, to a size of one, or to code that may deal with one.</summary>
     private bool LeadsToCopies(Value value) =>
-        !value.IsConstant
-        && _state
-            .Reach([value], entersOwner: false)
-            .Exists(symbol =>
-                _state[symbol].IsRunnable
-                || (symbol.Role == InputRole.Borrowed && callee.Kind == CalleeKind.Helper)
-                || (symbol.LeadsToCopy() && _state.ObligationOf(symbol.Copy) is not null)
-            );
+        _state.LeadsNowhere(value)
+            ? IsBorrowedByHelper(value)
+            : _state.Reach([value], entersOwner: false).Exists(MayMatterToCopy);
+
+    private bool MayMatterToCopy(Symbol symbol) =>
+        _state[symbol].IsRunnable
+        || IsBorrowedByHelper(symbol)
+        || (symbol.LeadsToCopy() && _state.ObligationOf(symbol.Copy) is not null);
+
+    private bool IsBorrowedByHelper(Value value) =>
+        value is Symbol { Role: InputRole.Borrowed } && callee.Kind == CalleeKind.Helper;
 
     /// <summary>A flow does not say whether a callee reads a released value, or runs a delegate. Its body does.</summary>
     private bool ShowsFaultWhenRead(Value value) =>

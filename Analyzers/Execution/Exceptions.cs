@@ -111,10 +111,10 @@ internal static class Exceptions
         path.Instruction switch
         {
             { Op: OpCode.Store, Data: Field { Kind: FieldKind.Reference } } => false,
-            { Op: OpCode.Move, Region.Handler: { } handler } move => path.State.Frame.Function.Liveness.At(
-                    handler.Position
-                )
-                .BinarySearch(move.Result) >= 0
+            { Op: OpCode.Move, Region.Handler: { } handler } move => path.State.Frame.Function.Liveness.IsLive(
+                move.Result,
+                handler.Position
+            )
                 || handler != path.VisitedHandler,
             { Op: OpCode.Move } => !path.State.Frame.Stack.Any(frame =>
                 frame.Instruction.Region.Handler == path.VisitedHandler

@@ -89,6 +89,9 @@ internal sealed record ExecutionOptions
 
     public Statistics? Statistics { get; init; }
 
+    /// <summary>A tool's listener, which gets each event before the checks do. It must change nothing. A build has none.</summary>
+    public Check? Observer { get; init; }
+
     public CancellationToken Cancellation { get; init; }
 }
 

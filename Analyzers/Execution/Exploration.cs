@@ -13,4 +13,18 @@ internal sealed class Exploration
     public Coverage Coverage { get; } = new();
 
     public Effort Effort { get; } = new();
+
+    /// <summary>Unlinks the graph of paths. Only the verdicts need it, and the other records live as long as the compilation.</summary>
+    public void DropPaths()
+    {
+        var pending = new Stack<PathNode>([Start]);
+        while (pending.Count > 0)
+        {
+            var node = pending.Pop();
+            foreach (var next in node.Next)
+                pending.Push(next);
+            node.Next.Clear();
+            node.Previous.Clear();
+        }
+    }
 }

@@ -32,7 +32,7 @@ internal sealed class Explorer
 
     public static Exploration Explore(Function entry, ExecutionOptions options, Check[] checks)
     {
-        var explorer = new Explorer(options, checks);
+        var explorer = new Explorer(options, options.Observer is { } observer ? [observer, .. checks] : checks);
         var joins = new JoinTable(explorer);
         explorer.Pending.Add(new PathRun(explorer, new State(new Frame(entry, null)), explorer.Result.Start));
         while (explorer.Pending.Take() is { } path)
@@ -41,7 +41,7 @@ internal sealed class Explorer
             explorer.Run(path, joins);
         }
 
-        foreach (var check in checks)
+        foreach (var check in explorer.Checks)
             check.OnExplored(explorer.Result);
         options.Statistics?.Count(entry, explorer.Result.Effort);
         return explorer.Result;

@@ -63,10 +63,11 @@ internal sealed class JoinTable(Explorer explorer)
     private void Generalize(PathRun path, Fingerprint print)
     {
         var details = print.SortedDetails();
-        if (!_groups.TryGetValue(print.Essence, out var group))
+        var isFirst = !_groups.TryGetValue(print.Essence, out var group);
+        if (isFirst)
             _groups[print.Essence] = group = new([.. details]);
 
-        var isCovered = group.Shared.RemoveAll(detail => details.BinarySearch(detail) < 0) == 0;
+        var isCovered = isFirst || group.Shared.RemoveAll(detail => details.BinarySearch(detail) < 0) == 0;
         group.IsOutdated |= !isCovered;
 
         // Exact paths have their own quota, because they show faults.
@@ -82,7 +83,8 @@ internal sealed class JoinTable(Explorer explorer)
         {
             path.IsExact = group.IsOutdated = false;
             path.Effort.Take(Shortcuts.Widened);
-            Widening.Forget(path.State, print.Details.Where(detail => group.Shared.BinarySearch(detail.Hash) < 0));
+            if (!isFirst)
+                Widening.Forget(path.State, print.Details.Where(detail => group.Shared.BinarySearch(detail.Hash) < 0));
             if (group.General is var (waiting, node) && waiting.Node == node && !waiting.IsOver)
                 waiting.MergeInto(path.Node);
             group.General = (path, path.Node);

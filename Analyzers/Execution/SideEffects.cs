@@ -186,9 +186,13 @@ internal static class SideEffects
                 [held],
                 path.DoubtHere($"it is passed by reference to {callee.Words}, whose code is not followed")
             );
-        if (state.CopiesIn(held).Count > 0)
-            return;
+        if (state.CopiesIn(held).Count == 0)
+            AssignUnknown(path, call, variable, doubt);
+    }
 
+    private static void AssignUnknown(PathRun path, UnknownCall call, Symbol variable, Doubt doubt)
+    {
+        var (state, callee, cell) = (path.State, call.Callee, path.State[variable].Fields[0].Field);
         var mayGetLentCopy =
             cell.Type?.Has(TypeTraits.Scalar) == false
             && state.Copies.Any(copy => path.LoanOf(copy)?.Site == path.Site);
@@ -213,6 +217,7 @@ internal static class SideEffects
         !call.OnlyBorrows
         || call.Callee.Body is not { } body
         || body.Registers.Readers(Array.IndexOf(call.Arguments, variable))
+            .ToArray()
             .Any(reader => body.Code[reader.Position].Op != OpCode.Load);
 
     private static void ChangeObject(PathRun path, UnknownCall call, Symbol target, Doubt doubt)

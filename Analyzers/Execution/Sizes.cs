@@ -51,6 +51,14 @@ internal static class Sizes
         )
             return difference;
         path.State.Totals |= TotalFlags.WrittenOff;
+
+        // The path may know all that the counter had, as for a new object. Then a last subtraction looks like a reset too.
+        foreach (var (dropped, _) in difference.Terms.Where(term => term.Factor < 0))
+        {
+            foreach (var size in dropped.Inputs.Where(input => input.IsSizeOfCopy))
+                path.State.Flag(size.Copy!, CopyFlags.SizeStored);
+        }
+
         return value;
     }
 

@@ -94,6 +94,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 Hold(registers[i], Relation.Whole);
             var sources = function
                 .Registers.Writers(registers[i])
+                .ToArray()
                 .Select(position => function.Code[position])
                 .Where(source => source.Op is OpCode.Move or OpCode.Share or OpCode.Attach);
             registers.AddRange([.. sources.Select(source => source.Args[0]).Except(registers)]);
@@ -340,8 +341,9 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             Note(Effect.Keeps, relation);
         }
 
-        foreach (var source in function.Registers.Writers(register).Select(position => function.Code[position]))
+        foreach (var position in function.Registers.Writers(register))
         {
+            var source = function.Code[position];
             if (source is { Op: OpCode.Load, Data: Field field })
                 Store(source.Args[0], field, relation);
             else if (source.Op is OpCode.Move or OpCode.Item or OpCode.Await or OpCode.Share or OpCode.Attach)
@@ -386,7 +388,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         Receive(call, passed, relation);
 
         // A delegate holds the variables that it uses.
-        if (call.Op == OpCode.Closure && callee.Body!.Liveness.At(0).Contains(argument))
+        if (call.Op == OpCode.Closure && callee.Body!.Liveness.IsLive(argument, position: 0))
             Alias(call.Result, Relation.Part);
         foreach (var other in passed.Has(Effect.Invokes) ? call.Args : [])
             PassToDelegate(other, call, relation);

@@ -33,8 +33,10 @@ internal sealed class ProjectInference
 
     public InferredContracts Run()
     {
-        for (var extent = -1; extent != Extent; )
+        for (var (extent, related) = (-1, 0); extent != Extent; )
         {
+            while (related < _members.Count)
+                AddRelated(_members[related++]);
             extent = Extent;
             var (flows, ofArguments) = (
                 new FlowTable(new FlowFacts(_context, _found)),
@@ -65,6 +67,16 @@ internal sealed class ProjectInference
                 .Select(member => new MemberCode(member))
         );
 
+    /// <summary>Adds the members that one leads to whatever else is inferred, so this is needed only once for it.</summary>
+    private void AddRelated(MemberCode member)
+    {
+        var method = member.Method;
+        if (_context.TypeOf(method.ContainingType).CountsUntilDisposed)
+            Fields.AddCreatorsOf(method.ContainingType);
+        Add(SelfCountingObjects.UsersOf(method, _context));
+        Add(member.Callees.Where(callee => callee.Parameters.Any(one => ChannelReaders.MayBeRead(one, _context))));
+    }
+
     /// <summary>Decides whether the callers of a member need its body, and adds them if so.</summary>
     private void Classify(MemberCode member, FlowTable flows, FlowTable ofArguments)
     {
@@ -73,11 +85,6 @@ internal sealed class ProjectInference
         // Other types go by the convention of a disposal. Its own type may call it in the middle of the object's life.
         if (method.IsDisposal() && member.Fields.Any(Fields.IsOwned))
             Add(_context.Index.Mentioning(method, onlyOwnType: true));
-
-        if (_context.TypeOf(method.ContainingType).CountsUntilDisposed)
-            Fields.AddCreatorsOf(method.ContainingType);
-        Add(SelfCountingObjects.UsersOf(method, _context));
-        Add(member.Callees.Where(callee => callee.Parameters.Any(one => ChannelReaders.MayBeRead(one, _context))));
 
         // The callers of an annotated member go by its attributes.
         if (_context.Contracts.For(method) != MemberContract.None || method.IsDisposal())

@@ -17,7 +17,7 @@ internal sealed class Function(string name, FunctionKind kind, int parameterCoun
 
     public bool IsIterator { get; init; }
 
-    public Liveness Liveness => field ??= new Liveness(Code);
+    public Liveness Liveness => field ??= new Liveness(Code, Registers);
 
     public Registers Registers => field ??= new Registers(Code);
 

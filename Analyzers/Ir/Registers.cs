@@ -6,39 +6,31 @@ namespace MemTrace.Analyzers.Ir;
 internal sealed class Registers
 {
     private readonly ImmutableArray<Instruction> _code;
-    private readonly int[]?[] _writers;
-    private readonly (int Position, int Argument)[]?[] _readers;
+    private readonly Rows<int> _writers;
+    private readonly Rows<(int Position, int Argument)> _readers;
 
     public Registers(ImmutableArray<Instruction> code)
     {
-        var count = 1 + code.Max(instruction => instruction.Args.Aggregate(instruction.Result, Math.Max));
-        (_code, _writers, _readers) = (code, new int[count][], new (int, int)[count][]);
-        var (writes, reads) = (new int[count], new int[count]);
-        foreach (var instruction in code)
-        {
-            if (instruction.Result >= 0)
-                writes[instruction.Result]++;
-            foreach (var register in instruction.Args)
-                reads[register]++;
-        }
-
-        // Each row is filled from its end, so that the counts say where the next entry goes.
-        for (var position = code.Length - 1; position >= 0; position--)
+        var (writes, reads) = (new List<(int, int)>(code.Length), new List<(int, (int, int))>(code.Length));
+        for (var position = 0; position < code.Length; position++)
         {
             var (result, args) = (code[position].Result, code[position].Args);
             if (result >= 0)
-                Prepend(ref _writers[result], ref writes[result], position);
-            for (var argument = args.Length - 1; argument >= 0; argument--)
-                Prepend(ref _readers[args[argument]], ref reads[args[argument]], (position, argument));
+                writes.Add((result, position));
+            for (var argument = 0; argument < args.Length; argument++)
+                reads.Add((args[argument], (position, argument)));
         }
 
-        static void Prepend<T>(ref T[]? row, ref int free, T entry) => (row ??= new T[free])[--free] = entry;
+        (_code, _writers, _readers) = (code, new(writes), new(reads));
     }
 
-    /// <summary>Positions. A parameter has none unless it is assigned.</summary>
-    public int[] Writers(int register) => At(_writers, register);
+    /// <summary>No instruction reads this register or a higher one.</summary>
+    public int ReadLimit => _readers.Count;
 
-    public (int Position, int Argument)[] Readers(int register) => At(_readers, register);
+    /// <summary>Positions. A parameter has none unless it is assigned.</summary>
+    public ReadOnlySpan<int> Writers(int register) => _writers[register];
+
+    public ReadOnlySpan<(int Position, int Argument)> Readers(int register) => _readers[register];
 
     /// <summary>Whether a register has the cell for a <c>ref</c> argument or a captured variable.</summary>
     public bool IsCell(int register) => Sources(register) is [{ Op: OpCode.New, Type: null }];
@@ -94,7 +86,4 @@ internal sealed class Registers
     }
 
     private static bool IsMove(Instruction instruction) => instruction.Op is OpCode.Move or OpCode.Clone;
-
-    private static T[] At<T>(T[]?[] table, int register) =>
-        (register >= 0 && register < table.Length ? table[register] : null) ?? [];
 }

@@ -16,6 +16,9 @@ internal sealed class Project(Compilation compilation, MemoryContracts contracts
 
     public Statistics Statistics { get; } = new();
 
+    /// <inheritdoc cref="ExecutionOptions.Observer"/>
+    public Check? Observer { get; set; }
+
     public TypeShapes Shapes { get; } = new(contracts);
 
     /// <summary>There is one model for each file, so a member is bound only once.</summary>

@@ -30,6 +30,12 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
         return new([.. FindingsOf(group)], [.. releases.Select(site => site.Location)]);
     }
 
+    public static Finding FindingOf(FoundVerdict found, GroupCheck group) =>
+        FindingBuilder.Create(
+            Keepers.Explain(found.Verdict, found.Check, group.Context),
+            found.Check?.Nested?.Symbol ?? found.Check?.Method
+        );
+
     /// <summary>One cause gives one finding.</summary>
     private static IEnumerable<Finding> FindingsOf(GroupCheck group)
     {
@@ -39,12 +45,7 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
         );
         return DistinctVerdicts
             .Of(group)
-            .Select(found =>
-                FindingBuilder.Create(
-                    Keepers.Explain(found.Verdict, found.Check, group.Context),
-                    found.Check?.Nested?.Symbol ?? found.Check?.Method
-                )
-            )
+            .Select(found => FindingOf(found, group))
             .GroupBy(IdentityOf, (_, same) => same.First())
             .Where(finding => !HasErrors(finding.Location, group.Context, errors))
             .Where(finding => finding.Keeper is null || keepers.Add(finding.Keeper));

@@ -91,7 +91,7 @@ internal static class Remedies
             ]
         ),
         (
-            "Clear the owned field where you release its copy, and test that field for null in place of a flag",
+            "Release a copy exactly where it leaves its field or collection, and test the field itself in place of any flag",
             [
                 "state of its owner",
                 "who calls this member",

@@ -26,8 +26,20 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         verdicts.RemoveAll(verdict =>
             verdict.Kind == FindingKind.ReportedTwice && mistaken.Exists(other => verdict.Site.Contains(other.Site))
         );
+        verdicts.AddRange(
+            run.Exploration.Violations.Where(IsOwnerDisposedInCollection).Take(1).Select(DoubtAboutOwner)
+        );
         return verdicts;
     }
+
+    /// <summary>This call has moved an owner into a collection and has disposed it too, so whoever takes it out finds no copy in it.</summary>
+    private static bool IsOwnerDisposedInCollection(Violation violation) =>
+        violation is { Kind: ViolationKind.ReleasedTwice, StaysInOwner: true, Copy.RemovedAt: not null }
+        && violation.Copy.Origin.Source is { HoldsOwner: true, IsRented: false, Layout: ListLayout };
+
+    /// <summary>An owner may allow calls after its disposal, so that proves no fault.</summary>
+    private static Verdict DoubtAboutOwner(Violation disposal) =>
+        Verdict.Undecided(disposal.Copy.Origin, Doubt.ReleasedInCollection(disposal.Site), disposal.Site);
 
     private static bool IsLaterUseOfOwner(Violation violation) =>
         violation
@@ -79,7 +91,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                     Site = held.Origin!.Site,
                 }
                 : null,
-            release?.Kind == FindingKind.UsedAfterRelease
+            release is { Kind: FindingKind.UsedAfterRelease } or { Kind: FindingKind.ReleasedUnreported, Doubt: null }
                 ? null
                 : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept]),
             Judge(FindingKind.WrongTrace, found[ViolationKind.WrongTrace]),
@@ -267,6 +279,8 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
     private Verdict? Judge(FindingKind kind, IEnumerable<Violation> violations)
     {
         var all = violations.ToList();
+        if (all is [])
+            return null;
         var bySite = all.GroupBy(violation => violation.Site)
             .OrderBy(site => site.Key.Position)
             .Select(site => site.ToList())
@@ -288,7 +302,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         {
             Example = example,
             Reason = example.Reason,
-            Variable = run.Copies.NameOf(origin),
+            Variable = example.Copy.LocalName ?? run.Copies.NameOf(origin),
             KeptOn =
                 violations.Exists(violation => violation.Copy.IsKeptWithoutOwner) ? KeptOn.FaultyPath
                 : run.Checks.KeptCopies.Paths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths

@@ -14,16 +14,16 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     /// <summary>The first rule that gives a verdict decides. If none does, the fault is certain.</summary>
     private (string Name, Func<Verdict, List<Violation>, Verdict?> Apply)[] Rules =>
         [
-            ("the buffers were not told apart", WasOnlyScreened),
-            ("the release was only presumed", FollowsPresumedRelease),
+            ("only a rough exploration has finished, and that proves no fault", WasOnlyScreened),
+            ("the disposal of its holder was presumed to release it, and was not followed", FollowsPresumedRelease),
             ("the content of the field was forgotten", HasForgottenContent),
             ("the object holds no copy that is known", HasNoKnownContent),
-            ("no fork matters", NeedsNoFork),
+            ("the fault does not depend on which paths are possible", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("a task that failed may have taken it over", IsInFailedTask),
-            ("the path has an inexact fork", HasInexactFork),
-            ("the paths that do the work are not understood", HasDoubtOnOtherPaths),
-            ("the path assumes a state of the owner", AssumesStateOfOwner),
+            ("the path takes a branch that may be impossible", HasInexactFork),
+            ("other paths may report or release it, and those are not understood", HasDoubtOnOtherPaths),
+            ("the path needs a state of the object that may never occur", AssumesStateOfOwner),
         ];
 
     /// <param name="fault">The fault, with one of the violations as its example.</param>

@@ -47,16 +47,13 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
             .. Gaps.AbandonedCopies(run, member),
             .. Gaps.OwnDoubts(run, member),
         ];
-        if (
-            (
-                Gaps.UnexploredCode(run, member)
-                ?? (verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion) ? Gaps.EndlessLife(run, member) : null)
-            ) is
-            { } gap
-        )
+        var seemsClean = verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion);
+        if ((Gaps.UnexploredCode(run, member) ?? (seemsClean ? Gaps.EndlessLife(run, member) : null)) is { } gap)
             verdicts.Add(gap);
         if (options.Doubt is { } reason)
             verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });
+        if (options.Observer is null)
+            run.Exploration.DropPaths();
         return new(verdicts, [run]);
     }
 

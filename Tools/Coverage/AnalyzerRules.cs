@@ -44,10 +44,5 @@ internal static class AnalyzerRules
 
     /// <summary>Also for a verdict that a build leaves out because another one has the same cause.</summary>
     public static Diagnostic DiagnosticOf(FoundVerdict found, GroupCheck group) =>
-        DiagnosticOf(
-            FindingBuilder.Create(
-                Keepers.Explain(found.Verdict, found.Check, group.Context),
-                found.Check?.Nested?.Symbol ?? found.Check?.Method
-            )
-        );
+        DiagnosticOf(GroupFindings.FindingOf(found, group));
 }

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -65,17 +66,26 @@ internal sealed class PlaceFinder(MemberChecks members)
         {
             if (
                 instruction is { Op: OpCode.Call, Data: MethodCallee callee, Site: SourceSite call }
-                && LeavesCopy(callee)
+                && LeavesCopy(callee, method)
             )
                 yield return new(call, CopyFrom(callee.Name), method);
         }
     }
 
     /// <summary>Whether a member without attributes leaves a new copy to its caller.</summary>
-    private bool LeavesCopy(MethodCallee callee) =>
-        callee.IsFollowable
-        && callee.Has(CalleeTraits.MakesCopies)
-        && members.OptionsFor(callee.Method.ContainingType).LeavesCopies(callee);
+    private bool LeavesCopy(MethodCallee callee, IMethodSymbol caller)
+    {
+        if (!callee.IsFollowable || !callee.Has(CalleeTraits.MakesCopies) || callee.Body is not { } body)
+            return false;
+
+        // What a member keeps in its own object is a place of that member, unless the analysis follows it in the caller.
+        var made = Context.Flows.Of(body, FlowStart.NewCopies);
+        var reachesCaller =
+            made.Has(Effect.Returns | Effect.Invokes)
+            || made.Holders.Keys.Any(argument => argument > 0 || callee.Method.IsStatic);
+        return (reachesCaller || Context.Inferred.Members.Contains(caller))
+            && members.OptionsFor(callee.Method.ContainingType).LeavesCopies(callee);
+    }
 
     /// <summary>For a member that cannot be lowered, such as one with compiler errors.</summary>
     private IEnumerable<FoundPlace> InSyntax(IMethodSymbol method)

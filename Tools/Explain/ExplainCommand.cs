@@ -1,4 +1,3 @@
-using System.CommandLine;
 using MemTrace.Projects;
 using Microsoft.CodeAnalysis;
 
@@ -7,43 +6,34 @@ namespace MemTrace.Explain;
 /// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 public static class ExplainCommand
 {
-    public const string Description = "Prints the IR, the paths and the verdicts of a method.";
+    public const string Description = "Explains why a method has a finding, or why it has none.";
     private const int MaxSuggestions = 20;
 
     /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
     {
-        var (member, stats) = (MemberArgument(), StatsOption());
+        var arguments = new ExplainArguments();
         var usage =
-            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--stats]";
-        return new ToolCommand(Description, usage) { Arguments = [member], Options = [stats] }.RunAsync(
-            args,
-            output,
-            error,
-            (path, settings, parsed) =>
-                ExplainAsync(path, settings, new(), parsed.GetRequiredValue(member), parsed.GetValue(stats), output)
+            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--brief] [--stats]";
+        return new ToolCommand(Description, usage)
+        {
+            Arguments = [arguments.Member],
+            Options = [arguments.Brief, arguments.Stats],
+        }.RunAsync(args, output, error, (path, settings, parsed) =>
+            ExplainAsync(path, settings, new(), arguments.Read(parsed), output)
         );
     }
-
-    public static Argument<string> MemberArgument() => new("member") { Description = "Method or Type.Method" };
-
-    public static Option<bool> StatsOption() =>
-        new("--stats")
-        {
-            Description = "Also print how many steps the analysis took for each member.",
-            Arity = ArgumentArity.Zero,
-        };
 
     /// <exception cref="BadInputException">A project does not load, or there is no such member.</exception>
     public static async Task ExplainAsync(
         string path,
         AddedSettings settings,
         LoadOptions options,
-        string name,
-        bool showsCost,
+        ExplainRequest request,
         TextWriter output
     )
     {
+        var (name, isBrief, showsCost) = request;
         var others = new List<IMethodSymbol>();
 
         // A member is explained for the first target framework that has it.
@@ -56,7 +46,7 @@ public static class ExplainCommand
                 if (!NamedMembers.Matches(method, name))
                     others.Add(method);
                 else if (explained.Add((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart)))
-                    Explanation.Write(project, declaration, method, output);
+                    Explanation.Write(project, declaration, method, isBrief, output);
             }
 
             if (showsCost && explained.Count > before)

@@ -688,3 +688,108 @@ namespace OnlyOneOfTwoRemovalsLeavesTheIndex.Correct
         }
     }
 }
+
+namespace ElementOfTwoMirrors_IsResized.Faulty
+{
+    public sealed class PostingCache(long limit)
+    {
+        private sealed class Slot(string key, byte[] data)
+        {
+            public string Key { get; } = key;
+            public byte[] Data { get; set; } = data;
+        }
+
+        private readonly Dictionary<string, LinkedListNode<Slot>> _map = [];
+        private readonly LinkedList<Slot> _lru = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        private static long Cost(Slot slot) => slot.Data.Length;
+
+        public void Put(string key, byte[] data)
+        {
+            if (_map.TryGetValue(key, out var value))
+            {
+                _lru.Remove(value);
+                _bytes -= value.Value.Data.Length;
+            }
+            var slot = new Slot(key, data);
+            _map[key] = _lru.AddFirst(slot);
+            _bytes += Cost(slot);
+            Trim();
+        }
+
+        public void Merge(string key, byte[] merged)
+        {
+            if (!_map.TryGetValue(key, out var node))
+                return;
+
+            node.Value.Data = merged; // MT2008
+            Trim();
+        }
+
+        private void Trim()
+        {
+            while (_bytes > limit && _lru.Last is { } last)
+            {
+                _lru.RemoveLast();
+                _map.Remove(last.Value.Key);
+                _bytes -= Cost(last.Value);
+            }
+        }
+    }
+}
+
+namespace ElementOfTwoMirrors_IsResized.Correct
+{
+    public sealed class PostingCache(long limit)
+    {
+        private sealed class Slot(string key, byte[] data)
+        {
+            public string Key { get; } = key;
+            public byte[] Data { get; set; } = data;
+        }
+
+        private readonly Dictionary<string, LinkedListNode<Slot>> _map = [];
+        private readonly LinkedList<Slot> _lru = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        private static long Cost(Slot slot) => slot.Data.Length;
+
+        public void Put(string key, byte[] data)
+        {
+            if (_map.TryGetValue(key, out var value))
+            {
+                _lru.Remove(value);
+                _bytes -= value.Value.Data.Length;
+            }
+            var slot = new Slot(key, data);
+            _map[key] = _lru.AddFirst(slot);
+            _bytes += Cost(slot);
+            Trim();
+        }
+
+        public void Merge(string key, byte[] merged)
+        {
+            if (!_map.TryGetValue(key, out var node))
+                return;
+
+            _bytes += merged.Length - node.Value.Data.Length;
+            node.Value.Data = merged;
+            Trim();
+        }
+
+        private void Trim()
+        {
+            while (_bytes > limit && _lru.Last is { } last)
+            {
+                _lru.RemoveLast();
+                _map.Remove(last.Value.Key);
+                _bytes -= Cost(last.Value);
+            }
+        }
+    }
+}

@@ -394,3 +394,86 @@ namespace ElementIsClaimedAndSettledByTwoHelpers.Correct
         }
     }
 }
+
+namespace ElementIsQueuedAgainAndSubtracted.Faulty
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Outbox(IPages pages, MemoryTrace trace)
+    {
+        readonly Queue<byte[]> _frames = new();
+
+        public void Push()
+        {
+            var frame = pages.Get().ToArray();
+            _frames.Enqueue(frame);
+            trace.Add(frame.Length);
+        }
+
+        public async Task FlushAsync(System.IO.Stream output)
+        {
+            while (_frames.TryDequeue(out var frame))
+            {
+                try
+                {
+                    await output.WriteAsync(frame);
+                }
+                catch (System.IO.IOException)
+                {
+                    _frames.Enqueue(frame);
+                    return;
+                }
+                finally
+                {
+                    trace.Subtract(frame.Length); // MT5001
+                }
+            }
+        }
+    }
+}
+
+namespace ElementIsQueuedAgainAndSubtracted.Correct
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Outbox(IPages pages, MemoryTrace trace)
+    {
+        readonly Queue<byte[]> _frames = new();
+
+        public void Push()
+        {
+            var frame = pages.Get().ToArray();
+            _frames.Enqueue(frame);
+            trace.Add(frame.Length);
+        }
+
+        public async Task FlushAsync(System.IO.Stream output)
+        {
+            while (_frames.TryDequeue(out var frame))
+            {
+                try
+                {
+                    await output.WriteAsync(frame);
+                }
+                catch (System.IO.IOException)
+                {
+                    _frames.Enqueue(frame);
+                    trace.Add(frame.Length);
+                    return;
+                }
+                finally
+                {
+                    trace.Subtract(frame.Length);
+                }
+            }
+        }
+    }
+}

@@ -360,3 +360,93 @@ namespace ObjectWithASizeTakesOverAnArray.Undecided
         public long Size => Data.Length;
     }
 }
+
+namespace BufferIsSentAfterItsReservation.Faulty
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Export(IPages pages, MemoryTrace trace)
+    {
+        public async Task SendAsync(System.IO.Stream output)
+        {
+            await using var buffer = new System.IO.MemoryStream();
+            buffer.Write(pages.Get().Span);
+            if (!trace.TryReserve(buffer.Capacity, out var room))
+                return;
+            room.Dispose();
+            await buffer.CopyToAsync(output); // MT5001
+        }
+    }
+}
+
+namespace BufferIsSentAfterItsReservation.Correct
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Export(IPages pages, MemoryTrace trace)
+    {
+        public async Task SendAsync(System.IO.Stream output)
+        {
+            await using var buffer = new System.IO.MemoryStream();
+            buffer.Write(pages.Get().Span);
+            if (!trace.TryReserve(buffer.Capacity, out var room))
+                return;
+            using (room)
+                await buffer.CopyToAsync(output);
+        }
+    }
+}
+
+namespace NewCopyIsSubtractedForTheOldOne.Faulty
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Outbox(IPages pages, MemoryTrace trace)
+    {
+        readonly Queue<byte[]> _frames = new();
+
+        public void Push()
+        {
+            var frame = pages.Get().ToArray();
+            if (_frames.TryDequeue(out var old))
+                trace.Subtract(frame.Length); // MT2004
+            _frames.Enqueue(frame);
+            trace.Add(frame.Length);
+        }
+    }
+}
+
+namespace NewCopyIsSubtractedForTheOldOne.Correct
+{
+    public interface IPages
+    {
+        [LendsMemory]
+        ReadOnlyMemory<byte> Get();
+    }
+
+    public sealed class Outbox(IPages pages, MemoryTrace trace)
+    {
+        readonly Queue<byte[]> _frames = new();
+
+        public void Push()
+        {
+            var frame = pages.Get().ToArray();
+            if (_frames.TryDequeue(out var old))
+                trace.Subtract(old.Length);
+            _frames.Enqueue(frame);
+            trace.Add(frame.Length);
+        }
+    }
+}

@@ -807,3 +807,28 @@ namespace RemovedOwnerIsOnlyRead.Correct
         }
     }
 }
+
+namespace LeakAtRemoval_IsNoFaultOfTheInsertion.Faulty
+{
+    public sealed class Window(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        readonly Dictionary<long, CachedEntries> _open = [];
+        long _id;
+
+        public void Take()
+        {
+            var batch = cache.CopyRange(1, 3);
+            trace.Report(batch);
+            _open[++_id] = batch; // MT5001
+        }
+
+        public void Ack(long id) => _open.Remove(id); // MT2001
+
+        public void Dispose()
+        {
+            foreach (var batch in _open.Values)
+                batch.Dispose();
+            _open.Clear();
+        }
+    }
+}

@@ -775,3 +775,170 @@ namespace RequeuedAndReleasedByFinally.Correct
         }
     }
 }
+
+namespace Owner_QueuedAgainAndDisposed.Faulty
+{
+    internal sealed class Lease : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _batch;
+        public int Attempts;
+
+        public Lease([OwnsMemory(MemoryPortion.None)] CachedEntries batch) => _batch = batch;
+
+        public void Send(Stream peer) => peer.Write(_batch![0].Data.Span);
+
+        public void Dispose()
+        {
+            _batch?.Dispose();
+            _batch = null;
+        }
+    }
+
+    public sealed class Group(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        private readonly Queue<Lease> _open = [];
+        private readonly Queue<Lease> _retry = [];
+
+        public void Take()
+        {
+            var batch = cache.CopyRange(1, 3);
+            trace.Report(batch);
+            _open.Enqueue(new Lease(batch));
+        }
+
+        public void Nack()
+        {
+            if (!_open.TryDequeue(out var lease))
+                return;
+            if (++lease.Attempts < 3)
+                _retry.Enqueue(lease);
+            lease.Dispose(); // MT5001
+        }
+
+        public void Retry(Stream peer)
+        {
+            while (_retry.TryDequeue(out var lease))
+                using (lease)
+                    lease.Send(peer);
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryDequeue(out var lease))
+                lease.Dispose();
+            while (_retry.TryDequeue(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace Owner_QueuedAgainOrDisposed.Correct
+{
+    internal sealed class Lease : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private CachedEntries? _batch;
+        public int Attempts;
+
+        public Lease([OwnsMemory(MemoryPortion.None)] CachedEntries batch) => _batch = batch;
+
+        public void Send(Stream peer) => peer.Write(_batch![0].Data.Span);
+
+        public void Dispose()
+        {
+            _batch?.Dispose();
+            _batch = null;
+        }
+    }
+
+    public sealed class Group(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        private readonly Queue<Lease> _open = [];
+        private readonly Queue<Lease> _retry = [];
+
+        public void Take()
+        {
+            var batch = cache.CopyRange(1, 3);
+            trace.Report(batch);
+            _open.Enqueue(new Lease(batch));
+        }
+
+        public void Nack()
+        {
+            if (!_open.TryDequeue(out var lease))
+                return;
+            if (++lease.Attempts < 3)
+                _retry.Enqueue(lease);
+            else
+                lease.Dispose();
+        }
+
+        public void Retry(Stream peer)
+        {
+            while (_retry.TryDequeue(out var lease))
+                using (lease)
+                    lease.Send(peer);
+        }
+
+        public void Dispose()
+        {
+            while (_open.TryDequeue(out var lease))
+                lease.Dispose();
+            while (_retry.TryDequeue(out var lease))
+                lease.Dispose();
+        }
+    }
+}
+
+namespace CopyInQueuedOwner.Faulty
+{
+    public sealed class Window(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        readonly Queue<Flight> _flights = [];
+
+        public void Send()
+        {
+            using var entries = cache.CopyRange(1, 3); // MT5001
+            trace.Report(entries);
+            _flights.Enqueue(new Flight(entries));
+        }
+
+        public void Dispose()
+        {
+            while (_flights.TryDequeue(out var flight))
+                flight.Dispose();
+        }
+
+        sealed class Flight(CachedEntries entries) : IDisposable
+        {
+            public void Dispose() => entries.Dispose();
+        }
+    }
+}
+
+namespace CopyInQueuedOwner.Correct
+{
+    public sealed class Window(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        readonly Queue<Flight> _flights = [];
+
+        public void Send()
+        {
+            var entries = cache.CopyRange(1, 3);
+            trace.Report(entries);
+            _flights.Enqueue(new Flight(entries));
+        }
+
+        public void Dispose()
+        {
+            while (_flights.TryDequeue(out var flight))
+                flight.Dispose();
+        }
+
+        sealed class Flight(CachedEntries entries) : IDisposable
+        {
+            public void Dispose() => entries.Dispose();
+        }
+    }
+}

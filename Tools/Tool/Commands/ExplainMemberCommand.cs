@@ -14,21 +14,16 @@ internal sealed class ExplainMemberCommand : Command
         {
             Description = "A C# file, a project, a solution, or a folder that has one.",
         };
-        var (member, stats, settings) = (
-            ExplainCommand.MemberArgument(),
-            ExplainCommand.StatsOption(),
-            new SettingsOptions()
-        );
-        Array.ForEach<Argument>([path, member], Add);
-        Array.ForEach<Option>([settings.Pools, settings.Annotations, stats], Add);
+        var (arguments, settings) = (new ExplainArguments(), new SettingsOptions());
+        Array.ForEach<Argument>([path, arguments.Member], Add);
+        Array.ForEach<Option>([settings.Pools, settings.Annotations, arguments.Brief, arguments.Stats], Add);
         SetAction(
             (parsed, _) =>
                 ExplainCommand.ExplainAsync(
                     parsed.GetRequiredValue(path),
                     settings.Read(parsed),
                     new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
-                    parsed.GetRequiredValue(member),
-                    parsed.GetValue(stats),
+                    arguments.Read(parsed),
                     terminal.Output
                 )
         );

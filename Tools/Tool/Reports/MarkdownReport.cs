@@ -9,7 +9,7 @@ internal static partial class MarkdownReport
     public static void Write(SolutionResult result, bool listsUndecided, TextWriter output)
     {
         output.WriteLine($"# MemTrace\n\n{Words.Total(result)}\n");
-        foreach (var note in result.Notes.Prepend(Words.FaultyRemark(result)).OfType<string>())
+        foreach (var note in result.Notes.Prepend(Words.CountRemark(result)).OfType<string>())
             output.WriteLine($"{Escape(note)}\n");
 
         output.WriteLine("| Project | Clean | Faulty | Undecided | Remark |\n|---|--:|--:|--:|---|");

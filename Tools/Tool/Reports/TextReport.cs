@@ -29,7 +29,7 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
         PrintCounts(result);
         output.WriteLine();
         output.WriteLine(Paint(Bold, Words.Total(result)));
-        if (Words.FaultyRemark(result) is { } remark)
+        if (Words.CountRemark(result) is { } remark)
             output.WriteLine(remark);
         if (!listsUndecided && result.Shown(listsUndecided: true).Exists(finding => finding.IsDoubt))
             output.WriteLine("Add --undecided to list the undecided copies.");

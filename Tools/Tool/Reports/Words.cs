@@ -51,11 +51,13 @@ internal static class Words
             + (inPart > 0 ? $", and {inPart} in part." : ".");
     }
 
-    /// <summary>Explains a count of faulty copies that the findings do not add up to. Null if they do.</summary>
-    public static string? FaultyRemark(SolutionResult result) =>
+    /// <summary>Explains a count of places that the findings do not add up to. Null if they do.</summary>
+    public static string? CountRemark(SolutionResult result) =>
         result.Count(PlaceVerdict.Faulty) > result.Findings.Count(finding => !finding.IsDoubt)
             ? "One finding can make several copies faulty. Rules that are turned off count too."
-            : null;
+        : result.Count(PlaceVerdict.Undecided) == 0 && result.Findings.Any(finding => finding.IsDoubt)
+            ? "An MT5001 about a trace, a plain number or a copy that is faulty too adds no undecided place."
+        : null;
 
     /// <summary>One line, without characters that a terminal or a viewer would act on.</summary>
     public static string Printable(string text) =>
