@@ -63,7 +63,7 @@ public sealed class ExplainCommandTests : IDisposable
 
         Assert.Contains("Explorations:\n  First look: slices, summaries", text);
         Assert.Contains("line 9: 'Reader.Count' is followed", text);
-        Assert.Contains("ruled out:\n  line 7: 'copy' is not reported", text);
+        Assert.Contains("not shown here:\n  line 7: 'copy' is not reported", text);
         Assert.Contains("Why it is not shown here: all callers are known", text);
     }
 

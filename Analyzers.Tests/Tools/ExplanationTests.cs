@@ -112,7 +112,7 @@ public sealed class ExplanationTests
         var text = Explain("Drop", Store);
 
         Assert.Contains("counts as 'key.Length + value.Length', because that goes with the insertion at line 5", text);
-        Assert.Contains("=> on each path, the amounts add up", text);
+        Assert.Contains("=> on each path within the bounds, the amounts add up", text);
     }
 
     private static string Explain(string name, string source)

@@ -91,6 +91,27 @@ public sealed class TextReportTests
             })
         );
 
+    [Fact]
+    public async Task Says_why_a_doubt_is_in_no_count()
+    {
+        const string Source = """
+            public sealed class Sender(MemTrace.MemoryTrace trace)
+            {
+                public async System.Threading.Tasks.Task SendAsync(int added, int subtracted)
+                {
+                    trace.Add(added);
+                    try { await System.Threading.Tasks.Task.Delay(1); }
+                    finally { trace.Subtract(subtracted); }
+                }
+            }
+            """;
+
+        var text = Print(Solution(Project("App", await CheckAsync(Compile(Source)))), listsUndecided: true);
+
+        Assert.Contains("info MT5001", text);
+        Assert.Contains("adds no undecided place", text);
+    }
+
     private static string Print(SolutionResult result, bool listsUndecided = false, bool hasColors = false) =>
         TextOf(output =>
         {

@@ -66,17 +66,12 @@ internal sealed class AmountCheck : Check
         var state = path.State;
         foreach (var copy in state.Copies)
         {
-            if (
-                state.ObligationOf(copy)?.Trace
-                    is { Counter: not null, Holder: { Source: SymbolSource.Created } holder }
-                && state.Heap.ContainsKey(holder)
-            )
-                state.Update(copy, counted =>
-                    counted with
-                    {
-                        IsBesideItsCounter = state.Reach([holder]).Contains(copy),
-                    }
-                );
+            var holder = state.ObligationOf(copy)?.Trace is { Counter: not null } trace ? trace.Holder : null;
+            var isCountedByNewObject = holder is { Source: SymbolSource.Created } && state.Heap.ContainsKey(holder);
+            if (!isCountedByNewObject)
+                continue;
+            var isHeld = state.Reach([holder!]).Contains(copy);
+            state.Update(copy, counted => counted with { IsBesideItsCounter = isHeld });
         }
     }
 

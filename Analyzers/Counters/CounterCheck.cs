@@ -22,6 +22,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
 
     private const string StaysCounted = "an element stays counted outside its collection";
     private const string ClearedOnOtherPaths = "it is set to zero, and only other paths clear its elements";
+    private const string NotMadeUpFor =
+        "an iteration subtracts a wrong amount, and the code after it may make up for that";
     private const string CountedLate = "the element is added to it only after other code has run";
 
     private readonly List<Mismatch> _mismatches = [];
@@ -133,10 +135,24 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// </summary>
     public override void OnExplored(Exploration exploration)
     {
-        var final = _lags.FindAll(lag =>
-            !_mayLeaveLoop || _mismatches.Exists(found => (found.Kind, found.Site) == (lag.Kind, lag.Site))
+        if (_hasCaughtUp || !exploration.Effort.HasSeenAllPaths)
+            return;
+        _mismatches.AddRange(
+            _lags.FindAll(lag =>
+                !_mayLeaveLoop || _mismatches.Exists(found => (found.Kind, found.Site) == (lag.Kind, lag.Site))
+            )
         );
-        _mismatches.AddRange(_hasCaughtUp || !exploration.Effort.HasSeenAllPaths ? [] : final);
+
+        // An iteration that puts an element back needs more iterations, so the bounds may cut off every path behind its lag.
+        var isNeverJudged =
+            exploration.Effort.Took(Shortcuts.Cut)
+            && _mismatches.TrueForAll(found => found.Kind == MismatchKind.OnException);
+        if (isNeverJudged && _lags.Find(IsWrongSubtraction) is { } open)
+            _mismatches.Add(open.Undecided(NotMadeUpFor) with { HasUpdate = true, DependsOnCallers = false });
+
+        // A loop that only changes elements, or only adds, lags by design if it is one half of a batch.
+        static bool IsWrongSubtraction(Mismatch lag) =>
+            lag.Kind == MismatchKind.Fault && lag is { Sign: < 0 } or { HasUpdate: true, Change: ChangeKind.Removed };
     }
 
     public override void OnUnguardedWait(PathRun path) => NoteLossOnException(path);

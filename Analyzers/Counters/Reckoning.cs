@@ -7,6 +7,8 @@ namespace MemTrace.Analyzers.Counters;
 /// <summary>Judges the tally at the end of a path.</summary>
 internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole role, WrongSizes wrongSizes)
 {
+    private const string MayBeBack =
+        "this element is subtracted, and may be back in its collection or subtracted already";
     private const string InFlight = "it counts bytes in flight, which are subtracted apart from their removal";
 
     private readonly Tally _tally = path.State.Tally;
@@ -29,7 +31,8 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
             return null;
 
-        // The measure that comes closest shows best what was meant. One of a mirror drifts with a changed element too, and cannot name it.
+        // The measure that comes closest shows best what was meant. If an element was changed, the measure must be one
+        // of its own collection: that of a mirror drifts too, and has no formula for the element.
         var modified = Changes.FindAll(change => change.Kind == ChangeKind.Modified);
         var best = Enumerable
             .Range(0, drifts.Count)
@@ -138,13 +141,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
 
         // A trace is excused for amounts that match no element, and this one does match one.
         if (isRepeated && !isExact && !_scope.Counter.IsCounter)
-            return Unclear(
-                update,
-                "this element is subtracted, and may be back in its collection or subtracted already"
-            ) with
-            {
-                HasUpdate = true,
-            };
+            return Unclear(update, MayBeBack) with { HasUpdate = true };
         var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Counters.Mismatch.NoElement);
         var isFromContent = amount
             .Zip(entries, (term, entry) => entry is not null || term.Symbol.Root.Role == InputRole.This)

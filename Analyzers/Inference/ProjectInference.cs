@@ -67,9 +67,10 @@ internal sealed class ProjectInference
                 .Select(member => new MemberCode(member))
         );
 
-    /// <summary>Adds the members that one leads to whatever else is inferred, so this is needed only once for it.</summary>
+    /// <summary>Adds the creators, users and channel readers of a member. No inferred fact changes them, so once is enough.</summary>
     private void AddRelated(MemberCode member)
     {
+        _context.Cancellation.ThrowIfCancellationRequested();
         var method = member.Method;
         if (_context.TypeOf(method.ContainingType).CountsUntilDisposed)
             Fields.AddCreatorsOf(method.ContainingType);

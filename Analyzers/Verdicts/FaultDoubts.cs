@@ -21,7 +21,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ("the fault does not depend on which paths are possible", NeedsNoFork),
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("a task that failed may have taken it over", IsInFailedTask),
-            ("the path takes a branch that may be impossible", HasInexactFork),
+            ("a test on the path depends on what is not known there, so the path may be impossible", HasInexactFork),
             ("other paths may report or release it, and those are not understood", HasDoubtOnOtherPaths),
             ("the path needs a state of the object that may never occur", AssumesStateOfOwner),
         ];

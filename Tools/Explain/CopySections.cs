@@ -33,7 +33,7 @@ internal sealed class CopySections(ExplainedMember member)
             copies.SelectMany(Describe).ToList() is [_, ..] lines ? lines : WithoutCopies()
         );
         output.WriteSection("Calls, as far as copies are concerned", copies.Any() ? calls : []);
-        output.WriteSection("Owned fields", fields.Select(Describe).Distinct());
+        output.WriteSection("Owned fields", copies.Any() ? fields.Select(Describe).Distinct() : []);
     }
 
     private List<string> Describe(IEnumerable<PathEvent> events)

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Counters;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Explain;
@@ -20,14 +21,8 @@ internal sealed class CounterSection(ExplainedMember member)
     private List<string> Describe(ISymbol symbol)
     {
         var counter = member.Group.Context.Fields.Of(symbol);
-        if (
-            member.Group.Verdicts.Find(found =>
-                found.Verdict is { Origin: null, Doubt: not null }
-                && found.Verdict.Site == member.TypeName
-                && found.Check is null
-            ) is
-            { } failure
-        )
+        var failure = member.Group.Verdicts.Find(found => found.Check is null && IsDoubtAboutType(found.Verdict));
+        if (failure is not null)
             return [$"{counter.Words} may not be checked: {failure.Verdict.Doubt!.Reason}."];
         var checks = member.Group.Counters.Of(member.Method.ContainingType, symbol);
 
@@ -46,15 +41,20 @@ internal sealed class CounterSection(ExplainedMember member)
                 .. DescribeMirrors(checks),
                 .. member.DescribeAll(EventsFor(counter)),
                 .. Conclusions(checks.Results.GetValueOrDefault(member.Method)).Select(line => "=> " + line),
-                .. from found in member.Group.Verdicts
-                where found.Verdict is { Origin: null, Doubt: not null } && found.Verdict.Variable == counter.Name
-                where
-                    found.Verdict.InOwnCode(member.Method) is not null
-                    && !member.Declaration.Contains(found.Verdict.Site)
-                select $"The counter is not fully checked: at {member.LineOf(found.Verdict.Site)}, {found.Verdict.Doubt!.Reason}.",
+                .. DoubtsInOtherMembers(counter),
             ]
         );
     }
+
+    private bool IsDoubtAboutType(Verdict verdict) =>
+        verdict is { Origin: null, Doubt: not null } && verdict.Site == member.TypeName;
+
+    private IEnumerable<string> DoubtsInOtherMembers(Field counter) =>
+        from found in member.Group.Verdicts
+        let verdict = found.Verdict
+        where verdict is { Origin: null, Doubt: not null } && verdict.Variable == counter.Name
+        where verdict.InOwnCode(member.Method) is not null && !member.Declaration.Contains(verdict.Site)
+        select $"The counter is not fully checked: at {member.LineOf(verdict.Site)}, {verdict.Doubt!.Reason}.";
 
     private static IEnumerable<string> DescribeMirrors(CounterChecks checks)
     {
@@ -105,7 +105,7 @@ internal sealed class CounterSection(ExplainedMember member)
             ],
             { Shown: [] } =>
             [
-                "on each path, the amounts add up to the change in those sizes. Any reset or subtraction beside a clearing is presumed right",
+                "on each path within the bounds, the amounts add up to the change in those sizes. Any reset or subtraction beside a clearing is presumed right",
             ],
             _ => result.Shown.Select(mismatch =>
                 $"{Describe(mismatch.Kind)} at {member.LineOf(mismatch.Site)}: {mismatch.Reason}"

@@ -1,8 +1,10 @@
+using MemTrace.Analyzers.Checks;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Explain;
 
@@ -14,7 +16,14 @@ internal static class EventWords
     public static string Branch(Trail step) =>
         step.Step == TrailStep.Leave ? $"{Quote(step.Site)} runs" : PathWords.Decision(step);
 
-    public static string By(PathRun path) => path.SourceFrame.Instruction.Site is { } site ? $" by {Quote(site)}" : "";
+    public static string By(PathRun path) =>
+        path.SourceFrame.Instruction switch
+        {
+            { Site: null } => "",
+            { Site: SourceSite { Node: VariableDeclaratorSyntax }, Op: OpCode.Dispose or OpCode.Call } =>
+                " at the end of this 'using'",
+            { Site: var site } => $" by {Quote(site)}",
+        };
 
     public static string Extent(Symbol part, Portion portion) =>
         (part == part.Copy ? "" : " (one part of it)")
@@ -45,8 +54,8 @@ internal static class EventWords
     public static string Release(PathRun path, Symbol part, Accounting how) =>
         (how.Form == ArgumentForm.Implicit ? "is released at the end of this 'using'" : $"is released{By(path)}")
         + (
-            path.State[part].Obligation?.LaterUse is { } start
-                ? $", and nothing has waited for the task from {start}"
+            path.State[part].Obligation is { } copy && BackgroundUseCheck.PendingUse(path, copy) is { } start
+                ? $", and the task from {start} may still run"
                 : ""
         );
 
@@ -91,6 +100,10 @@ internal static class EventWords
         {
             var copy when copy.Has(CopyFlags.Abandoned) => "is lost from sight",
             _ when symbol.Holders.Any(state.IsNull) => "is null",
+            { KeptBy: { HoldsOwner: true } field, Origin.Source.HoldsOwner: true } when state.IsReleased(symbol) =>
+                $"is disposed, and stays in '{field.Name}'. An owner is presumed to allow calls after its disposal",
+            { IsContent: true, Layout.IsPlain: true, LastAmount: not null } when !state.IsOpen(symbol) =>
+                "is subtracted. That amount is not compared with the one that another call has added",
             _ when state.IsReleased(symbol) && !state.IsOpen(symbol) => "ends released",
             var copy when copy.Has(CopyFlags.Exempt) => null,
             { Kept: { } kept } copy when copy.IsBorrow || state.Unreported(symbol) != Portion.None => $"is {kept.How}",
@@ -128,14 +141,15 @@ internal static class EventWords
         } + (fault.StaysInOwner ? " later, because its field still has it" : "");
 
     /// <summary>A call that is not run has made a copy, and its result is no place for one.</summary>
-    private static bool FillsReceiver(PathRun path) =>
-        path.Instruction is { Op: OpCode.Transfer }
-        || (
-            path.Instruction is { Data: Callee { Kind: CalleeKind.Helper or CalleeKind.Source } callee } call
-            && callee.Has(CalleeTraits.Instance)
-            && call.Type?.Has(TypeTraits.HoldsCopies) != true
-            && Owners.IsNew(path.Argument(0))
-        );
+    private static bool FillsReceiver(PathRun path)
+    {
+        var call = path.Instruction;
+        var isOwnInstanceMethod =
+            call.Data is Callee { Kind: CalleeKind.Helper or CalleeKind.Source } callee
+            && callee.Has(CalleeTraits.Instance);
+        var mayReturnCopy = call.Type?.Has(TypeTraits.HoldsCopies) == true;
+        return call.Op == OpCode.Transfer || (isOwnInstanceMethod && !mayReturnCopy && Owners.IsNew(path.Argument(0)));
+    }
 
     private static string Duty(Obligation copy) =>
         copy switch

@@ -40,7 +40,7 @@ internal sealed class FindingSections(ExplainedMember member)
             hidden.Select(found => Headline(GroupFindings.FindingOf(found, group)))
         );
         output.WriteSection(
-            "Suspected and ruled out",
+            "Suspected, and not shown here",
             group
                 .Rules.Withdrawn.Where(verdict => member.Declaration.Contains(verdict.Site))
                 .SelectMany(DescribeWithdrawn)

@@ -7,6 +7,9 @@ namespace MemTrace.Explain;
 /// <summary>Listens to all explorations of a project, and keeps their events in words. It only reads the states.</summary>
 internal sealed class Journal : Check
 {
+    private const string OutOfUse =
+        "is presumed to be out of use by earlier tasks, because any wait counts as a wait for all of them";
+
     private readonly List<(Explorer Explorer, PathNode Node, PathEvent Event)> _entries = [];
     private readonly Dictionary<PathNode, Trail?> _trails = [];
     private readonly Dictionary<PathNode, Tally> _tallies = [];
@@ -87,10 +90,8 @@ internal sealed class Journal : Check
 
     public override void OnStore(PathRun path, Store store)
     {
-        if (
-            store.Field is { Member: not null } part
-            && path.Explorer.Options.Counter?.EntryAround(path.State, store.Holder) is not null
-        )
+        var isInElement = path.Explorer.Options.Counter?.EntryAround(path.State, store.Holder) is not null;
+        if (isInElement && store.Field is { Member: not null } part)
             Add(path, $"{part.Words} of an element is assigned{EventWords.By(path)}");
 
         var place = store.DeclaredField?.Words ?? (store.Holder.Has(TypeTraits.Resizable) ? "a collection" : null);
@@ -104,37 +105,26 @@ internal sealed class Journal : Check
     {
         if (call.Callee.Has(CalleeTraits.Disposal))
             return;
-        foreach (
-            var copy in call.Copies.Where(copy =>
-                copy != call.Receiver && !call.Sizes.Exists(size => size.Copy == copy)
-            )
-        )
+        foreach (var copy in call.Copies.Where(IsPassedWhole))
             Add(path, copy, EventWords.Call(call));
+
+        bool IsPassedWhole(Symbol copy) => copy != call.Receiver && !call.Sizes.Exists(size => size.Copy == copy);
     }
 
     public override void OnExit(PathRun path, Boundary boundary, Value[] values)
     {
         foreach (var value in boundary == Boundary.Started ? values : [])
-            AddForCopies(
-                path,
-                value,
-                "goes to a task that is not awaited here, and that may run on during the later lines"
-            );
+            AddForCopies(path, value, "goes to a task that may run on until the method waits");
     }
 
     public override void OnWait(PathRun path)
     {
-        foreach (
-            var copy in path.State.Copies.Where(copy =>
-                path.State[copy].Obligation!.LaterUse?.Contains(path.Site) == false
-                && !path.Site.Contains(path.State[copy].Obligation!.LaterUse!)
-            )
-        )
-            Add(
-                path,
-                copy,
-                "is presumed to be out of use by earlier tasks, because any wait counts as a wait for all of them"
-            );
+        foreach (var copy in path.State.Copies.Where(IsUsedByOtherTask))
+            Add(path, copy, OutOfUse);
+
+        // A wait in the expression that starts the task is surely a wait for that task.
+        bool IsUsedByOtherTask(Symbol copy) =>
+            path.State[copy].Obligation!.LaterUse is { } use && !use.Contains(path.Site) && !path.Site.Contains(use);
     }
 
     public override void OnSuspend(PathRun path, Value held) =>
@@ -193,11 +183,9 @@ internal sealed class Journal : Check
 
     private void AddForCopies(PathRun path, Value? value, string text)
     {
-        foreach (
-            var copy in value is Symbol symbol && !symbol.Has(TypeTraits.Number)
-                ? path.State.CopiesBehind([value], entersOwner: false)
-                : []
-        )
+        if (value is not Symbol symbol || symbol.Has(TypeTraits.Number))
+            return;
+        foreach (var copy in path.State.CopiesBehind([value], entersOwner: false))
             Add(path, copy, text);
     }
 

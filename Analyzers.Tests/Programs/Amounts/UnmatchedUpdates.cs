@@ -984,3 +984,62 @@ namespace SubtractedBytesStayInAnotherCollection.Correct
         }
     }
 }
+
+namespace LoopPutsAnElementBack.Faulty
+{
+    public sealed class Spool
+    {
+        readonly Queue<byte[]> _letters = new();
+
+        [CountsMemory]
+        long _queued;
+
+        public void Post(byte[] letter)
+        {
+            _letters.Enqueue(letter);
+            _queued += letter.Length;
+        }
+
+        public void Flush(Func<byte[], bool> send)
+        {
+            while (_letters.TryPeek(out var next))
+            {
+                var isSent = send(next);
+                _letters.Dequeue(); // MT5001
+                if (!isSent)
+                    _letters.Enqueue(next);
+                _queued -= next.Length;
+            }
+        }
+    }
+}
+
+namespace LoopPutsAnElementBack.Correct
+{
+    public sealed class Spool
+    {
+        readonly Queue<byte[]> _letters = new();
+
+        [CountsMemory]
+        long _queued;
+
+        public void Post(byte[] letter)
+        {
+            _letters.Enqueue(letter);
+            _queued += letter.Length;
+        }
+
+        public void Flush(Func<byte[], bool> send)
+        {
+            while (_letters.TryPeek(out var next))
+            {
+                var isSent = send(next);
+                _letters.Dequeue();
+                if (!isSent)
+                    _letters.Enqueue(next);
+                else
+                    _queued -= next.Length;
+            }
+        }
+    }
+}
