@@ -39,11 +39,8 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             );
             if (related.Find(verdict => verdict.Doubt is null && Confirms(verdict, suspect)) is { } proof)
                 return suspect with { Doubt = null, Evidence = proof.Example?.Node };
-            if (
-                suspect.Evidence is null
-                && related.Find(verdict => verdict.Example is not null && Confirms(verdict, suspect)) is { } hint
-            )
-                suspect = suspect with { Evidence = hint.Example!.Node };
+            var hint = related.Find(verdict => verdict.Example is not null && Confirms(verdict, suspect));
+            suspect = suspect with { Evidence = suspect.Evidence ?? hint?.Example!.Node };
             if (life.RanOutOfBudget || (calls == MaxCalls && (related.Count > 0 || !IsConclusive(life, suspect))))
                 return suspect;
         }
@@ -135,11 +132,11 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
         if (found.Example.Kind == ViolationKind.NotDisposed)
             return found.Origin!.Source == suspect.Origin!.Source;
 
-        // A report or release may go wrong only in a later call. But a store is not to blame if another call drops what it has stored.
-        var mayShowLater =
-            found.Example.Kind is not (ViolationKind.Unreleased or ViolationKind.Unreported)
-            || found.Example.Copy.RemovedAt is null;
-        return found.Site == suspect.Site || (mayShowLater && found.Example.Copy.LastEvent == suspect.Site);
+        // A report or release may go wrong only in a later call. But a store is not to blame if other code drops what it has stored.
+        var isDroppedElsewhere =
+            found.Example is { Kind: ViolationKind.Unreleased or ViolationKind.Unreported, Copy.RemovedAt: { } removal }
+            && removal != suspect.Example.Copy.RemovedAt;
+        return found.Site == suspect.Site || (!isDroppedElsewhere && found.Example.Copy.LastEvent == suspect.Site);
     }
 
     private Outcome? Run(int calls) =>

@@ -761,3 +761,41 @@ namespace FieldIsClearedUnlessAnArgumentEqualsAnotherField.Correct
         public void Dispose() => _ahead?.Dispose();
     }
 }
+
+namespace HelperOverwritesWhatItStoredEarlier.Faulty
+{
+    interface IPages
+    {
+        [TracksMemory]
+        byte[] Take();
+
+        void Report([ReportsMemory] byte[] page);
+    }
+
+    sealed class Writer(IPages pages) : IDisposable
+    {
+        [OwnsMemory]
+        byte[]? _page;
+        int _used;
+
+        public void Write(int count)
+        {
+            if (_page == null || _used + count > _page.Length)
+                Roll();
+            _used += count;
+        }
+
+        void Roll()
+        {
+            _page = pages.Take(); // MT1001
+            _used = 0;
+        }
+
+        public void Dispose()
+        {
+            if (_page != null)
+                pages.Report(_page);
+            _page = null;
+        }
+    }
+}
