@@ -150,7 +150,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (isNeverJudged && _lags.Find(IsWrongSubtraction) is { } open)
             _mismatches.Add(open.Undecided(NotMadeUpFor) with { HasUpdate = true, DependsOnCallers = false });
 
-        // A loop that only changes elements, or only adds, lags by design if it is one half of a batch.
+        // Other lags are usual in correct code, which may change the elements in one loop and count them in another.
         static bool IsWrongSubtraction(Mismatch lag) =>
             lag.Kind == MismatchKind.Fault && lag is { Sign: < 0 } or { HasUpdate: true, Change: ChangeKind.Removed };
     }

@@ -139,7 +139,7 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
         var isExplained = _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
         var isExact = sign != 0 && !isExplained && amount.All(term => term.Symbol.Doubt is null);
 
-        // A trace is excused for amounts that match no element, and this one does match one.
+        // A trace may count other things too, so its stray amounts get no finding. But this is the size of a removed element.
         if (isRepeated && !isExact && !_scope.Counter.IsCounter)
             return Unclear(update, MayBeBack) with { HasUpdate = true };
         var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Counters.Mismatch.NoElement);
@@ -257,7 +257,7 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
     public object? Member { get; init; }
 
-    /// <summary>The fault that an undecided path would be. Only people read this.</summary>
+    /// <summary>The fault that an undecided path would be. It is only for explanations.</summary>
     public string? Suspicion { get; init; }
 
     /// <summary>The fault of an update that is known to be for an element.</summary>

@@ -37,10 +37,11 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
             var related = life.Verdicts.FindAll(verdict =>
                 verdict.Origin?.Source.Kind == AcquisitionKind.Field && !verdict.IsDoubtedSuggestion
             );
-            if (related.Find(verdict => verdict.Doubt is null && Confirms(verdict, suspect)) is { } proof)
-                return suspect with { Doubt = null, Evidence = proof.Example?.Node };
-            var hint = related.Find(verdict => verdict.Example is not null && Confirms(verdict, suspect));
-            suspect = suspect with { Evidence = suspect.Evidence ?? hint?.Example!.Node };
+            var alike = related.FindAll(verdict => verdict.Example is not null && Confirms(verdict, suspect));
+            if (alike.Find(verdict => verdict.Doubt is null) is { } proof)
+                return suspect with { Doubt = null, Evidence = proof.Example!.Node };
+            if (suspect.Evidence is null && alike is [var hint, ..])
+                suspect = suspect with { Evidence = hint.Example!.Node };
             if (life.RanOutOfBudget || (calls == MaxCalls && (related.Count > 0 || !IsConclusive(life, suspect))))
                 return suspect;
         }

@@ -29,7 +29,7 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>The path that shows the fault.</summary>
     public Violation? Example { get; init; }
 
-    /// <summary>The end of a path that shows a mismatch of a counter, or of a life that leads to the example. Only people read this.</summary>
+    /// <summary>The end of a path that shows a mismatch of a counter, or of a life that leads to the example. It is only for explanations.</summary>
     public PathNode? Evidence { get; init; }
 
     /// <summary>The step at which that path leaves the correct ones.</summary>

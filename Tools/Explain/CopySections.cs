@@ -8,11 +8,17 @@ internal sealed class CopySections(ExplainedMember member)
 {
     public void Write(TextWriter output)
     {
-        var copies =
-            from run in member.Runs
-            from step in member.Journal.EventsOf(run.Exploration)
-            where step.Copy is not null
-            group step by (step.Copy!.Origin.Site, step.Copy.Origin.Source, step.Copy.Name);
+        var copies = member
+            .Runs.SelectMany(run => member.Journal.EventsOf(run.Exploration))
+            .Where(step => step.Copy is not null)
+            .ToLookup(step => (step.Copy!.Origin.Site, step.Copy.Origin.Source, step.Copy.Name));
+        output.WriteSection(
+            "Copies, with the events of all paths sorted by line",
+            copies.Count > 0 ? copies.SelectMany(Describe) : WithoutCopies()
+        );
+        if (copies.Count == 0)
+            return;
+
         var calls =
             from run in member.Runs
             from call in run.Coverage.Treatments
@@ -28,12 +34,8 @@ internal sealed class CopySections(ExplainedMember member)
             .Select(instruction => (instruction.Data as Field)?.Owned)
             .OfType<Acquisition>();
 
-        output.WriteSection(
-            "Copies, with the events of all paths sorted by line",
-            copies.SelectMany(Describe).ToList() is [_, ..] lines ? lines : WithoutCopies()
-        );
-        output.WriteSection("Calls, as far as copies are concerned", copies.Any() ? calls : []);
-        output.WriteSection("Owned fields", copies.Any() ? fields.Select(Describe).Distinct() : []);
+        output.WriteSection("Calls, as far as copies are concerned", calls);
+        output.WriteSection("Owned fields", fields.Select(Describe).Distinct());
     }
 
     private List<string> Describe(IEnumerable<PathEvent> events)

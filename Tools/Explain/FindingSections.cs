@@ -21,11 +21,7 @@ internal sealed class FindingSections(ExplainedMember member)
         var verdicts = group.Verdicts.ToLookup(found => IdentityOf(GroupFindings.FindingOf(found, group)));
         var findings = GroupFindings.Of(group).Findings.OrderBy(finding => finding.Location.SourceSpan.Start).ToList();
         var isHere = findings.ToLookup(finding => member.Declaration.Contains(SiteOf(finding)));
-        var related = isHere[false]
-            .Where(finding =>
-                verdicts[IdentityOf(finding)]
-                    .Any(found => IsOwn(found) || IsRelated(found.Verdict) || found.Verdict.Site == member.TypeName)
-            );
+        var related = isHere[false].Where(finding => verdicts[IdentityOf(finding)].Any(InvolvesMethod));
         var hidden = verdicts
             .ExceptBy(findings.Select(IdentityOf), same => same.Key)
             .SelectMany(same => same.Where(IsOwn).Take(1));
@@ -55,6 +51,10 @@ internal sealed class FindingSections(ExplainedMember member)
         (finding.Kind, finding.Location, finding.Path.FirstOrDefault());
 
     private static SourceSite SiteOf(Finding finding) => new(finding.Location.SourceTree!, finding.Location.SourceSpan);
+
+    /// <summary>A verdict at the name of the type is about all of its members.</summary>
+    private bool InvolvesMethod(FoundVerdict found) =>
+        IsOwn(found) || IsRelated(found.Verdict) || found.Verdict.Site == member.TypeName;
 
     private bool IsOwn(FoundVerdict found) =>
         member.Declaration.Contains(found.Verdict.Site)
