@@ -36,6 +36,7 @@ public class LayerTests
         "Lowering",
         "Inference",
         "Driver",
+        "Holders",
         "Rules",
     ];
 

@@ -1,0 +1,10 @@
+using MemTrace.Analyzers.Contracts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Projects;
+
+/// <summary>A project whose method bodies the holder analysis can read.</summary>
+/// <param name="Compilation">It shares its symbols with the other linked projects.</param>
+/// <param name="Contracts">The contracts that its code sees, or null if there are none.</param>
+/// <param name="IsTest">It is a test project.</param>
+internal sealed record SourceProject(Compilation Compilation, MemoryContracts? Contracts, bool IsTest);
