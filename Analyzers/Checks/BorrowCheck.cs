@@ -294,9 +294,9 @@ internal sealed class BorrowCheck : Check
         foreach (var lender in Borrows.LendersIn(path.State, result))
         {
             if (path.State.HasReleasedLender(lender))
-                Fail(path, lender, new(site, "returned"));
+                Fail(path, lender, new(site, "returned", RetainedBy.Caller));
             else if (!mayLend && path.State[lender].Obligation!.IsBorrow)
-                Fail(path, lender, new(site, "returned from a member without [LendsMemory]"));
+                Fail(path, lender, new(site, "returned from a member without [LendsMemory]", RetainedBy.Caller));
         }
     }
 
@@ -324,7 +324,7 @@ internal sealed class BorrowCheck : Check
         var obligation = path.State[lender].Obligation!;
         kept = obligation.Kept ?? kept;
         path.Record(
-            path.Violation(ViolationKind.BorrowKept, obligation, kept.Site) with
+            path.Violation(ViolationKind.BorrowKept, obligation with { Kept = kept }, kept.Site) with
             {
                 Reason = "it is " + kept.How,
                 InCallee = kept.InCallee,

@@ -53,6 +53,7 @@ internal sealed class MemoryContracts
         _extensions = markedMembers.Where(static member => member is IMethodSymbol { IsExtensionMethod: true } || ExtensionBlocks.Receiver(member) is not null)
             .Select(static member => member.Name).ToImmutableHashSet(StringComparer.Ordinal);
         Sites = source.Sites;
+        Members = markedMembers;
         _markedAssemblies = inReferences.Select(static member => member.ContainingAssembly).Append(compilation.Assembly).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
         _annotatedMembers = annotatedMembers.ToImmutableHashSet(SymbolEqualityComparer.Default)!;
         var marked = markedMembers.Select(member => (member, For(member))).ToImmutableArray();
@@ -75,6 +76,9 @@ internal sealed class MemoryContracts
 
     /// <summary>Where the compilation's own source applies the attributes.</summary>
     public ImmutableArray<MarkedSite> Sites { get; }
+
+    /// <summary>The members with attributes or annotations, in source and in references.</summary>
+    public ImmutableArray<ISymbol> Members { get; }
 
     /// <summary>Some type in source owns copies, and others may derive from it.</summary>
     public bool HasOwningBases { get; }

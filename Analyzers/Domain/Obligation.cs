@@ -123,6 +123,9 @@ internal enum RetainedBy
 
     /// <summary>An awaited call gets a copy that is not counted any more.</summary>
     LateCall,
+
+    /// <summary>The member returns it.</summary>
+    Caller,
 }
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>

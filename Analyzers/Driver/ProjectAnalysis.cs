@@ -27,6 +27,9 @@ internal sealed class ProjectAnalysis(
 
     public Statistics Statistics => _project.Statistics;
 
+    /// <inheritdoc cref="Project.ModelOf"/>
+    public SemanticModel ModelOf(SyntaxTree tree) => _project.ModelOf(tree);
+
     /// <summary>Whether the files of a group surely have no copies. This is much cheaper than a check.</summary>
     public bool IsUnrelated(FileGroup group, CancellationToken cancellation) =>
         _inferred is null && InferenceFootprint.RulesOut(group, _project, _settings, cancellation);

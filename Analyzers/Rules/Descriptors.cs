@@ -57,6 +57,11 @@ internal static class Descriptors
         "The byte count of a copy includes payload that the cache counts too. A trace that gets the copy itself counts that payload once.",
         DiagnosticSeverity.Info);
 
+    public static readonly DiagnosticDescriptor MT1010UncountedHolder = Create(
+        "MT1010", RuleCategory.Reporting, "Cached bytes reach a holder that nothing counts",
+        "{0} keeps {1}, and {2}. {3}. To accept a deliberate holder, suppress MT1010 here.",
+        "A field, task or await keeps cached bytes, or a copy of them, after the cache can drop them. The trace then shows less memory than the process uses.");
+
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
         "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
         "{0} not released{1}. {2}.",

@@ -34,6 +34,9 @@ internal sealed record Finding(
     /// <summary>The copy is stored in the keeper, not passed to it. A parameter of a primary constructor can be either.</summary>
     public bool IsStoredInKeeper { get; init; }
 
+    /// <summary>The store, task or <c>await</c> that keeps the bytes. Null if they are only returned.</summary>
+    public Location? KeptAt { get; init; }
+
     public SubjectKind SubjectKind { get; init; }
 
     /// <summary>The copy is a plain .NET value, such as an array or a string. Code counts it by its length.</summary>
@@ -87,4 +90,7 @@ internal enum PathStepKind
 
     /// <summary>The place in the code of another type at which the fault of a call happens.</summary>
     Callee,
+
+    /// <summary>A step of the chain to a holder.</summary>
+    Flow,
 }

@@ -33,6 +33,12 @@ internal static class FindingProperties
     /// <summary>The name of the <c>ChangeKind</c> for which a counter has no update. <see cref="Local"/> then names the counter.</summary>
     public const string Uncounted = "uncounted";
 
+    /// <summary>The documentation ID of the field that holds the bytes, or of the member that has the task or the <c>await</c>.</summary>
+    public const string Holder = "holder";
+
+    /// <summary>The name of a <c>HolderKind</c>.</summary>
+    public const string HolderKind = "holderKind";
+
     /// <summary>The name of a <c>SubjectKind</c>.</summary>
     public const string Subject = "subject";
 

@@ -21,7 +21,10 @@ public abstract class FlowRule : MemTraceAnalyzer
     /// <summary>The severity where the user has configured none.</summary>
     private protected virtual DiagnosticSeverity SeverityIn(AnalyzerOptions options) => Descriptor.DefaultSeverity;
 
-    private protected sealed override void Register(RuleContext context)
+    /// <summary>The finding as the rule shows it. Null if the rule does not.</summary>
+    private protected virtual Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) => finding;
+
+    private protected override void Register(RuleContext context)
     {
         if (context.Contracts is null)
             return;
@@ -34,8 +37,9 @@ public abstract class FlowRule : MemTraceAnalyzer
             var shown = new HashSet<Location>();
             foreach (var finding in analysis.Findings(file.SemanticModel, options, file.CancellationToken))
             {
-                if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree && shown.Add(finding.Location))
-                    file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, finding, SeverityIn(file.Options)));
+                if (finding.Kind == _kind && finding.Location.SourceTree == file.SemanticModel.SyntaxTree && shown.Add(finding.Location)
+                    && Shown(finding, analysis, file.CancellationToken) is { } complete)
+                    file.ReportDiagnostic(FindingDiagnostic.Create(Descriptor, complete, SeverityIn(file.Options)));
             }
         });
     }

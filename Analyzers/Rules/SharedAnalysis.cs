@@ -5,7 +5,9 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Analyzers.Threading;
 
 namespace MemTrace.Analyzers.Rules;
@@ -21,14 +23,18 @@ internal sealed class SharedAnalysis
 
     private readonly ImmutableArray<AdditionalText> _additionalFiles;
     private readonly bool _checksPools;
+    private readonly bool _followsReferences;
+    private readonly CancellableLazy<HolderFindings> _holders;
     private readonly CancellableLazy<ProjectAnnotations> _annotations;
     private readonly CancellableLazy<MemoryContracts?> _contracts;
     private readonly CancellableLazy<ProjectAnalysis?> _project;
     private readonly ConcurrentDictionary<(SyntaxTree Tree, FlowOptions Options), CancellableLazy<GroupFindings>> _findings = new();
 
-    private SharedAnalysis(Compilation compilation, ImmutableArray<AdditionalText> additionalFiles, bool checksPools)
+    private SharedAnalysis(Compilation compilation, AnalyzerOptions options, bool checksPools)
     {
-        _additionalFiles = additionalFiles;
+        var additionalFiles = _additionalFiles = options.AdditionalFiles;
+        _followsReferences = BuildProperties.FollowsReferences(options);
+        _holders = new CancellableLazy<HolderFindings>(cancellationToken => FindHolders(compilation, options, cancellationToken));
         _checksPools = checksPools;
         _annotations = new CancellableLazy<ProjectAnnotations>(cancellationToken =>
         {
@@ -50,11 +56,12 @@ internal sealed class SharedAnalysis
         {
             foreach (var known in analyses)
             {
-                if (known._checksPools == checksPools && known._additionalFiles.SequenceEqual(options.AdditionalFiles))
+                if (known._checksPools == checksPools && known._followsReferences == BuildProperties.FollowsReferences(options)
+                    && known._additionalFiles.SequenceEqual(options.AdditionalFiles))
                     return known;
             }
 
-            var analysis = new SharedAnalysis(compilation, options.AdditionalFiles, checksPools);
+            var analysis = new SharedAnalysis(compilation, options, checksPools);
             analyses.Add(analysis);
             return analysis;
         }
@@ -76,6 +83,22 @@ internal sealed class SharedAnalysis
     /// <summary>The same, with what only the code fixes need.</summary>
     public GroupFindings OfGroup(SemanticModel model, FlowOptions options, CancellationToken cancellationToken) =>
         (_findings.TryGetValue((model.SyntaxTree, options), out var findings) ? findings : Begin(FileGroup.Of(model, cancellationToken), options)).Get(cancellationToken);
+
+    /// <summary>The holders of cached bytes, in this project and in those that it follows.</summary>
+    public HolderFindings Holders(CancellationToken cancellationToken) => _holders.Get(cancellationToken);
+
+    private HolderFindings FindHolders(Compilation compilation, AnalyzerOptions options, CancellationToken cancellationToken)
+    {
+        var projects = LinkedProjects.Of(compilation, Contracts(cancellationToken), options, cancellationToken);
+        var (own, below) = (Project(cancellationToken), new ReferencedFindings(projects));
+        return new HolderFindings(projects, Bind, FindingsIn, cancellationToken);
+
+        SemanticModel Bind(Compilation owner, SyntaxTree tree) => owner == compilation && own is not null ? own.ModelOf(tree) : owner.GetSemanticModel(tree);
+
+        IEnumerable<Finding> FindingsIn(SyntaxTree tree, CancellationToken token) => compilation.ContainsSyntaxTree(tree)
+            ? Findings(Bind(compilation, tree), AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, tree), token)
+            : below.In(tree, token);
+    }
 
     /// <summary>Whichever files of a group are asked for at once, its first one decides who analyses it.</summary>
     private CancellableLazy<GroupFindings> Begin(FileGroup group, FlowOptions options)

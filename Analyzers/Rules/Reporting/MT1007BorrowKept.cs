@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -6,4 +7,14 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>A borrow, or a copy of its payload, that is kept while nobody counts its bytes.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, FindingKind.BorrowKept);
+public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, FindingKind.BorrowKept)
+{
+    /// <summary>A suppression at the holder accepts each store into it.</summary>
+    private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken)
+    {
+        var holders = analysis.Holders(cancellationToken);
+        return holders.HolderOf(finding) is not { } holder ? finding
+            : holders.IsAccepted(holder) ? null
+            : finding with { Properties = finding.Properties.SetItems(HolderDiagnostic.PropertiesOf(holder)) };
+    }
+}

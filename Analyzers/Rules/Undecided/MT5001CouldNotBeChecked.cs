@@ -1,9 +1,17 @@
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Rules.Undecided;
 
-/// <summary>A copy that the analysis lost track of, or a member on which it ran out of budget or failed.</summary>
+/// <summary>A copy or holder that the analysis lost track of, or a member on which it ran out of budget or failed.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001CouldNotBeChecked, FindingKind.Undecided);
+public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001CouldNotBeChecked, FindingKind.Undecided)
+{
+    private protected override void Register(RuleContext context)
+    {
+        base.Register(context);
+        HolderReporting.Register(context, Descriptor);
+    }
+}

@@ -1,0 +1,204 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Builds calls, with their contracts and their tasks. The solver finds the targets when payload arrives.</summary>
+internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
+{
+    public Node? Invoke(IInvocationOperation call)
+    {
+        // Interlocked.Add(ref _bytes, copy.Length)
+        if (call.Arguments is [{ Parameter.RefKind: RefKind.Ref } counter, var amount, ..] && member.Places.IsCounter(counter.Value))
+        {
+            Count(member.Evaluate(amount.Value), subtracts: amount.Value.ConstantValue.Value is 0 or 0L);
+            return null;
+        }
+
+        return Written(Begin(call.TargetMethod, member.Evaluate(call.Instance), call.IsVirtual), call.Arguments);
+    }
+
+    public Node? Create(IObjectCreationOperation creation) =>
+        creation.Constructor is { } constructor ? Written(Begin(constructor, writer.Value(creation.Type, Allocation.New)), creation.Arguments) : null;
+
+    public Node? Access(IMethodSymbol accessor, IPropertyReferenceOperation property, Node? owner, Node? assigned = null)
+    {
+        var call = Begin(accessor, owner, isVirtual: property.Instance?.Syntax is not BaseExpressionSyntax);
+        if (accessor.MethodKind == MethodKind.PropertySet)
+            call.Arguments[accessor.Parameters.Length] = assigned;
+        return Written(call, property.Arguments);
+    }
+
+    /// <summary>A call that the compiler writes: of an operator, an enumerator, a disposal or a method group.</summary>
+    public FlowCall Implicit(IMethodSymbol method, Node? receiver, params Node?[] arguments)
+    {
+        method = method.GetConstructedReducedFrom() ?? method;
+        var call = Begin(method, receiver);
+        Node?[] given = method.IsExtensionMethod && arguments.Length < method.Parameters.Length ? [receiver, .. arguments] : arguments;
+        Array.Copy(given, 0, call.Arguments, 1, Math.Min(given.Length, method.Parameters.Length));
+        Finish(call, Extent.Whole);
+        return call;
+    }
+
+    public void Dispose(Node resource)
+    {
+        var members = resource.Shape.Type.WithoutNullable().SelfAndBases().SelectMany(type => type.GetMembers("Dispose").Concat(type.GetMembers("DisposeAsync")));
+        if (members.OfType<IMethodSymbol>().FirstOrDefault(method => method.Parameters.IsEmpty) is { } disposal)
+            Implicit(disposal, resource);
+    }
+
+    /// <summary>The elements that a library sees in a collection class of the project. Null if the type is no .NET sequence.</summary>
+    public Node? Enumerate(Node collection, ITypeSymbol? sequence) =>
+        sequence is { TypeKind: TypeKind.Interface } && IsSystem(sequence)
+        && sequence.SelfAndBases().FirstOrDefault(type => type.MetadataName == "IEnumerable`1")?.GetMembers() is [IMethodSymbol getEnumerator]
+            ? Implicit(getEnumerator, collection).Results[0]
+            : null;
+
+    /// <summary>A new array. The length that it is made with is its size: <c>Add(n); var copy = new byte[n];</c>.</summary>
+    public Node? Allocate(ITypeSymbol? type, IOperation? length)
+    {
+        var array = writer.Value(type, Allocation.New);
+        writer.Link(array, member.Evaluate(length), EdgeKind.Measure);
+        if (array?.Shape.IsBuffer == true)
+            array.Allocation = Extents.OfBuffer(length);
+        return array;
+    }
+
+    public void Count(Node? amount, bool subtracts)
+    {
+        if (amount?.In is [{ Kind: EdgeKind.Negate } negation])
+            Count(negation.From, !subtracts);
+        else
+            writer.Link(amount, writer.Sink(subtracts ? SinkKind.Subtract : SinkKind.Add));
+    }
+
+    private FlowCall Begin(IMethodSymbol method, Node? receiver, bool isVirtual = true)
+    {
+        var call = new FlowCall(method, writer.Function, writer.Syntax) { IsVirtual = isVirtual && (method.IsVirtual || method.IsAbstract || method.IsOverride) };
+        call.Arguments[0] = method.IsStatic ? null : receiver;
+        call.Results[0] = writer.Value(method.ReturnType);
+        foreach (var parameter in method.Parameters.Where(one => one.RefKind is RefKind.Out or RefKind.Ref))
+            call.Results[parameter.Ordinal + 1] = writer.Value(parameter.Type);
+        return call;
+    }
+
+    private Node? Written(FlowCall call, IEnumerable<IArgumentOperation> written)
+    {
+        var arguments = written.Where(argument => argument.Parameter is not null).ToList();
+        foreach (var argument in arguments.Where(one => one.Parameter!.RefKind != RefKind.Out))
+            call.Arguments[argument.Parameter!.Ordinal + 1] = member.Evaluate(argument.Value);
+
+        var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
+        Finish(call, isLibrary ? Extents.OfCall(arguments) : Extent.Whole);
+        if (isLibrary && arguments.Find(Extents.IsLength) is { } length && (call.ValueAt(0) ?? call.Results[1]) is { Shape.IsBuffer: true } buffer)
+        {
+            writer.Link(buffer, call.Arguments[length.Parameter!.Ordinal + 1], EdgeKind.Measure);
+            if (call.Method.HasTag("allocates"))
+                buffer.Allocation = Extents.OfBuffer(length.Value);
+        }
+
+        foreach (var argument in arguments.Where(one => one.Parameter!.RefKind is RefKind.Out or RefKind.Ref))
+        {
+            // The callee may leave a ref variable as it is.
+            var port = argument.Parameter!.Ordinal + 1;
+            var unchanged = Variables.NamedBy(argument.Value) is null ? null : call.Arguments[port];
+            member.Places.Assign(argument.Value, writer.Link(unchanged, call.Results[port]));
+        }
+
+        return call.ValueAt(0);
+    }
+
+    private void Finish(FlowCall call, Extent extent)
+    {
+        if (call.Method.ContainingType is null)
+            return;
+        writer.Graph.Register(call);
+        var isDescribed = ApplyContract(call);
+        HoldDuringTask(call);
+        if (call.Method.IsDisposal())
+            writer.Link(call.Arguments[0], writer.Sink(SinkKind.Dispose));
+
+        var hasSource = writer.Graph.Shapes.HasSource(call.Method);
+        var isDelegate = call.Method.MethodKind == MethodKind.DelegateInvoke;
+        if (isDelegate)
+            InvokeDelegate(call);
+        else if (!hasSource && !isDescribed)
+            new LibraryCall(call, writer, member.Places, extent).Build();
+
+        if ((!hasSource || call.Method.IsAbstract) && !isDescribed && !call.Method.IsLibrary())
+        {
+            foreach (var result in call.Results)
+                writer.Link(call.Arguments[0], result, EdgeKind.Member);
+        }
+
+        // Any number that code out of sight computes from payload may be its size.
+        if (!hasSource || isDelegate || call.Method.IsAbstract)
+        {
+            foreach (var number in call.Results.Where(result => result?.Shape.Kind == ShapeKind.Number))
+                writer.LinkAll(call.Arguments, number, EdgeKind.Measure);
+        }
+    }
+
+    /// <summary>Connects the ports. Returns whether the attributes say all that matters about a library member.</summary>
+    private bool ApplyContract(FlowCall call)
+    {
+        var contract = writer.ContractOf(call.Method);
+        var isDescribed = contract.Reserves(call.Method);
+        if (isDescribed)
+            Count(call.Arguments[1], subtracts: false);
+        for (var port = 0; port < call.Arguments.Length; port++)
+        {
+            var (stated, argument) = (contract.At(port), call.Arguments[port]);
+            var counts = stated.Reports is not null || stated.Releases;
+            if (counts || stated.Owns is not null)
+                Count(argument, stated.Releases);
+            if (stated.Shares && !call.Method.IsLibrary())
+                writer.Link(argument, call.ValueAt(0), EdgeKind.View);
+
+            // The body of a member that reports or releases is trusted.
+            if (!counts)
+                argument?.ArgumentOf.Add((call, port));
+            call.Results[port]?.ResultOf = (call, port);
+
+            var isSource = writer.Member.Project.IsSource(call.Method, port);
+            if (isSource && stated is { Lends: false, Tracks.Portion: Contracts.MemoryPortion.None })
+                Count(call.ValueAt(port), subtracts: false);
+            isDescribed |= counts || isSource || stated.Owns is not null;
+        }
+
+        return isDescribed;
+    }
+
+    /// <summary>A task has the arguments of its call until it ends. A method that only returns another's task is followed.</summary>
+    private void HoldDuringTask(FlowCall call)
+    {
+        var method = call.Method;
+        var isLibrary = !writer.Graph.Shapes.HasSource(method);
+        var startsWork = method is { IsAsync: true, ReturnsVoid: true } || (isLibrary && method.HasTag("starts"));
+        var mayRun = method.IsAsync || method.IsAbstract || method.MethodKind == MethodKind.DelegateInvoke || (isLibrary && !method.HasTag("completed"));
+        if (!startsWork && !(mayRun && method.ReturnType.IsTask()))
+            return;
+
+        var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];
+        foreach (var argument in call.Arguments.Skip(method.MethodKind == MethodKind.DelegateInvoke ? 0 : 1))
+        {
+            // Task.WhenAll(reads) keeps what those tasks keep. Their results do not exist yet.
+            var isTask = argument?.Shape.Layers.Any(layer => layer.Type.IsTask()) == true;
+            writer.Link(isTask ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Captured) : argument, task, EdgeKind.Capture);
+        }
+
+        if (method.IsNested())
+            writer.Link(member.CapturesOf(method), task, EdgeKind.Capture);
+    }
+
+    private void InvokeDelegate(FlowCall call)
+    {
+        for (var port = 1; port < call.Arguments.Length; port++)
+            writer.Link(call.Arguments[port], call.Arguments[0], EdgeKind.Invoke, Slot.At(port));
+        writer.Link(call.Arguments[0], call.Results[0], EdgeKind.Load, Slot.Returned);
+    }
+}

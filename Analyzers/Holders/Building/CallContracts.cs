@@ -1,0 +1,50 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>What the attributes say about the ports of a call, as a project sees them.</summary>
+internal static class CallContracts
+{
+    public static MemberContract ContractOf(this SourceProject project, ISymbol member) => project.Contracts?.For(member) ?? MemberContract.None;
+
+    /// <summary>The contract of a parameter, or at port 0 that of the receiver and the result.</summary>
+    public static ParameterContract At(this MemberContract contract, int port) =>
+        port > 0 || contract == MemberContract.None
+            ? contract.Parameter(port - 1)
+            : new(contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, null, contract.SharesReceiver) { Lends = contract.Lends };
+
+    /// <summary>Whether cached bytes, or a copy of them, come out at the port.</summary>
+    public static bool IsSource(this SourceProject project, IMethodSymbol method, int port) =>
+        project.ContractOf(method).At(port) switch
+        {
+            // A lender on an entry only gives access to the entry's bytes.
+            { Lends: true } => project.Contracts!.IsOfCache(method),
+
+            // What is never reported, and only released, is a rented buffer.
+            { Tracks.Portion: MemoryPortion.None } => (port == 0 ? ResultTypes.Of(method) : method.Parameters[port - 1].Type) is { } type
+                && !IsSystem(type) && project.Contracts!.IsReportable(type),
+            { Tracks: not null } => true,
+            _ => false,
+        };
+
+    public static IEnumerable<int> SourcePorts(this SourceProject project, IMethodSymbol method) =>
+        Enumerable.Range(0, method.Parameters.Length + 1).Where(port => project.IsSource(method, port));
+
+    /// <summary>A member that takes a number and returns an object which is reported already has reserved that many bytes.</summary>
+    public static bool Reserves(this MemberContract contract, IMethodSymbol method)
+    {
+        if (method.Parameters is not [var amount, ..] || !NumericTypes.IsNumeric(amount.Type))
+            return false;
+        var returnsReported = contract.Parameters.Select(parameter => parameter.Tracks).Append(contract.Tracks).Any(tracks => tracks?.Portion == MemoryPortion.None);
+        return returnsReported || method.HasTag("reserves");
+    }
+
+    /// <summary>Whether a row of the models names a library member, or the member that it overrides.</summary>
+    public static bool HasTag(this IMethodSymbol method, string tag) =>
+        ModelTable.Shipped.HasTag(tag, method.ContainingType.Name, method.MethodKind == MethodKind.Constructor ? "new" : method.Name)
+        || method.OverriddenMethod?.HasTag(tag) == true;
+}

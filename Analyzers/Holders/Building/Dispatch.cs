@@ -1,0 +1,92 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Finds the bodies that a call may run.</summary>
+internal sealed class Dispatch(FlowGraph graph)
+{
+    private readonly Dictionary<FlowCall, IMethodSymbol[]> _targets = [];
+    private readonly Dictionary<(IMethodSymbol, ITypeSymbol), IMethodSymbol[]> _implementations = [];
+    private ILookup<ISymbol, INamedTypeSymbol>? _subtypes;
+
+    /// <summary>
+    /// A library interface by which code passes values to its own classes, such as <c>IObserver&lt;T&gt;</c>. A stream or a
+    /// collection is none, because nearly all of those come from the library too.
+    /// </summary>
+    public static bool IsCallback(IMethodSymbol method) =>
+        method is { ContainingType.TypeKind: TypeKind.Interface, Parameters.IsEmpty: false }
+        && Shape.ElementOf(method.ContainingType) is null
+        && !method.HasTag("consumes");
+
+    public IMethodSymbol[] TargetsOf(FlowCall call) =>
+        _targets.GetOrCompute(call, _ => [.. Candidates(call).Where(HasBody).Select(target => target.Definition()).Distinct<IMethodSymbol>(SymbolEqualityComparer.Default)]);
+
+    /// <summary>The bodies that a member has in a type and in the types that derive from it.</summary>
+    public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method, ITypeSymbol receiver) =>
+        _implementations.GetOrCompute((method, receiver), _ => [.. SubtypesOf(receiver).SelectMany(type => ImplementationsIn(type, method)).Where(HasBody)]);
+
+    private IEnumerable<INamedTypeSymbol> SubtypesOf(ITypeSymbol type)
+    {
+        _subtypes ??= (
+            from project in graph.Projects.Projects
+            from declared in TypesIn(project.Compilation.Assembly.GlobalNamespace)
+            from parent in declared.SelfAndBases()
+            select (Parent: (ISymbol)parent.OriginalDefinition, Type: declared)
+        ).ToLookup(pair => pair.Parent, pair => pair.Type, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
+        return _subtypes[type.OriginalDefinition];
+    }
+
+    private static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
+        container.GetTypeMembers().SelectMany(type => TypesIn(type).Prepend(type))
+            .Concat((container as INamespaceSymbol)?.GetNamespaceMembers().SelectMany(TypesIn) ?? []);
+
+    private bool HasBody(IMethodSymbol method) =>
+        method is { IsAbstract: false, MethodKind: not MethodKind.DelegateInvoke } && graph.Shapes.HasSource(method);
+
+    private IEnumerable<IMethodSymbol> Candidates(FlowCall call)
+    {
+        var (method, receiver) = (call.Method, call.Arguments[0]);
+        if (!call.IsVirtual || method.MethodKind == MethodKind.DelegateInvoke)
+            return [method];
+        if (receiver is not null && CreatedTypes(receiver) is { } created)
+            return created.SelectMany(type => ImplementationsIn(type, method));
+
+        var declared = receiver?.Shape.Kind == ShapeKind.Object ? receiver.Shape.Type : method.ContainingType;
+        if (!graph.Shapes.HasSource(declared) && !IsCallback(method))
+            return [];
+        return ImplementationsOf(method, declared).Where(target => graph.Shapes.ProjectOf(target) is { IsTest: false });
+    }
+
+    /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>
+    private List<ITypeSymbol>? CreatedTypes(Node receiver)
+    {
+        var origins = Traversal.From([receiver], node => node.Allocation == Allocation.New ? [] : AssignedTo(node));
+        var starts = origins.Where(node => node.Allocation == Allocation.New || node.ResultOf is not null || !AssignedTo(node).Any()).ToList();
+        var areKnown = starts.Count > 0 && starts.TrueForAll(node => node is { Allocation: Allocation.New, ResultOf: null, Shape.Kind: ShapeKind.Object });
+        return areKnown ? starts.ConvertAll(node => node.Shape.Type) : null;
+    }
+
+    private IEnumerable<Node> AssignedTo(Node node) =>
+        node.In is [{ Kind: EdgeKind.Load, Slot: { Field: IFieldSymbol { IsReadOnly: true } } field }]
+            ? graph.InitialValuesOf(field)
+            : node.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From);
+
+    /// <summary>A class can implement <c>IHandler&lt;A&gt;</c> and <c>IHandler&lt;B&gt;</c>. A call goes only to the one that fits.</summary>
+    private static IEnumerable<IMethodSymbol> ImplementationsIn(ITypeSymbol type, IMethodSymbol method) =>
+        from parent in type.SelfAndBases()
+        where SymbolFacts.Same(parent, method.ContainingType) && MayBeEqual(parent, method.ContainingType)
+        from declared in parent.GetMembers(method.Name).OfType<IMethodSymbol>()
+        where SymbolFacts.Same(declared, method)
+        select (type.FindImplementationForInterfaceMember(declared) as IMethodSymbol ?? declared).ImplementationIn(type);
+
+    private static bool MayBeEqual(ITypeSymbol one, ITypeSymbol other) =>
+        one is ITypeParameterSymbol || other is ITypeParameterSymbol
+        || (SymbolFacts.Same(one, other) || (one is IArrayTypeSymbol && other is IArrayTypeSymbol)
+            ? Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits)
+            : MayVary(one, other) || MayVary(other, one));
+
+    private static bool MayVary(ITypeSymbol derived, ITypeSymbol parent) => derived.SelfAndBases().Any(part => SymbolFacts.Same(part, parent));
+}

@@ -1,0 +1,185 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Builds the expressions that compute, combine or create values.</summary>
+internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer)
+{
+    /// <summary>The object of the innermost initializer.</summary>
+    private Node? _initialized;
+
+    /// <summary>The receiver of the innermost <c>?.</c>.</summary>
+    private Node? _tested;
+
+    public static IOperation? WithoutConversions(IOperation? operation) =>
+        operation is IConversionOperation conversion ? WithoutConversions(conversion.Operand) : operation;
+
+    public Node? Build(IOperation operation) =>
+        operation switch
+        {
+            ILocalReferenceOperation or IParameterReferenceOperation or IMemberReferenceOperation => member.Places.Read(operation),
+            IArrayElementReferenceOperation or IImplicitIndexerReferenceOperation or IInlineArrayAccessOperation => member.Places.ReadElement(operation),
+            IAssignmentOperation assignment => member.Places.Assign(assignment),
+            IEventAssignmentOperation { Adds: true } added => member.Places.Assign(added.EventReference, member.Evaluate(added.HandlerValue)),
+            IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } => writer.This,
+            IInstanceReferenceOperation => _initialized,
+            IConditionalAccessInstanceOperation => _tested,
+            IConditionalAccessOperation access => ConditionalAccess(access),
+            IInvocationOperation call => CompiledOut.Is(call) ? null : member.Calls.Invoke(call),
+            IObjectCreationOperation creation => Initialize(member.Calls.Create(creation), creation.Initializer),
+            ITypeParameterObjectCreationOperation creation => Initialize(New(creation), creation.Initializer),
+            IAnonymousObjectCreationOperation creation => Initialize(New(creation), creation),
+            IMemberInitializerOperation nested => Initialize(member.Evaluate(nested.InitializedMember), nested.Initializer),
+            IWithOperation with => With(with),
+            IDefaultValueOperation { Type.IsValueType: true } => New(operation),
+            IArrayCreationOperation array => Elements(member.Calls.Allocate(array.Type, array.Initializer is null ? array.DimensionSizes[0] : null), array.Initializer?.ElementValues ?? []),
+            ICollectionExpressionOperation collection => Elements(New(collection), collection.Elements),
+            ITupleOperation tuple => Tuple(tuple),
+            IDelegateCreationOperation creation => member.Delegate(creation.Target, creation.Type),
+            IAnonymousFunctionOperation lambda => member.Delegate(lambda, null),
+            IConversionOperation conversion => Convert(conversion),
+            IAwaitOperation wait => Await(wait),
+            IConditionalOperation choice => Conditional(choice),
+            ICoalesceOperation either => writer.LinkAll([member.Evaluate(either.Value), Optional(either.WhenNull)], writer.Value(either.Type)),
+            ISwitchExpressionOperation choice => Switch(choice),
+            IIsPatternOperation test => member.Places.Match(test.Pattern, member.Evaluate(test.Value)),
+            IBinaryOperation binary => Binary(binary),
+            IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } minus => Derive(minus, EdgeKind.Negate),
+            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Text(EvaluateAll(HolesOf(operation))),
+            IInvalidOperation => writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Sink(SinkKind.Unchecked, "the code does not compile")),
+            { Syntax.RawKind: (int)SyntaxKind.StackAllocArrayCreationExpression } => member.Calls.Allocate(operation.Type, operation.ChildOperations.FirstOrDefault()),
+            ISpreadOperation spread => member.Evaluate(spread.Operand),
+            _ => Derive(operation, EdgeKind.Move),
+        };
+
+    public List<Node?> EvaluateAll(IEnumerable<IOperation> operations) => [.. operations.Select(member.Evaluate)];
+
+    /// <summary>The result of a binary operator or a compound assignment.</summary>
+    public Node? Combine(BinaryOperatorKind kind, IMethodSymbol? method, Node? left, Node? right, ITypeSymbol? type)
+    {
+        if (method is not null && writer.Graph.Shapes.HasSource(method))
+            return member.Calls.Implicit(method, null, left, right).Results[0];
+        if (type?.SpecialType == SpecialType.System_String)
+            return Text([left, right]);
+        return writer.Link(right, writer.Link(left, writer.Value(type)), kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move);
+    }
+
+    /// <summary>A chain such as <c>a + b + c</c> can be thousands of operators deep, so its left side is a loop.</summary>
+    private Node? Binary(IBinaryOperation outermost)
+    {
+        var chain = new Stack<IBinaryOperation>([outermost]);
+        while (chain.Peek().LeftOperand is IBinaryOperation inner)
+            chain.Push(inner);
+        return chain.Aggregate(member.Evaluate(chain.Peek().LeftOperand), (left, binary) =>
+            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary.Type));
+    }
+
+    private Node? New(IOperation creation) => writer.Value(creation.Type, Allocation.New);
+
+    private Node? Derive(IOperation operation, EdgeKind kind) => writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Value(operation.Type), kind);
+
+    /// <summary>Only text is copied into a string. An array gives the name of its type.</summary>
+    private Node? Text(IEnumerable<Node?> parts) =>
+        writer.LinkAll(parts.Where(part => part?.Shape.Kind == ShapeKind.Text), writer.Value(writer.Member.Project.Compilation.GetSpecialType(SpecialType.System_String)), EdgeKind.Copy);
+
+    private static IEnumerable<IOperation> HolesOf(IOperation text) =>
+        text switch
+        {
+            IInterpolatedStringHandlerCreationOperation handler => HolesOf(handler.Content),
+            IInterpolationOperation hole => [hole.Expression],
+            IInterpolatedStringAppendOperation { AppendCall: IInvocationOperation { Arguments: [var hole, ..] } } => [hole.Value],
+            _ => text.ChildOperations.SelectMany(HolesOf),
+        };
+
+    /// <summary>Builds an operand that may be skipped.</summary>
+    private Node? Optional(IOperation operand)
+    {
+        var skipped = member.Variables.Reaching;
+        var value = member.Evaluate(operand);
+        member.Variables.Join(skipped);
+        return value;
+    }
+
+    private Node? Conditional(IConditionalOperation choice)
+    {
+        member.Evaluate(choice.Condition);
+        var start = member.Variables.Reaching;
+        var whenTrue = member.Evaluate(choice.WhenTrue);
+        var afterTrue = member.Variables.Reaching;
+        member.Variables.Reaching = start;
+        var whenFalse = member.Evaluate(choice.WhenFalse);
+        member.Variables.Join(afterTrue);
+        return writer.LinkAll([whenTrue, whenFalse], writer.Value(choice.Type));
+    }
+
+    private Node? Switch(ISwitchExpressionOperation choice)
+    {
+        var (value, result) = (member.Evaluate(choice.Value), writer.Value(choice.Type));
+        foreach (var arm in choice.Arms)
+        {
+            member.Places.Match(arm.Pattern, value);
+            member.Evaluate(arm.Guard);
+            writer.Link(Optional(arm.Value), result);
+        }
+
+        return result;
+    }
+
+    private Node? ConditionalAccess(IConditionalAccessOperation access)
+    {
+        (var outer, _tested) = (_tested, member.Evaluate(access.Operation));
+        var value = Optional(access.WhenNotNull);
+        _tested = outer;
+        return value;
+    }
+
+    private Node? Initialize(Node? created, IOperation? initializer)
+    {
+        (var outer, _initialized) = (_initialized, created);
+        if (initializer is not null)
+            EvaluateAll(initializer.ChildOperations);
+        _initialized = outer;
+        return created;
+    }
+
+    private Node? With(IWithOperation with)
+    {
+        var kept = member.Evaluate(with.Operand);
+        foreach (var replaced in with.Initializer.Initializers.OfType<IAssignmentOperation>().Select(one => one.Target).OfType<IMemberReferenceOperation>())
+            kept = writer.Link(kept, writer.Value(with.Type), EdgeKind.Collect, Slot.Of(replaced.Member));
+        return Initialize(writer.Link(kept, New(with), EdgeKind.Collect), with.Initializer);
+    }
+
+    private Node? Elements(Node? collection, IEnumerable<IOperation> elements) =>
+        writer.LinkAll(EvaluateAll(elements), collection, collection?.Shape.IsBuffer == true ? EdgeKind.Copy : EdgeKind.Collect);
+
+    private Node? Tuple(ITupleOperation tuple)
+    {
+        var created = New(tuple);
+        for (var position = 0; position < tuple.Elements.Length; position++)
+            writer.Link(member.Evaluate(tuple.Elements[position]), created, EdgeKind.Wrap, Slot.At(position));
+        return created;
+    }
+
+    /// <summary>An implicit conversion keeps its operand's node, whose type says more.</summary>
+    private Node? Convert(IConversionOperation conversion)
+    {
+        var value = member.Evaluate(conversion.Operand);
+        if (conversion.OperatorMethod is { } method && !method.IsLibrary())
+            return member.Calls.Implicit(method, null, value).Results[0];
+        if (value?.Shape.Kind == ShapeKind.Object && member.Calls.Enumerate(value, conversion.Type) is { } elements)
+            return writer.LinkAll([value, elements], writer.Value(conversion.Type));
+        return conversion.Conversion.IsImplicit ? value : writer.Link(value, writer.Value(conversion.Type));
+    }
+
+    private Node? Await(IAwaitOperation wait)
+    {
+        var task = member.Evaluate(wait.Operation);
+        member.Statements.Suspend(task);
+        return writer.Link(task, writer.Value(wait.Type), EdgeKind.Await);
+    }
+}

@@ -1,0 +1,107 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>The flow graph of all projects. A member is bound and built only when a question needs it.</summary>
+internal sealed class FlowGraph
+{
+    private readonly Dictionary<ISymbol, FlowFunction> _functions = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, List<FlowCall>> _callsByName = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, List<FlowCall>> _callers = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
+    private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
+    private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
+    private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
+    private readonly UserSearch _users;
+
+    public FlowGraph(LinkedProjects projects, Func<Compilation, SyntaxTree, SemanticModel> bind, CancellationToken cancellation)
+    {
+        (Projects, _bind, Cancellation) = (projects, bind, cancellation);
+        Shapes = new(projects.Projects);
+        Dispatch = new(this);
+        _users = new(this);
+    }
+
+    public LinkedProjects Projects { get; }
+
+    public ShapeTable Shapes { get; }
+
+    public Dispatch Dispatch { get; }
+
+    public CancellationToken Cancellation { get; }
+
+    public int FunctionCount => _functions.Count;
+
+    public SemanticModel ModelOf(SourceProject project, SyntaxTree tree) => _models.GetOrCompute(tree, _ => _bind(project.Compilation, tree));
+
+    /// <summary>The graph of a method that has source.</summary>
+    public FlowFunction FunctionOf(IMethodSymbol method)
+    {
+        if (_functions.TryGetValue(method.Definition(), out var known))
+            return known;
+        Cancellation.ThrowIfCancellationRequested();
+        var function = Declare(method);
+        var declarations = function.Symbol.DeclaringSyntaxReferences.Concat(method.ContainingType.DeclaringSyntaxReferences);
+        if (!method.IsNested() && declarations.FirstOrDefault() is { } declaration)
+            new MemberBuilder(new(this, function, declaration.GetSyntax(Cancellation))).Build();
+        return function;
+    }
+
+    public FlowFunction Declare(IMethodSymbol method) => _functions[method.Definition()] = new(method.Definition(), Shapes.ProjectOf(method)!);
+
+    public void Register(Edge fieldAccess)
+    {
+        fieldAccess.Function.FieldAccesses.Add(fieldAccess);
+        _fieldEdges.ListAt(fieldAccess.Slot!).Add(fieldAccess);
+    }
+
+    public void Register(FlowCall call)
+    {
+        call.Caller.Calls.Add(call);
+        foreach (var name in NamesOf(call.Method))
+            _callsByName.ListAt(name).Add(call);
+    }
+
+    /// <summary>The calls that name a method, or a method that overrides or implements it.</summary>
+    public List<FlowCall> CallsOf(IMethodSymbol method)
+    {
+        BuildUsers(method.AssociatedSymbol ?? method);
+        return [.. _callsByName.ListAt(method.Definition())];
+    }
+
+    /// <summary>The calls that may run a method, also through a base class or an interface.</summary>
+    public List<FlowCall> CallersOf(IMethodSymbol method) =>
+        _callers.GetOrCompute(method.Definition(), _ =>
+        {
+            var names = NamesOf(method).Where(name => Shapes.HasSource(name) || Dispatch.IsCallback(name));
+            return [.. names.SelectMany(CallsOf).Distinct().Where(call => Dispatch.TargetsOf(call).Any(target => SymbolFacts.Same(target, method)))];
+        });
+
+    /// <summary>All loads of a field, or all writes.</summary>
+    public List<Edge> UsesOf(Slot field, EdgeKind kind)
+    {
+        BuildUsers(field.Field!);
+        return _fieldEdges.ListAt(field).FindAll(edge => edge.Kind == kind);
+    }
+
+    /// <summary>The values of a read-only field. Only the constructors need to be built for that.</summary>
+    public List<Node> InitialValuesOf(Slot field)
+    {
+        foreach (var constructor in field.Field!.ContainingType.Constructors.Where(Shapes.HasSource))
+            FunctionOf(constructor);
+        return [.. _fieldEdges.ListAt(field).Where(edge => edge.Kind == EdgeKind.Write).Select(edge => edge.From)];
+    }
+
+    private static IEnumerable<IMethodSymbol> NamesOf(IMethodSymbol method) =>
+        BaseMembers.Of(method.OriginalDefinition).OfType<IMethodSymbol>().SelectMany(NamesOf).Prepend(method.Definition());
+
+    private void BuildUsers(ISymbol member)
+    {
+        foreach (var user in _searched.Add(member.OriginalDefinition) ? _users.Of(member.OriginalDefinition) : [])
+            FunctionOf(user);
+    }
+}

@@ -1,0 +1,65 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Adds the nodes and edges of one member. Null stands for a value that cannot matter, and gets no edge.</summary>
+internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNode start)
+{
+    public FlowGraph Graph => graph;
+
+    public FlowFunction Member { get; } = member;
+
+    /// <summary>The member, or the lambda or local function in it that is being built.</summary>
+    public FlowFunction Function { get; set; } = member;
+
+    /// <summary>The code that new edges stand for.</summary>
+    public SyntaxNode Syntax { get; set; } = start;
+
+    public Node? This => Member.Inputs[0];
+
+    public Contracts.MemberContract ContractOf(ISymbol symbol) => Member.Project.ContractOf(symbol);
+
+    public Node? Value(ITypeSymbol? type, Allocation allocation = Allocation.None) =>
+        type is not null && graph.Shapes.Of(type) is { Kind: not ShapeKind.Empty } shape
+            ? new(shape, Function) { Allocation = allocation }
+            : null;
+
+    public Node Untyped(Allocation allocation = Allocation.None) => Value(Member.Project.Compilation.ObjectType, allocation)!;
+
+    /// <summary>Adds an edge, and returns its end.</summary>
+    public Node? Link(Node? from, Node? to, EdgeKind kind = EdgeKind.Move, Slot? slot = null, Extent extent = Extent.Whole, bool isPossible = false)
+    {
+        if (from is null || to is null || (from == to && kind == EdgeKind.Move))
+            return to;
+        var edge = new Edge(from, to, kind, Syntax, Function) { Slot = slot, Extent = extent, IsPossible = isPossible };
+        from.Out.Add(edge);
+        to.In.Add(edge);
+        if (slot is { Field: not null })
+            graph.Register(edge);
+        return to;
+    }
+
+    public Node? LinkAll(IEnumerable<Node?> sources, Node? to, EdgeKind kind = EdgeKind.Move)
+    {
+        foreach (var from in sources)
+            Link(from, to, kind);
+        return to;
+    }
+
+    public Node? Load(Node? owner, Slot slot, ITypeSymbol? type) => Link(owner, Value(type), EdgeKind.Load, slot);
+
+    /// <summary>A write of a constant gets an edge too, because it empties the field.</summary>
+    public void Store(Node? value, Node? owner, ISymbol field) =>
+        Link(value ?? Value(Slot.TypeOf(field)), owner, EdgeKind.Write, Slot.Of(field));
+
+    /// <summary>The object that has a member which is used without a receiver.</summary>
+    public Node? OwnerOf(ISymbol field) => field.IsStatic ? Untyped(Allocation.Static) : This;
+
+    public Node Sink(SinkKind kind, string? reason = null)
+    {
+        var node = Untyped();
+        Function.Sinks.Add(node.Sink = new(kind, Syntax, reason));
+        return node;
+    }
+}

@@ -1,0 +1,163 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>What a member without source does with buffers, by its signature and by the rows of <c>Payload.models</c>.</summary>
+/// <remarks>A .NET member that gets payload copies it into its destination or its result. For other libraries, that is only possible.</remarks>
+internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilder places, Extent extent)
+{
+    private readonly IMethodSymbol _method = call.Method;
+    private readonly bool _isKnown = IsSystem(call.Method.ContainingType) || call.Method.HasTag("encodes");
+
+    private Node? Self => call.IsConstructor ? null : call.Arguments[call.Self];
+
+    private ShapeTable Shapes => writer.Graph.Shapes;
+
+    public void Build()
+    {
+        if (writer.Graph.Projects.WhyNotFollowed(_method.ContainingAssembly) is { } reason)
+            writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Unchecked, reason));
+        else if (_method.HasTag("replies"))
+            writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Reply));
+        else if (_method.HasTag("forwards"))
+            writer.Link(Self ?? call.Arguments.ElementAtOrDefault(1), call.ValueAt(0));
+        else if (!_method.HasTag("consumes") && !_method.ContainingType.IsException())
+            BuildFlows();
+    }
+
+    private void BuildFlows()
+    {
+        if (_method.IsGenericMethod || _method.ContainingType.IsGenericType)
+            new SignatureFlows(call, writer).Build();
+
+        if (call.IsConstructor && call.ValueAt(0) is { Shape.KeepsDelegate: true } lazy)
+            writer.LinkAll(call.Arguments.Skip(1), lazy, EdgeKind.Capture);
+
+        var destination = DestinationPort();
+        for (var port = call.IsConstructor ? 1 : 0; port < call.Arguments.Length; port++)
+        {
+            if (call.Arguments[port] is not { } argument)
+                continue;
+            if (port != call.Self && Self is not null)
+                StoreInReceiver(argument, port);
+            if (port == destination || DataIn(argument, port) is not { } data)
+                continue;
+            if (destination is { } filled)
+                writer.Link(data, call.Arguments[filled], EdgeKind.Fill, extent: extent, isPossible: !_isKnown);
+            else
+                PassToResults(data, port);
+        }
+
+        if (destination is { } target)
+            CompleteDestination(call.Arguments[target]);
+    }
+
+    private ITypeSymbol DeclaredAt(int port) => port == 0 ? _method.OriginalDefinition.ContainingType : _method.OriginalDefinition.Parameters[port - 1].Type;
+
+    /// <summary>The bytes or text that the member reads in an argument. Null if it treats that only as an object.</summary>
+    private Node? DataIn(Node argument, int port)
+    {
+        if (argument.Shape.Kind is ShapeKind.Number or ShapeKind.Delegate)
+            return null;
+        if (_method.HasTag("encodes"))
+            return writer.Link(argument, writer.Untyped(), EdgeKind.Flatten);
+        if (_method.HasTag("formats"))
+            return argument.Shape.Holds(ShapeKind.Bytes) ? null : argument;
+
+        var declared = Shapes.Of(DeclaredAt(port));
+        var isObject = declared.Kind == ShapeKind.Any && !(port == 0 && argument.Shape.Kind == ShapeKind.Text);
+        var isGeneric = declared.Contents().Any(content => content.Shape.Kind == ShapeKind.Any);
+        var isOnlyContainer = isGeneric && argument.Shape.Kind is not (ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Library);
+        var isSearchKey = port != call.Self && Self is not null && _method.HasTag("searches");
+        return isObject || isOnlyContainer || isSearchKey ? null : argument;
+    }
+
+    /// <summary>The argument that the member writes to: a writable buffer, a stream or writer, or else its receiver.</summary>
+    private int? DestinationPort()
+    {
+        if (call.IsConstructor || _method.HasTag("parses") || _method.HasTag("feeds"))
+            return null;
+        var returnsData = call.Results[0]?.Shape.Layers.Any(layer => layer.IsBuffer) == true;
+        var fillsArray = _method.HasTag("copies") || _method.HasTag("fills");
+        var candidates =
+            from parameter in _method.Parameters.Skip(call.Self)
+            let isArray = parameter.Type is IArrayTypeSymbol or { SpecialType: SpecialType.System_Array }
+            where !returnsData && parameter.RefKind != RefKind.Out
+            where parameter.Type.Name is "Span" or "Memory" || Shapes.Of(parameter.Type).IsOutput || (isArray && fillsArray)
+            select (int?)parameter.Ordinal + 1;
+        var writesReceiver = Self?.Shape.IsBuffer == true && (_method.HasTag("writes") || _method.HasTag("appends"));
+        return writesReceiver ? call.Self : candidates.LastOrDefault();
+    }
+
+    private void CompleteDestination(Node? destination)
+    {
+        // builder.Append(a).Append(b)
+        if (destination?.Shape == call.Results[0]?.Shape)
+            writer.Link(destination, call.Results[0]);
+
+        // Array.Copy(pages, larger, count) moves objects, and copies no bytes.
+        if (destination?.Shape.Kind == ShapeKind.Container)
+            writer.LinkAll(call.Arguments.Where(source => source != destination && source?.Shape.Kind == ShapeKind.Container), destination, EdgeKind.Write);
+    }
+
+    private void StoreInReceiver(Node argument, int port)
+    {
+        var isValue = port == call.Arguments.Length - 1 || DeclaredAt(port) is ITypeParameterSymbol;
+        if (Self!.Shape.IsBuffer && !argument.Shape.IsBuffer && isValue && _method.HasTag("inserts"))
+        {
+            places.StoreElement(argument, Self);
+        }
+        else if (_method.HasTag("keeps"))
+        {
+            var kept = argument.Shape.Kind == ShapeKind.Delegate ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Returned) : argument;
+            writer.Link(isValue ? writer.Link(kept, writer.Untyped(), EdgeKind.Flatten) : null, Self, EdgeKind.Write);
+        }
+        else if (Self.Shape.Kind == ShapeKind.Library && !_method.HasTag("searches") && CanHold(Self.Shape, argument.Shape))
+        {
+            writer.Link(argument, Self, EdgeKind.Write, isPossible: true);
+        }
+    }
+
+    /// <summary>An object can hold what one of its members can return, and what is inserted into it.</summary>
+    private bool CanHold(Shape receiver, Shape value) =>
+        _method.HasTag("inserts") || _method.MethodKind == MethodKind.PropertySet || (value.Kind == ShapeKind.Bytes && Shapes.Has(receiver, value.Kind, depth: 1));
+
+    private void PassToResults(Node data, int port)
+    {
+        for (var output = 0; output < call.Results.Length; output++)
+        {
+            if (call.ValueAt(output) is { } result)
+                PassToResult(data, result, isReceiver: port == call.Self);
+        }
+    }
+
+    private void PassToResult(Node data, Node result, bool isReceiver)
+    {
+        var buffer = result.Shape.Contents().Select(content => content.Shape).FirstOrDefault(shape => shape.IsBuffer);
+        var isGetter = isReceiver && _method.MethodKind == MethodKind.PropertyGet;
+        var wraps = _method.HasTag("wraps") || _method.HasTag("feeds") || _method.HasTag("opens");
+        if (_method.HasTag("parses") || _method.HasTag("extracts"))
+        {
+            writer.Link(data, result, EdgeKind.Copy, extent: Extent.Parsed);
+        }
+        else if (data.Shape.IsBuffer && data.Shape.Parts.Contains(result.Shape) && _method.OriginalDefinition.ReturnType is ITypeParameterSymbol)
+        {
+            writer.Link(data, result); // One element.
+        }
+        else if (buffer is null || buffer.IsView || buffer.IsOutput && buffer.Kind == ShapeKind.Bytes || isGetter || wraps)
+        {
+            // The name of a stream, or a header of a message, is not its content.
+            var isLabel = isGetter && _isKnown && buffer?.Kind == ShapeKind.Text && data.Shape.Kind != ShapeKind.Text;
+            var isDefinite = wraps || (_isKnown ? buffer is not null : isGetter);
+            if (!isLabel && (buffer is not null || result.Shape.Holds(ShapeKind.Library) || result.Shape.Kind == ShapeKind.Any))
+                writer.Link(data, result, _method.HasTag("copies") ? EdgeKind.Copy : EdgeKind.View, extent: extent, isPossible: !isDefinite && !_method.HasTag("copies"));
+        }
+        else
+        {
+            result.Allocation = Allocation.New;
+            writer.Link(data, result, EdgeKind.Copy, extent: extent, isPossible: !_isKnown);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Builds the graph of one member: its ports, its closures, and the code that the compiler writes for it.</summary>
+/// <remarks>Closures share the nodes of the variables that they capture.</remarks>
+internal sealed class MemberBuilder
+{
+    /// <summary>For each local function, the node that has what it captures.</summary>
+    private readonly Dictionary<ISymbol, Node> _captures = new(SymbolEqualityComparer.Default);
+    private readonly Stack<(IMethodSymbol Function, Node Captures)> _closures = [];
+
+    public MemberBuilder(GraphWriter writer)
+    {
+        Writer = writer;
+        Variables = new(writer);
+        Statements = new(this, writer, Variables);
+        Expressions = new(this, writer);
+        Places = new(this, writer);
+        Calls = new(this, writer);
+    }
+
+    public Variables Variables { get; }
+
+    public StatementBuilder Statements { get; }
+
+    public ExpressionBuilder Expressions { get; }
+
+    public PlaceBuilder Places { get; }
+
+    public CallBuilder Calls { get; }
+
+    /// <summary>What the current function returns.</summary>
+    public Node? Result { get; private set; }
+
+    private GraphWriter Writer { get; }
+
+    public void Build()
+    {
+        var method = Writer.Member.Symbol;
+        var extended = ExtensionBlocks.Receiver(method);
+        Writer.Member.Inputs[0] = method.IsStatic ? null : Writer.Value(extended?.Type ?? method.ContainingType);
+        if (extended is not null)
+            Variables.Define(extended, Writer.This);
+        AddPorts();
+
+        // [CountsMemory] long Bytes => _queue.Sum(item => item.Length);
+        if (method.AssociatedSymbol is { } property && Writer.ContractOf(property).Counts)
+            Writer.Link(Result, Writer.Sink(SinkKind.Add));
+
+        var declaration = method.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
+        if (method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor)
+            AddInitializers(method, declaration);
+        if (method.AssociatedSymbol is { } stored && declaration is null or ParameterSyntax or AccessorDeclarationSyntax { Body: null, ExpressionBody: null })
+            AddAutomaticAccessor(method, stored);
+        else if (method is { IsImplicitlyDeclared: true, Name: WellKnownMemberNames.DeconstructMethodName })
+            AddDeconstruction(method);
+        else if (declaration is not null && !method.IsImplicitlyDeclared)
+            Evaluate(Bind(declaration));
+    }
+
+    /// <summary>Adds the edges of a statement or expression, and returns its value.</summary>
+    public Node? Evaluate(IOperation? operation)
+    {
+        if (operation is null || operation.ConstantValue.HasValue)
+            return null;
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+        var outer = Writer.Syntax;
+        Writer.Syntax = operation.Syntax;
+        var value = Statements.TryBuild(operation) ? null : Expressions.Build(operation);
+        Writer.Syntax = outer;
+        return value;
+    }
+
+    /// <summary>Reads a variable. Each closure between here and its declaration keeps it alive.</summary>
+    public Node? Read(ISymbol variable)
+    {
+        var value = Variables.Read(variable);
+        foreach (var closure in _closures.TakeWhile(one => !SymbolFacts.Same(one.Function, variable.ContainingSymbol)))
+            Writer.Link(value, closure.Captures, EdgeKind.Capture);
+        return value;
+    }
+
+    public Node CapturesOf(IMethodSymbol localFunction) => _captures.GetOrCompute(localFunction.OriginalDefinition, _ => Writer.Untyped());
+
+    public void LocalFunction(ILocalFunctionOperation local) =>
+        BuildClosure(Writer.Graph.Declare(local.Symbol), CapturesOf(local.Symbol), () => Evaluate(local.Body));
+
+    /// <summary>Creates a delegate. A method group is the lambda that calls it.</summary>
+    public Node Delegate(IOperation target, ITypeSymbol? type)
+    {
+        var created = Writer.Value(type) ?? Writer.Untyped();
+        if (target is IAnonymousFunctionOperation lambda)
+        {
+            BuildLambda(lambda.Symbol, created, () => Evaluate(lambda.Body));
+        }
+        else if (target is IMethodReferenceOperation group && type is INamedTypeSymbol { DelegateInvokeMethod: { } signature })
+        {
+            var receiver = Evaluate(group.Instance);
+            Writer.Link(group.Method.IsNested() ? CapturesOf(group.Method) : receiver == Writer.This ? null : receiver, created, EdgeKind.Capture);
+            BuildLambda(signature, created, () => Writer.Link(Calls.Implicit(group.Method, receiver, [.. Writer.Function.Inputs.Skip(1)]).Results[0], Result));
+        }
+        else
+        {
+            Writer.Link(Evaluate(target), created);
+        }
+
+        return created;
+    }
+
+    private void BuildLambda(IMethodSymbol signature, Node created, Action body)
+    {
+        created.Lambda = new(signature, Writer.Member.Project) { IsLambda = true };
+        Writer.Link(BuildClosure(created.Lambda, created, body), created, EdgeKind.Wrap, Slot.Returned);
+    }
+
+    private Node? BuildClosure(FlowFunction closure, Node captures, Action body)
+    {
+        var outer = (Writer.Function, Variables.Reaching, Result);
+        (Writer.Function, Variables.Reaching) = (closure, Variables.None);
+        _closures.Push((closure.Symbol, captures));
+        AddPorts();
+        body();
+        var result = Result;
+        _closures.Pop();
+        (Writer.Function, Variables.Reaching, Result) = outer;
+        return result;
+    }
+
+    private void AddPorts()
+    {
+        var function = Writer.Function;
+        Result = Writer.Value(function.Symbol.ReturnType);
+        function.Outputs[0] = function.IsLambda ? null : Result;
+        foreach (var parameter in function.Symbol.Parameters)
+        {
+            var port = parameter.Ordinal + 1;
+            Variables.Define(parameter, function.Inputs[port] = parameter.RefKind == RefKind.Out ? null : Writer.Value(parameter.Type));
+            if (parameter.RefKind is RefKind.Out or RefKind.Ref && !function.IsLambda)
+                Variables.Collect(parameter, function.Outputs[port] = Writer.Value(parameter.Type));
+        }
+    }
+
+    private IOperation? Bind(SyntaxNode code)
+    {
+        var operation = Writer.Graph.ModelOf(Writer.Member.Project, code.SyntaxTree).GetOperation(code, Writer.Graph.Cancellation);
+        if (operation is not null)
+            Variables.Scan(operation);
+        return operation;
+    }
+
+    private void AddInitializers(IMethodSymbol constructor, SyntaxNode? declaration)
+    {
+        if (declaration is ConstructorDeclarationSyntax chained && chained.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer))
+            return;
+        var isPrimary = declaration is TypeDeclarationSyntax;
+        foreach (var parameter in constructor.Parameters.Where(one => isPrimary && CapturedParameters.FieldOf(one) is not null))
+            Writer.Store(Read(parameter), Writer.This, parameter);
+
+        var fields = constructor.ContainingType.GetMembers().Where(member => member is not (IMethodSymbol or ITypeSymbol) && member.IsStatic == constructor.IsStatic);
+        foreach (var field in fields)
+        {
+            var syntax = field.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
+            Writer.Syntax = syntax ?? Writer.Syntax;
+            var initializer = (syntax as VariableDeclaratorSyntax)?.Initializer ?? (syntax as PropertyDeclarationSyntax)?.Initializer;
+            if (initializer is not null && Bind(initializer) is ISymbolInitializerOperation bound)
+                Writer.Store(Evaluate(bound.Value), Writer.OwnerOf(field), field);
+            else if (syntax is ParameterSyntax && isPrimary && constructor.Parameters.FirstOrDefault(one => one.Name == field.Name) is { } positional)
+                Writer.Store(Read(positional), Writer.This, field);
+        }
+    }
+
+    private void AddAutomaticAccessor(IMethodSymbol accessor, ISymbol stored)
+    {
+        if (accessor.Parameters is [.., var value])
+            Writer.Store(Read(value), Writer.OwnerOf(stored), stored);
+        else
+            Writer.Link(Writer.OwnerOf(stored), Result, EdgeKind.Load, Slot.Of(stored));
+    }
+
+    private void AddDeconstruction(IMethodSymbol method)
+    {
+        foreach (var part in method.Parameters)
+        {
+            if (method.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers(part.Name)).FirstOrDefault() is { } property)
+                Variables.Define(part, Writer.Load(Writer.This, Slot.Of(property), part.Type));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>The flows that a generic library member's signature gives: a <c>T</c> can only go where a <c>T</c> goes.</summary>
+/// <remarks>That covers collections, LINQ, channels and tasks. Only a table can tell <c>Add(T)</c> from <c>Contains(T)</c>.</remarks>
+internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
+{
+    private readonly IMethodSymbol _open = call.Method.OriginalDefinition;
+    private readonly List<(Node Value, Shape Variable, int Port)> _inputs = [];
+
+    public void Build()
+    {
+        if (!call.IsConstructor)
+            AddInput(call.Arguments[0], _open.ContainingType, port: 0);
+        foreach (var parameter in _open.Parameters)
+        {
+            var port = parameter.Ordinal + 1;
+            if (SignatureOf(parameter) is { } signature)
+                AddInput(writer.Link(call.Arguments[port], writer.Untyped(), EdgeKind.Load, Slot.Returned), signature.ReturnType, port);
+            else
+                AddInput(call.Arguments[port], parameter.Type, port);
+        }
+
+        AddResult(call.ValueAt(0), call.IsConstructor ? _open.ContainingType : _open.ReturnType);
+        foreach (var parameter in _open.Parameters)
+        {
+            var port = parameter.Ordinal + 1;
+            AddResult(call.Results[port], parameter.Type);
+            foreach (var passed in SignatureOf(parameter)?.Parameters ?? [])
+                writer.Link(Gather(passed.Type, _ => true), call.Arguments[port], EdgeKind.Invoke, Slot.At(passed.Ordinal + 1));
+        }
+
+        // An immutable collection returns a new one, and stays as it is.
+        var self = call.Self == 0 ? _open.ContainingType : _open.Parameters[0].Type;
+        if (call.Method.HasTag("inserts") && !SymbolFacts.Same(self, _open.ReturnType))
+            writer.Link(Gather(self, port => port != call.Self), call.Arguments[call.Self], EdgeKind.Write);
+    }
+
+    private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) => (parameter.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
+
+    private IEnumerable<(AccessPath? Path, Shape Shape)> VariablesIn(ITypeSymbol declared) =>
+        writer.Graph.Shapes.Of(declared).Contents().Where(content => content.Shape.Type is ITypeParameterSymbol);
+
+    private void AddInput(Node? argument, ITypeSymbol declared, int port)
+    {
+        // In Span<T>.ToArray(), a T is one byte. What happens to a whole buffer is the job of LibraryCall.
+        if (argument is null || (argument.Shape.IsBuffer && declared is not ITypeParameterSymbol))
+            return;
+        foreach (var (path, variable) in VariablesIn(declared))
+            _inputs.Add(((path?.Slots ?? []).Aggregate(argument, (outer, slot) => writer.Link(outer, writer.Untyped(), EdgeKind.Load, slot)!), variable, port));
+    }
+
+    /// <summary>An instance member returns a part of its receiver. Other members return a new container.</summary>
+    private void AddResult(Node? result, ITypeSymbol declared)
+    {
+        if (result is null)
+            return;
+        var makesContainer = call.IsConstructor || call.Method.IsStatic || call.Method.HasTag("copies");
+        var isNew = makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
+        if (isNew)
+            result.Allocation = Allocation.New;
+        writer.Link(Gather(declared, _ => true), result, isNew ? EdgeKind.Collect : EdgeKind.Move);
+    }
+
+    /// <summary>A value of the declared type that is made of the inputs at some ports. Null if none fits.</summary>
+    private Node? Gather(ITypeSymbol declared, Func<int, bool> takesPort)
+    {
+        List<Node?> parts =
+        [
+            .. from wanted in VariablesIn(declared)
+            from input in _inputs
+            where input.Variable == wanted.Shape && takesPort(input.Port)
+            select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(input.Value, (inner, slot) => writer.Link(inner, writer.Untyped(), EdgeKind.Wrap, slot)!),
+        ];
+        return parts.Count > 1 ? writer.LinkAll(parts, writer.Untyped()) : parts.FirstOrDefault();
+    }
+}

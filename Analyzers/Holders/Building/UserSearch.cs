@@ -1,0 +1,129 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Names;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.Building;
+
+/// <summary>Finds the methods that may use a member, by its name.</summary>
+/// <remarks>Binding a body is the main cost of the analysis, and names such as <c>Get</c> are everywhere. So declarations rule out what they can.</remarks>
+internal sealed class UserSearch(FlowGraph graph)
+{
+    public IEnumerable<IMethodSymbol> Of(ISymbol member)
+    {
+        // A local function is built together with all its callers.
+        if (member is IMethodSymbol method && method.IsNested())
+            return [];
+        var written =
+            from project in graph.Projects.Projects
+            from tree in FilesThatSee(member, project)
+            from word in WordsFor(member)
+            from token in Mentions.TokensOf(tree, word)
+            where MayUse(token.Parent!, member, project)
+            from user in MethodsAround(token.Parent!, graph.ModelOf(project, tree))
+            select user;
+        return written.Concat(GeneratedUsers(member).OfType<IMethodSymbol>().Where(graph.Shapes.HasSource));
+    }
+
+    private static IEnumerable<SyntaxTree> FilesThatSee(ISymbol member, SourceProject project)
+    {
+        var compilation = project.Compilation;
+        var isOwn = SymbolFacts.Same(member.ContainingAssembly, compilation.Assembly);
+        if (member is IParameterSymbol or { DeclaredAccessibility: Accessibility.Private })
+            return isOwn ? member.OutermostType().DeclaringSyntaxReferences.Select(part => part.SyntaxTree).Distinct() : [];
+        return isOwn || compilation.GetMetadataReference(member.ContainingAssembly) is not null ? compilation.SyntaxTrees : [];
+    }
+
+    private static IEnumerable<string> WordsFor(ISymbol member) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Constructor } => [member.ContainingType.Name, "new", "base", "this"],
+            { Name: "GetEnumerator" or "GetAsyncEnumerator" } => [member.Name, "foreach"],
+            _ => [MemberNames.KeyOf(member) ?? member.Name],
+        };
+
+    private static IEnumerable<ISymbol?> GeneratedUsers(ISymbol member) =>
+        member switch
+        {
+            IEventSymbol handlers => [handlers.AddMethod],
+            IPropertySymbol property => [property.GetMethod, property.SetMethod],
+            _ => [],
+        };
+
+    private bool MayUse(SyntaxNode mention, ISymbol member, SourceProject project)
+    {
+        if (member is IMethodSymbol { MethodKind: MethodKind.Constructor } constructor)
+            return MayConstruct(mention, constructor);
+        var access = mention.Parent is MemberAccessExpressionSyntax dotted && dotted.Name == mention ? dotted : null;
+        if (member is IMethodSymbol method && (access ?? mention).Parent is InvocationExpressionSyntax call && !Accepts(method, call.ArgumentList))
+            return false;
+        return mention switch
+        {
+            CommonForEachStatementSyntax loop => MayHave(loop.Expression, member, project),
+            BracketedArgumentListSyntax { Parent: var element } => MayHave((element as ElementAccessExpressionSyntax)?.Expression, member, project),
+            SimpleNameSyntax => member.IsStatic || MayHave(access?.Expression, member, project),
+
+            // The declaration of a field stands for its initializer.
+            _ => member is not IMethodSymbol && member.DeclaringSyntaxReferences.Any(own => own.GetSyntax() == mention),
+        };
+    }
+
+    private static bool MayConstruct(SyntaxNode mention, IMethodSymbol constructor)
+    {
+        var arguments = mention switch
+        {
+            ImplicitObjectCreationExpressionSyntax creation => creation.ArgumentList,
+            ConstructorInitializerSyntax chained => chained.ArgumentList,
+            _ => null,
+        };
+        return arguments is not null
+            ? Accepts(constructor, arguments) && Mentions.TokensOf(mention.SyntaxTree, constructor.ContainingType.Name).Length > 0
+            : mention is SimpleNameSyntax && mention.Ancestors().First(outer => outer is not NameSyntax) is ObjectCreationExpressionSyntax or BaseTypeSyntax;
+    }
+
+    private static bool Accepts(IMethodSymbol method, ArgumentListSyntax list)
+    {
+        var required = method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams) - (method.IsExtensionMethod ? 1 : 0);
+        return list.Arguments.Count >= required && (list.Arguments.Count <= method.Parameters.Length || method.Parameters is [.., { IsParams: true }]);
+    }
+
+    /// <summary>False only if the declared type of the receiver is known, and does not have the member.</summary>
+    private bool MayHave(ExpressionSyntax? receiver, ISymbol member, SourceProject project) =>
+        DeclaredTypeOf(receiver, project) is not { } type
+        || graph.Shapes.Of(type).DerivesFrom(member.ContainingType)
+        || ExtensionBlocks.Receiver(member) is not null;
+
+    private ITypeSymbol? DeclaredTypeOf(ExpressionSyntax? receiver, SourceProject project)
+    {
+        var named = receiver switch
+        {
+            IdentifierNameSyntax { Identifier.ValueText: var name } =>
+                graph.ModelOf(project, receiver.SyntaxTree).LookupSymbols(receiver.SpanStart, name: name),
+            MemberAccessExpressionSyntax access => DeclaredTypeOf(access.Expression, project)?.GetMembers(access.Name.Identifier.ValueText),
+            _ => null,
+        };
+        return named is [var only] && (only as ITypeSymbol ?? Slot.TypeOf(only)) is { TypeKind: not TypeKind.Error } type ? type : null;
+    }
+
+    /// <summary>Initializers and the arguments for a base class belong to the constructors.</summary>
+    private static IEnumerable<IMethodSymbol> MethodsAround(SyntaxNode use, SemanticModel model)
+    {
+        foreach (var outer in use.AncestorsAndSelf())
+        {
+            var declared = outer switch
+            {
+                BaseMethodDeclarationSyntax or AccessorDeclarationSyntax or TypeDeclarationSyntax => model.GetDeclaredSymbol(outer),
+                ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax property } => (model.GetDeclaredSymbol(property) as IPropertySymbol)?.GetMethod,
+                GlobalStatementSyntax { Parent: { } file } => model.GetDeclaredSymbol(file),
+                _ => null,
+            };
+            if (declared is not null)
+                return declared is INamedTypeSymbol type ? type.Constructors : new[] { declared }.OfType<IMethodSymbol>();
+        }
+
+        return [];
+    }
+}

@@ -1,0 +1,69 @@
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Graph;
+
+/// <summary>The slots that lead from a value to something inside it, outermost first. Null is the empty path.</summary>
+internal sealed record AccessPath(Slot Head, AccessPath? Rest)
+{
+    private readonly int _hash = Head.GetHashCode() * 31 + (Rest?._hash ?? 0);
+
+    public int Length { get; } = 1 + (Rest?.Length ?? 0);
+
+    public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
+
+    public IEnumerable<AccessPath> Suffixes
+    {
+        get
+        {
+            for (var path = this; path is not null; path = path.Rest)
+                yield return path;
+        }
+    }
+
+    /// <summary>Adds an outer slot. A recursive type stays finite, because <c>Next.Next.Data</c> becomes <c>Next.Data</c>.</summary>
+    public static AccessPath Prepend(Slot slot, AccessPath? path) =>
+        (slot.IsLink ? path?.Suffixes.FirstOrDefault(suffix => suffix.Head == slot) : null) ?? new(slot, path);
+
+    public static AccessPath? Concat(AccessPath? outer, AccessPath? inner) =>
+        outer is null ? inner : Prepend(outer.Head, Concat(outer.Rest, inner));
+
+    public override int GetHashCode() => _hash;
+}
+
+/// <summary>A part of a value: a field, a position in a tuple or pair, or a part of a delegate or task.</summary>
+/// <param name="Field">The definition of a field, automatic property, event or captured constructor parameter.</param>
+/// <param name="Position">The position, if it is no field.</param>
+internal sealed record Slot(ISymbol? Field, int Position = 0)
+{
+    /// <summary>What a closure or a running task keeps alive.</summary>
+    public static readonly Slot Captured = new(null, -1);
+
+    /// <summary>What a delegate returns when it is called.</summary>
+    public static readonly Slot Returned = new(null, -2);
+
+    public ITypeSymbol? Type => TypeOf(Field);
+
+    /// <summary>It is a field, and its class chose what it holds. The <c>T[]</c> of a collection class is none.</summary>
+    public bool IsOwnField { get; } = TypeOf(Field) is { } type && !HoldsTypeParameter(type);
+
+    /// <summary>If it occurs twice in a path, its type is recursive. That does not hold for the <c>T</c> in <c>Box&lt;Box&lt;T&gt;&gt;</c>.</summary>
+    public bool IsLink { get; } = TypeOf(Field) is { } type && (!HoldsTypeParameter(type) || OnlyOwnIn(type) is INamedTypeSymbol);
+
+    public static Slot Of(ISymbol field) => new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
+
+    public static Slot At(int position) => new(null, position);
+
+    public static ITypeSymbol? TypeOf(ISymbol? variable) =>
+        variable switch
+        {
+            IFieldSymbol field => field.Type,
+            IPropertySymbol property => property.Type,
+            IParameterSymbol parameter => parameter.Type,
+            IEventSymbol handler => handler.Type,
+            ILocalSymbol local => local.Type,
+            _ => null,
+        };
+
+    private static bool HoldsTypeParameter(ITypeSymbol type) =>
+        type is ITypeParameterSymbol || Shape.ArgumentsOf(type).Any(HoldsTypeParameter);
+}

@@ -1,0 +1,55 @@
+using MemTrace.Analyzers.Holders.Projects;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Graph;
+
+/// <summary>A method, accessor, lambda or local function. Port 0 is its receiver and its result; port n is parameter n - 1.</summary>
+internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
+{
+    public IMethodSymbol Symbol => symbol;
+
+    public SourceProject Project => project;
+
+    public Node?[] Inputs { get; } = new Node?[symbol.Parameters.Length + 1];
+
+    /// <summary>The result, and what is assigned to each <c>out</c> or <c>ref</c> parameter. A lambda has none.</summary>
+    public Node?[] Outputs { get; } = new Node?[symbol.Parameters.Length + 1];
+
+    public List<FlowCall> Calls { get; } = [];
+
+    public List<Edge> FieldAccesses { get; } = [];
+
+    public List<Sink> Sinks { get; } = [];
+
+    /// <summary>It runs only through a delegate, so no call names it.</summary>
+    public bool IsLambda { get; init; }
+
+    public bool IsConstructor => symbol.MethodKind == MethodKind.Constructor;
+
+    public bool Has(SinkKind kind) => Sinks.Exists(sink => sink.Kind == kind);
+}
+
+/// <summary>A call, with the ports of <see cref="FlowFunction"/>. A value that cannot matter, such as a constant, has no node.</summary>
+internal sealed class FlowCall(IMethodSymbol method, FlowFunction caller, SyntaxNode syntax)
+{
+    public IMethodSymbol Method => method;
+
+    public FlowFunction Caller => caller;
+
+    public SyntaxNode Syntax => syntax;
+
+    /// <summary>The receiver of a constructor is the new object.</summary>
+    public Node?[] Arguments { get; } = new Node?[method.Parameters.Length + 1];
+
+    public Node?[] Results { get; } = new Node?[method.Parameters.Length + 1];
+
+    public bool IsVirtual { get; init; }
+
+    public bool IsConstructor => method.MethodKind == MethodKind.Constructor;
+
+    /// <summary>The port of the receiver, also for an extension method.</summary>
+    public int Self => method.IsExtensionMethod ? 1 : 0;
+
+    /// <summary>What the caller gets at a port. From a constructor, it gets the new object.</summary>
+    public Node? ValueAt(int port) => port == 0 && IsConstructor ? Arguments[0] : Results[port];
+}

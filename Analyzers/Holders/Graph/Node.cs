@@ -1,0 +1,82 @@
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Graph;
+
+/// <summary>One value in a function: a parameter, a definition of a variable, or the result of an expression.</summary>
+internal sealed class Node(Shape shape, FlowFunction function)
+{
+    public Shape Shape => shape;
+
+    public FlowFunction Function => function;
+
+    public List<Edge> Out { get; } = [];
+
+    public List<Edge> In { get; } = [];
+
+    public List<(FlowCall Call, int Port)> ArgumentOf { get; } = [];
+
+    public (FlowCall Call, int Port)? ResultOf { get; set; }
+
+    public Allocation Allocation { get; set; }
+
+    /// <summary>The function that this delegate runs, if the delegate is created here.</summary>
+    public FlowFunction? Lambda { get; set; }
+
+    /// <summary>What it means that payload arrives here. Null for an ordinary value.</summary>
+    public Sink? Sink { get; set; }
+
+    /// <summary>This node, and those that can have the same object after assignments.</summary>
+    public HashSet<Node> Aliases() =>
+        Traversal.From([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
+
+    /// <summary>This node, and those that its object can come from by assignments.</summary>
+    public HashSet<Node> Origins() =>
+        Traversal.From([this], node => node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));
+}
+
+/// <summary>Whether a node's object is created there, and what decides its size.</summary>
+internal enum Allocation
+{
+    None,
+
+    /// <summary><c>new Note()</c>, <c>new byte[count]</c></summary>
+    New,
+
+    /// <summary><c>new byte[4096]</c>: it is as large whatever is copied into it.</summary>
+    Fixed,
+
+    /// <summary><c>new byte[8]</c></summary>
+    Small,
+
+    /// <summary>It stands for the object that has all static fields.</summary>
+    Static,
+}
+
+/// <param name="Kind">What happens to the value.</param>
+/// <param name="Syntax">Where it happens.</param>
+/// <param name="Reason">Why the code is not checked, for <see cref="SinkKind.Unchecked"/>.</param>
+internal sealed record Sink(SinkKind Kind, SyntaxNode Syntax, string? Reason = null);
+
+internal enum SinkKind
+{
+    /// <summary>The value is reported, reserved or added to a counter.</summary>
+    Add,
+
+    /// <summary>The value is released, or subtracted from a counter.</summary>
+    Subtract,
+
+    /// <summary>The value is disposed. That ends a reservation.</summary>
+    Dispose,
+
+    /// <summary>The value stays alive during an <c>await</c>.</summary>
+    Await,
+
+    /// <summary>Work that nothing waits for has the value.</summary>
+    Task,
+
+    /// <summary>A web framework will send the value.</summary>
+    Reply,
+
+    /// <summary>The value goes into code that cannot be read.</summary>
+    Unchecked,
+}

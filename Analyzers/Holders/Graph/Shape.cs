@@ -1,0 +1,151 @@
+using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Graph;
+
+/// <summary>What a value of one type can hold. There is one shape for each type, so shapes compare by reference.</summary>
+/// <remarks>
+/// A library container stands for its elements: <c>Task&lt;List&lt;byte[]&gt;&gt;</c> holds bytes as <c>byte[]</c> does. Only tuples
+/// and pairs have positions, which keep the keys of a dictionary apart from its values.
+/// </remarks>
+internal sealed class Shape(ITypeSymbol type, ShapeTable table)
+{
+    private readonly Dictionary<ITypeSymbol, bool> _related = new(SymbolEqualityComparer.Default);
+    private (AccessPath?, Shape)[]? _contents;
+    private int? _kindsHeld;
+    private ShapeKind? _kind;
+    private Shape[]? _parts;
+    private Shape[]? _layers;
+    private HashSet<ISymbol>? _bases;
+
+    public ITypeSymbol Type => type;
+
+    public ShapeKind Kind => _kind ??= Classify();
+
+    public bool IsBuffer => Kind is ShapeKind.Bytes or ShapeKind.Text;
+
+    /// <summary>It has no storage of its own, like a span or a lazy sequence.</summary>
+    public bool IsView => type is IPointerTypeSymbol || ModelTable.Shipped.HasTag("window", type.Name, "*");
+
+    /// <summary>A stream, a writer or a builder.</summary>
+    public bool IsOutput => HasTag("output");
+
+    /// <summary>What is written to it stays in memory.</summary>
+    public bool Grows => HasTag("grows") || HasTag("accumulates");
+
+    public bool KeepsDelegate => HasTag("defers");
+
+    /// <summary>The elements of a container, or the positions of a tuple.</summary>
+    public Shape[] Parts => _parts ??= [.. PartsOf(type).Select(table.Of)];
+
+    /// <summary>This shape, and those of the elements that it stands for.</summary>
+    public Shape[] Layers => _layers ??= [.. Traversal.From([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
+
+    public static IEnumerable<ITypeSymbol> ArgumentsOf(ITypeSymbol? type) =>
+        type switch
+        {
+            IArrayTypeSymbol array => [array.ElementType],
+            IPointerTypeSymbol pointer => [pointer.PointedAtType],
+            INamedTypeSymbol named => named.TypeArguments.Concat(ArgumentsOf(named.ContainingType)),
+            _ => [],
+        };
+
+    /// <summary>The element type of a sequence or an enumerator. Null for any other type.</summary>
+    public static ITypeSymbol? ElementOf(ITypeSymbol type) =>
+        type.SelfAndBases()
+            .Where(part => part.MetadataName is "IEnumerable`1" or "IEnumerator`1" or "IAsyncEnumerable`1")
+            .Select(HeldIn)
+            .FirstOrDefault();
+
+    public bool Holds(ShapeKind kind) => ((_kindsHeld ??= Layers.Aggregate(0, (kinds, layer) => kinds | 1 << (int)layer.Kind)) & 1 << (int)kind) != 0;
+
+    public bool DerivesFrom(ITypeSymbol other) => Bases.Contains(other.OriginalDefinition);
+
+    /// <summary>Whether the value, or an element of it, can be an object of that type.</summary>
+    public bool MayBe(ITypeSymbol other) =>
+        _related.TryGetValue(other, out var known) ? known : _related[other] = Layers.Any(table.Of(other).IsRelatedTo);
+
+    /// <summary>All shapes inside containers and tuples, each with the positions that lead to it.</summary>
+    public IEnumerable<(AccessPath? Path, Shape Shape)> Contents() => _contents ??= [.. Contents([])];
+
+    private HashSet<ISymbol> Bases =>
+        _bases ??= new(type.SelfAndBases().Select(part => part.OriginalDefinition), SymbolEqualityComparer.Default);
+
+    private IEnumerable<(AccessPath? Path, Shape Shape)> Contents(Shape[] enclosing) =>
+        Layers.Except(enclosing).SelectMany(layer =>
+            layer.Kind != ShapeKind.Tuple
+                ? [(null, layer)]
+                : layer.Parts.SelectMany((part, position) =>
+                    part.Contents([.. enclosing, layer]).Select(inner => ((AccessPath?)new AccessPath(Slot.At(position), inner.Path), inner.Shape))));
+
+    private bool IsRelatedTo(Shape other) => DerivesFrom(other.Type) || other.DerivesFrom(type);
+
+    private bool HasTag(string tag) => Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
+
+    private static bool IsTuple(ITypeSymbol type) =>
+        type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);
+
+    private IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol? outer) =>
+        outer switch
+        {
+            null or ITypeParameterSymbol or { TypeKind: TypeKind.Delegate } => [],
+            INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(element => element.Type),
+            INamedTypeSymbol when table.HasSource(outer) && !IsTuple(outer) => PartsOf(outer.BaseType),
+            INamedTypeSymbol when ElementOf(outer) is { } element => [element],
+            _ => ArgumentsOf(outer),
+        };
+
+    private ShapeKind Classify() =>
+        type switch
+        {
+            _ when NumericTypes.IsNumeric(type) => ShapeKind.Number,
+            { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } => ShapeKind.Any,
+            { TypeKind: TypeKind.Delegate } or { SpecialType: SpecialType.System_Delegate } => ShapeKind.Delegate,
+            { SpecialType: SpecialType.System_Void } or { TypeKind: TypeKind.Error } => ShapeKind.Empty,
+            _ when PlainTypes.IsScalar(type) || HasTag("empty") => ShapeKind.Empty,
+            _ when IsTuple(type) => ShapeKind.Tuple,
+            INamedTypeSymbol when table.HasSource(type) => ShapeKind.Object,
+            _ when HasTag("text") => ShapeKind.Text,
+            _ when IsSequenceOfValues() => Parts[0].Type.SpecialType == SpecialType.System_Char ? ShapeKind.Text : ShapeKind.Bytes,
+            _ when IsOutput || HasTag("binary") => ShapeKind.Bytes,
+            _ when IsSystem(type) && (ArgumentsOf(type).Any() || type.IsTask()) => ShapeKind.Container,
+            _ when IsSystem(type) && type.IsUnmanagedType => ShapeKind.Empty,
+            _ => ShapeKind.Library,
+        };
+
+    /// <summary><c>float[]</c> and <c>List&lt;Sample&gt;</c> are buffers. <c>Task&lt;int&gt;</c> and a dictionary of numbers are not.</summary>
+    private bool IsSequenceOfValues() =>
+        Parts is [{ Type: var element }]
+        && (element.IsUnmanagedType || element.SpecialType == SpecialType.System_Void)
+        && element.Name != "KeyValuePair"
+        && (type is IArrayTypeSymbol || IsView || ElementOf(type) is not null || HasTag("binary"));
+}
+
+internal enum ShapeKind
+{
+    /// <summary>It keeps nothing alive: a <c>bool</c>, an enum, a weak reference.</summary>
+    Empty,
+    Number,
+
+    /// <summary>A buffer of value types, or a stream.</summary>
+    Bytes,
+
+    /// <summary>A string, or a buffer of characters.</summary>
+    Text,
+    Tuple,
+    Delegate,
+
+    /// <summary>A .NET collection, task or channel.</summary>
+    Container,
+
+    /// <summary>A type whose source is in sight.</summary>
+    Object,
+
+    /// <summary>Any other type of a library. It may be a wrapper around payload.</summary>
+    Library,
+
+    /// <summary><c>object</c> or a type parameter.</summary>
+    Any,
+}

@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders;
+
+/// <summary>Answers one question over whole projects, without paths: where do cached bytes end up, and does anything count them there?</summary>
+/// <remarks>
+/// <para>
+/// <c>Building</c> turns each member that payload reaches into a <c>Graph</c> of moves, loads, writes and calls. <c>Solving</c> moves
+/// facts along it, from the results of annotated members. A fact says that a value has payload under an access path. Sizes flow the
+/// same way, to the counters. <c>States</c> then compares each store with the counts of the same bytes.
+/// </para>
+/// <para>
+/// A warning needs a chain of definite steps. A flow that is cut off, or that has a possible step, is undecided. A flow ends at its
+/// first uncounted holder, and goes on through a counted one.
+/// </para>
+/// </remarks>
+internal sealed class HolderAnalysis
+{
+    private readonly FlowGraph _graph;
+    private readonly Solver _solver;
+    private readonly List<(IMethodSymbol Method, int Port)> _sources = [];
+    private readonly HashSet<Shape> _entries = [];
+    private readonly Dictionary<Slot, HolderScope> _reads = [];
+    private readonly HashSet<(Slot, Fact)> _contents = [];
+
+    /// <summary>The fields that flows go on through, each with a chain that fills it. A chain starts at an earlier field, or at a source.</summary>
+    private readonly Dictionary<Slot, Chain> _passed = [];
+
+    private HolderAnalysis(FlowGraph graph, bool listsMinor)
+    {
+        _graph = graph;
+        var canCount = graph.Projects.Projects.Any(project =>
+            project.Contracts is { } contracts && (contracts.HasReports || contracts.Members.Any(member => contracts.For(member).Releases && graph.Shapes.HasSource(member))));
+        _solver = new(graph) { FollowsSizes = canCount, FollowsMinor = listsMinor };
+    }
+
+    /// <param name="graph">The projects.</param>
+    /// <param name="listsMinor">Whether small pieces and parsed values are followed too. They give no finding.</param>
+    public static ImmutableArray<Holder> Run(FlowGraph graph, bool listsMinor = false) => new HolderAnalysis(graph, listsMinor).Run();
+
+    private ImmutableArray<Holder> Run()
+    {
+        StartAtSources();
+        var caches = new Caches(_graph, _sources, _entries);
+        while (true)
+        {
+            // The reads of a field show whether its content is measured or subtracted.
+            var reached = Solve().FindAll(IsLive);
+            foreach (var chain in reached.Where(one => one.Arrival.Field is not null && !one.Fact.IsMinor && (_solver.FollowsSizes || StoreJudge.IsCursor(one)) && !caches.Stores(one.Arrival)))
+                StartAtReads(chain.Arrival);
+
+            var chains = Solve();
+            var judge = new StoreJudge(chains, _graph, new(_solver, _graph), caches);
+            var stores = chains.Where(IsLive).Select(chain => (Chain: chain, Verdict: judge.Judge(chain))).ToList();
+            var known = _passed.Count;
+            foreach (var (chain, _) in stores.Where(store => store.Chain.Arrival.Field is not null && (store.Verdict.State == HolderState.Counted || StoreJudge.IsCursor(store.Chain))))
+                _passed.GetOrCompute(chain.Arrival.Field!, _ => chain);
+            if (_passed.Count == known && stores.Count == reached.Count)
+                return new HolderList(_passed).Of(stores);
+        }
+    }
+
+    private bool IsLive(Chain chain) => chain.Start is not HolderScope read || _passed.ContainsKey(read.Holder);
+
+    private List<Chain> Solve()
+    {
+        _solver.Run();
+
+        // One limit is enough for each start of a flow, so those chains share their search.
+        var cutOff = new HashSet<Scope>();
+        List<Chain> r = [.. _solver.Arrivals.Where(ExistsInTime).SelectMany(arrival => Chain.To(arrival, arrival.IsLimit ? cutOff : []))];
+        System.Diagnostics.Trace.WriteLine($"chains {r.Count} links {r.Sum(c => c.Links.Count)}"); //DBG
+        return r; //DBG
+    }
+
+    /// <summary>
+    /// The graph has no order, so a buffer seems full from its creation on. It is not at an <c>await</c> that fills it, nor at an earlier
+    /// one.
+    /// </summary>
+    private static bool ExistsInTime(Arrival arrival)
+    {
+        if (arrival is not { Kind: HolderKind.Await, Step: { Node.Sink.Syntax: var wait, Fact.Acquisition.Syntax: var acquisition } })
+            return true;
+        var isArgument = acquisition.Ancestors().TakeWhile(outer => outer != wait).Any(outer => outer is ArgumentSyntax);
+        return wait.Contains(acquisition) ? isArgument : StatementOrder.IsBefore(acquisition, wait);
+    }
+
+    private void StartAtSources()
+    {
+        var annotated =
+            from project in _graph.Projects.Projects
+            from member in project.Contracts?.Members ?? []
+            let method = member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod
+            where method is not null
+            from port in project.SourcePorts(method)
+            select (Method: method, Port: port, IsCopy: !project.ContractOf(method).At(port).Lends);
+        var started = new HashSet<Node>();
+        foreach (var (method, port, isCopy) in annotated.Distinct().OrderBy(source => !source.Method.IsAbstract))
+        {
+            _sources.Add((method, port));
+            var scope = new SourceScope(method);
+            foreach (var call in _graph.CallsOf(method).Concat(_graph.CallersOf(method)))
+            {
+                if (call.ValueAt(port) is { } result && started.Add(result))
+                    StartAt(scope, result, new() { IsCopy = isCopy, Acquisition = new(call.Syntax, call.Caller) });
+            }
+        }
+    }
+
+    private void StartAt(SourceScope scope, Node result, Fact origin)
+    {
+        foreach (var fact in _solver.Types.In(result.Shape, origin))
+        {
+            if (fact is { Entry: { } entry, IsCopy: false })
+                _entries.Add(entry);
+            _solver.Start(scope, result, fact);
+        }
+    }
+
+    /// <summary>A reader only borrows what the field has.</summary>
+    private void StartAtReads(Arrival arrival)
+    {
+        var (field, content) = (arrival.Field!, arrival.Stored with { IsCopy = false, Acquisition = null });
+        var scope = _reads.GetOrCompute(field, static holder => new(holder));
+        foreach (var read in _contents.Add((field, content)) ? _graph.UsesOf(field, EdgeKind.Load) : [])
+            _solver.Start(scope, read.To, content with { Acquisition = new(read.Syntax, read.Function) });
+    }
+}

@@ -1,0 +1,28 @@
+using MemTrace.Analyzers.Holders.Graph;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>The end of a flow.</summary>
+/// <param name="Step">Its last step.</param>
+/// <param name="Kind">What has the payload there.</param>
+/// <param name="Reason">Why it is not followed further, for <see cref="HolderKind.Unchecked"/>.</param>
+internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null)
+{
+    public Slot? Field { get; } = Kind == HolderKind.Field ? Step.Fact.Write!.Holder!.Head : null;
+
+    public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink is null;
+
+    /// <summary>What a read of the field gives.</summary>
+    public Fact Stored => Step.Fact with { Path = AccessPath.Concat(Step.Fact.Write!.Holder!.Rest, Step.Fact.Path), Write = null };
+}
+
+internal enum HolderKind
+{
+    Field,
+    Task,
+    Await,
+    Reply,
+
+    /// <summary>Code that cannot be read, or a limit of the analysis.</summary>
+    Unchecked,
+}

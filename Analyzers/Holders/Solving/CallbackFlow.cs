@@ -1,0 +1,48 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Takes the argument of a delegate call back to each lambda that the delegate may be.</summary>
+/// <remarks>A delegate that is a parameter leads to the caller that passed the payload. One in a field or an event leads to all that are stored there.</remarks>
+internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
+{
+    public void Continue(Step step)
+    {
+        var node = step.Node;
+        if (node.Lambda is { } lambda)
+        {
+            var parameter = lambda.Inputs.ElementAtOrDefault(step.Fact.Write!.Place!.Head.Position);
+            solver.Add(step, parameter, step.Fact with { Write = null });
+            return;
+        }
+
+        foreach (var origin in node.In.SelectMany(OriginsBy).Concat(InsertedInto(node)).Where(MayHaveDelegate))
+            solver.Add(step, origin, step.Fact);
+        if (node.ResultOf is var (call, output))
+            solver.Enter(step, call, callee => callee.Outputs[output]);
+        if (Array.IndexOf(node.Function.Inputs, node) is > 0 and var port)
+            solver.Leave(step, port);
+    }
+
+    private static bool MayHaveDelegate(Node node) => node.Shape.Contents().Any(content => content.Shape.Kind is ShapeKind.Delegate or ShapeKind.Any);
+
+    private IEnumerable<Node> OriginsBy(Edge edge) =>
+        edge switch
+        {
+            { Kind: EdgeKind.Load, Slot: { Field: not null } field } =>
+            [
+                .. graph.UsesOf(field, EdgeKind.Write).Select(write => write.From),
+                .. graph.UsesOf(field, EdgeKind.Load).SelectMany(read => InsertedInto(read.To)),
+            ],
+            { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap } => [edge.From],
+            _ => [],
+        };
+
+    /// <summary>The delegates of <c>handlers.Add(handler)</c> and <c>handlers[topic].Add(handler)</c>.</summary>
+    private static IEnumerable<Node> InsertedInto(Node collection) =>
+        from alias in Traversal.From([collection], node => node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null }).Select(edge => edge.To))
+        from insertion in alias.In
+        where insertion is { Kind: EdgeKind.Write, Slot: null }
+        select insertion.From;
+}

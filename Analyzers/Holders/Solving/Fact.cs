@@ -1,0 +1,80 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Says of a node that it has payload, or a size of payload, under an access path.</summary>
+internal readonly record struct Fact(Content Content, AccessPath? Path = null)
+{
+    /// <summary>The type of the entry, for <see cref="Content.Entry"/>.</summary>
+    public Shape? Entry { get; init; }
+
+    /// <summary>The bytes were copied since the start of the flow. Otherwise they are borrowed.</summary>
+    public bool IsCopy { get; init; }
+
+    public Extent Extent { get; init; }
+
+    /// <inheritdoc cref="Edge.IsPossible"/>
+    public bool IsPossible { get; init; }
+
+    /// <summary>Where the current function got or copied the bytes. Null if they are its argument. A size has that of its bytes.</summary>
+    public Acquisition? Acquisition { get; init; }
+
+    /// <summary>Set if the payload was written into the node's object. The fact then travels back to where that object comes from.</summary>
+    public Write? Write { get; init; }
+
+    public bool IsSize => Content is Content.Size or Content.NegatedSize;
+
+    /// <summary>A short view still keeps its whole buffer alive, so only a copy can be minor.</summary>
+    public bool IsMinor => IsCopy && Extent >= Extent.Small;
+
+    /// <summary>A delegate will return the payload, and does not keep it.</summary>
+    public bool IsDeferred => Path?.Slots.Contains(Slot.Returned) == true;
+}
+
+internal enum Content
+{
+    Bytes,
+    Text,
+
+    /// <summary>An object of the cache, with all the payload in it.</summary>
+    Entry,
+
+    /// <summary>A cached <c>object</c> or <c>T</c>. The first node with a concrete type decides what it is.</summary>
+    Unknown,
+
+    /// <summary>A number that was computed from payload.</summary>
+    Size,
+    NegatedSize,
+}
+
+internal sealed record Acquisition(SyntaxNode Syntax, FlowFunction Function);
+
+/// <param name="Kind">How the destination gets the payload.</param>
+/// <param name="Place">The way from the node to the destination. For an invocation, the position of the argument.</param>
+internal sealed record Write(WriteKind Kind, AccessPath? Place)
+{
+    /// <summary>The innermost field that a class declares for its own use, with the slots below it.</summary>
+    public AccessPath? OwnField => Place?.Suffixes.LastOrDefault(path => path.Head is { IsOwnField: true, Field.ContainingType.IsValueType: false });
+
+    /// <summary>The field that answers for the bytes. A struct or a generic collection leaves that to the field that has it.</summary>
+    public AccessPath? Holder => OwnField ?? Place?.Suffixes.FirstOrDefault(path => path.Head.Field is not null);
+
+    /// <summary>It changes the object in the first slot, and does not replace that object.</summary>
+    public bool GoesThroughFirstSlot => Place is not null && (Kind != WriteKind.Assign || Place.Rest is not null);
+}
+
+internal enum WriteKind
+{
+    /// <summary><c>place = payload</c></summary>
+    Assign,
+
+    /// <summary><c>place.Add(payload)</c></summary>
+    Insert,
+
+    /// <summary><c>payload.CopyTo(place)</c>, where the destination is not yet known to be memory that depends on the payload.</summary>
+    Fill,
+
+    /// <summary><c>callback(payload)</c></summary>
+    Invoke,
+}

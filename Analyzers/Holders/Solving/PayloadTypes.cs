@@ -1,0 +1,88 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Finds the payload in a cached value, and drops each fact that the type of its node rules out.</summary>
+internal sealed class PayloadTypes(ShapeTable shapes)
+{
+    /// <summary>The payload of a value that comes from a cache.</summary>
+    public IEnumerable<Fact> In(Shape value, Fact fact)
+    {
+        var kind = KindIn(value);
+        var found = Find(value, fact, kind, part => shapes.Has(part, kind));
+
+        // Of the strings in a pair, the first is the key.
+        return kind == ShapeKind.Bytes ? found : found.Reverse().Take(1);
+    }
+
+    /// <summary>The payload in a member of an entry. Beside the entry's own buffer, an object without one is only a link.</summary>
+    public IEnumerable<Fact> InMember(Shape member, Fact entry)
+    {
+        var kind = KindIn(entry.Entry!);
+        var depth = shapes.Has(entry.Entry!, kind, depth: 1) ? 1 : 2;
+        return Find(member, entry, kind, part => shapes.Has(part, kind, depth));
+    }
+
+    /// <summary>The result of <c>entry with { Data = … }</c>. It is still payload if another member has some.</summary>
+    public IEnumerable<Fact> Without(Slot replaced, Fact entry)
+    {
+        var stored = entry.Entry!.Type.SelfAndBases().SelectMany(type => type.GetMembers()).OfType<IFieldSymbol>().Where(field => !field.IsStatic);
+        return stored.Any(field => Slot.Of(field) != replaced && InMember(shapes.Of(field.Type), entry).Any()) ? [entry] : [];
+    }
+
+    /// <summary>The fact as a node of that shape has it. None if the node cannot have it.</summary>
+    public IEnumerable<Fact> Adapt(Fact fact, Shape node) =>
+        fact switch
+        {
+            { Write: not null } => [fact],
+            { Path: null, Content: Content.Unknown } when !node.Holds(ShapeKind.Any) => In(node, fact),
+            _ when Fits(fact, node) => [fact],
+
+            // A batch of entries is read as a sequence.
+            { Path: null, Entry.Parts: [var element] } when node.MayBe(element.Type) => In(element, fact),
+            _ => [],
+        };
+
+    /// <summary>The fact for bytes that become the buffer in a value of that shape.</summary>
+    public static Fact AsBufferIn(Shape value, Fact fact)
+    {
+        var (path, buffer) = value.Contents().FirstOrDefault(content => content.Shape.IsBuffer);
+        var isText = buffer is null ? fact.Content == Content.Text : buffer.Kind == ShapeKind.Text;
+        return fact with { Content = isText ? Content.Text : Content.Bytes, Path = path, Entry = null };
+    }
+
+    /// <summary>Strings are payload only where nothing else can be.</summary>
+    private ShapeKind KindIn(Shape value) =>
+        shapes.Has(value, ShapeKind.Bytes) ? ShapeKind.Bytes
+        : shapes.Has(value, ShapeKind.Any, depth: 1) ? ShapeKind.Any
+        : ShapeKind.Text;
+
+    private static IEnumerable<Fact> Find(Shape value, Fact fact, ShapeKind kind, Func<Shape, bool> isEntry)
+    {
+        foreach (var (path, part) in value.Contents())
+        {
+            if (part.Type is ITypeParameterSymbol || (part.Kind == kind && kind == ShapeKind.Any))
+                yield return fact with { Content = Content.Unknown, Path = path, Entry = null };
+            else if (part.Kind == kind)
+                yield return AsBufferIn(part, fact) with { Path = path };
+            else if (part.Kind is ShapeKind.Object or ShapeKind.Library && isEntry(part))
+                yield return fact with { Content = Content.Entry, Path = path, Entry = part };
+        }
+    }
+
+    private static bool Fits(Fact fact, Shape node) =>
+        node.Holds(ShapeKind.Any)
+        || fact switch
+        {
+            { Path.Head.Field: { } field } => node.MayBe(field.ContainingType),
+            { Path.Head.Position: >= 0 } => node.Holds(ShapeKind.Tuple),
+            { Path: not null } => Array.Exists(node.Layers, layer => layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || IsAwaitable(layer.Type)),
+            { IsSize: true } => node.Holds(ShapeKind.Number),
+            { Entry: { } entry } => node.MayBe(entry.Type),
+            _ => node.Holds(fact.Content == Content.Text ? ShapeKind.Text : ShapeKind.Bytes) || node.Holds(ShapeKind.Library),
+        };
+
+    private static bool IsAwaitable(ITypeSymbol type) => !type.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;
+}

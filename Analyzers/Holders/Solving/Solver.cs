@@ -1,0 +1,188 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Propagates facts until nothing is new. It can be given more starts and run again.</summary>
+/// <remarks>
+/// A fact that enters a call returns only to that call. A fact that starts inside a function returns to all its callers. Each limit
+/// that cuts a flow off leaves an <see cref="Arrival"/>, so that no flow ends in silence.
+/// </remarks>
+internal sealed class Solver
+{
+    private readonly FlowGraph _graph;
+    private readonly Transfer _transfer;
+    private readonly WriteFlow _writes;
+    private readonly CallbackFlow _callbacks;
+    private readonly WorkList _work = new();
+    private readonly Dictionary<(Node, Fact), CalleeScope> _callees = [];
+    private readonly HashSet<Identity> _cutOff = [];
+
+    public Solver(FlowGraph graph)
+    {
+        _graph = graph;
+        Types = new(graph.Shapes);
+        _transfer = new(Types);
+        _writes = new(this, graph);
+        _callbacks = new(this, graph);
+    }
+
+    /// <summary>Sizes matter only where something can count them.</summary>
+    public bool FollowsSizes { get; init; }
+
+    /// <summary>Minor payload gives no finding, so only a tool that lists all holders needs it.</summary>
+    public bool FollowsMinor { get; init; }
+
+    public PayloadTypes Types { get; }
+
+    /// <summary>The places where payload stays, or where it could not be followed.</summary>
+    public List<Arrival> Arrivals { get; } = [];
+
+    /// <summary>The steps at which some bytes, or their size, are added or subtracted.</summary>
+    public Dictionary<Identity, List<Step>> Counts { get; } = [];
+
+    /// <summary>The calls that get some bytes, or their size.</summary>
+    public Dictionary<Identity, List<(FlowCall Call, CalleeScope Callee)>> Calls { get; } = [];
+
+    public void Start(Scope scope, Node node, Fact fact)
+    {
+        foreach (var adapted in Types.Adapt(fact, node.Shape))
+            Enqueue(new(scope, node, adapted, previous: null) { Calls = (scope as CalleeScope)?.Calls ?? 0 });
+    }
+
+    public void Run()
+    {
+        while (_work.Next() is { } step)
+        {
+            _graph.Cancellation.ThrowIfCancellationRequested();
+            if (step.Fact.Write is null)
+                Forward(step);
+            else if (step.Fact.Write.Kind == WriteKind.Invoke)
+                _callbacks.Continue(step);
+            else
+                _writes.Continue(step);
+        }
+        System.Diagnostics.Trace.WriteLine($"steps {_work.Count} scopes {_callees.Count} arrivals {Arrivals.Count} functions {_graph.FunctionCount}"); //DBG
+    }
+
+    public void Add(Step previous, Node? node, Fact fact, Edge? edge = null, FlowCall? call = null, Step? calleeExit = null)
+    {
+        if (node is null || (fact.IsSize && !FollowsSizes) || (fact.IsMinor && !FollowsMinor))
+            return;
+
+        // A call that has returned counts once, whatever it has called. A constructor or an accessor does not count.
+        var isFree = call is null || (calleeExit is not null && (call.IsConstructor || call.Method.AssociatedSymbol is not null));
+        var calls = previous.Calls + (isFree ? 0 : 1);
+        foreach (var adapted in Types.Adapt(fact, node.Shape))
+            Enqueue(new(previous.Scope, node, adapted, previous) { Edge = edge, Call = call, CalleeExit = calleeExit, Calls = calls });
+    }
+
+    /// <summary>Sends a fact into each body that a call may run. Returns whether there is one.</summary>
+    public bool Enter(Step step, FlowCall call, Func<FlowFunction, Node?> port)
+    {
+        var targets = _graph.Dispatch.TargetsOf(call);
+        var fact = step.Fact with { Acquisition = null };
+        foreach (var function in targets.Where(target => MayReceive(target, call, step)).Select(_graph.FunctionOf))
+        {
+            if (port(function) is not { } start)
+                continue;
+            if (!_callees.TryGetValue((start, fact), out var callee))
+                Start(_callees[(start, fact)] = callee = new(function, step.Calls + 1), start, fact);
+            callee.Callers.Add((call, step));
+            Calls.ListAt(step.Identity).Add((call, callee));
+            foreach (var (exit, exitPort) in callee.Exits)
+                Return(exit, exitPort, call, step);
+        }
+
+        return targets.Length > 0;
+    }
+
+    /// <summary>Whether the fact came into the node's function through a call.</summary>
+    public static bool HasCaller(Step step) => (step.Scope as CalleeScope)?.Function == step.Node.Function;
+
+    /// <summary>Takes a fact out of its function at a port. Returns whether there is a caller.</summary>
+    public bool Leave(Step exit, int port)
+    {
+        if (HasCaller(exit))
+        {
+            var scope = (CalleeScope)exit.Scope;
+            scope.Exits.Add((exit, port));
+            foreach (var (call, argument) in scope.Callers)
+                Return(exit, port, call, argument);
+            return true;
+        }
+
+        // A size stays that of its bytes, for a caller that counts what a helper has stored. It goes up one call.
+        var (fact, function) = (exit.Fact, exit.Node.Function);
+        if (function.IsLambda || (fact is { IsSize: true, Write: null } && fact.Acquisition?.Function != function))
+            return false;
+        var callers = _graph.CallersOf(function.Symbol);
+        var keepsIdentity = fact.IsSize || fact.Write?.Kind == WriteKind.Invoke;
+        foreach (var call in callers)
+            Add(exit, NodeAfter(call, port, fact), keepsIdentity ? fact : fact with { Acquisition = new(call.Syntax, call.Caller) }, call: call);
+        return callers.Count > 0;
+    }
+
+    /// <summary>The fields in which a receiver has its payload tell its class.</summary>
+    private bool MayReceive(Microsoft.CodeAnalysis.IMethodSymbol target, FlowCall call, Step step) =>
+        !call.IsVirtual || call.Arguments[0] != step.Node || Types.Adapt(step.Fact, _graph.Shapes.Of(target.ContainingType)).Any();
+
+    private void Return(Step exit, int port, FlowCall call, Step argument)
+    {
+        var acquisition = exit.Fact.Acquisition is null ? argument.Fact.Acquisition : new(call.Syntax, call.Caller);
+        Add(argument, NodeAfter(call, port, exit.Fact), exit.Fact with { Acquisition = acquisition }, call: call, calleeExit: exit);
+    }
+
+    /// <summary>An annotated result starts its own flow, whatever the body returns.</summary>
+    private static Node? NodeAfter(FlowCall call, int port, Fact fact) =>
+        fact.Write is not null ? call.Arguments[port]
+        : call.Caller.Project.IsSource(call.Method, port) ? null
+        : call.Results[port];
+
+    private void Enqueue(Step step)
+    {
+        if (_work.Add(step) is { } limit && !step.Fact.IsSize && !step.Fact.IsMinor && _cutOff.Add(step.Identity))
+            Arrivals.Add(new(step, HolderKind.Unchecked, limit));
+    }
+
+    private void Forward(Step step)
+    {
+        var (node, fact) = (step.Node, step.Fact);
+        if (node.Sink is { } sink && !fact.IsDeferred)
+            Reach(step, sink);
+        foreach (var edge in node.Out)
+        {
+            foreach (var next in _transfer.Apply(edge, fact))
+                Add(step, edge.To, IsParsedText(next, edge) ? next with { Extent = Extent.Parsed } : next, edge);
+        }
+
+        // A constructor has run before anything is written into its object.
+        foreach (var (call, port) in node.ArgumentOf.Where(use => use.Port > 0 || !use.Call.IsConstructor))
+            Enter(step, call, callee => callee.Inputs[port]);
+
+        var output = Array.IndexOf(node.Function.Outputs, node);
+        if (output >= 0 && !Leave(step, output) && fact.Path?.Head == Slot.Captured && node.Shape.Kind == ShapeKind.Container)
+            Arrivals.Add(new(step, HolderKind.Task));
+    }
+
+    /// <summary>A function that returns the text of a piece is a parser: <c>return GetString(page, offset, length);</c>.</summary>
+    private static bool IsParsedText(Fact fact, Edge edge) =>
+        fact is { Content: Content.Text, Extent: Extent.Piece, IsCopy: true } && edge.To.Function.Outputs.Contains(edge.To);
+
+    private void Reach(Step step, Sink sink)
+    {
+        HolderKind? holder = sink.Kind switch
+        {
+            // Bytes that a function gets as an argument are held by its caller.
+            SinkKind.Await when step.Fact.Acquisition?.Function == step.Node.Function && (step.Fact.IsCopy || FollowsMinor) => HolderKind.Await,
+            SinkKind.Task => HolderKind.Task,
+            SinkKind.Reply => HolderKind.Reply,
+            SinkKind.Unchecked => HolderKind.Unchecked,
+            _ => null,
+        };
+        if (sink.Kind is SinkKind.Add or SinkKind.Subtract)
+            Counts.ListAt(step.Identity).Add(step);
+        else if (holder is { } kind && !step.Fact.IsSize)
+            Arrivals.Add(new(step, kind, sink.Reason));
+    }
+}

@@ -1,0 +1,61 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>A fact at a node, and the first way by which the solver came to it.</summary>
+internal sealed class Step(Scope scope, Node node, Fact fact, Step? previous)
+{
+    public Scope Scope => scope;
+
+    public Node Node => node;
+
+    public Fact Fact => fact;
+
+    /// <summary>Null at the start of the scope.</summary>
+    public Step? Previous => previous;
+
+    public Edge? Edge { get; init; }
+
+    /// <summary>The call that the fact comes out of.</summary>
+    public FlowCall? Call { get; init; }
+
+    /// <summary>The last step in the callee, if the fact went into that call too.</summary>
+    public Step? CalleeExit { get; init; }
+
+    /// <summary>The number of calls on the way here from the source. In a callee, that of the nearest caller.</summary>
+    public int Calls { get; init; }
+
+    public Identity Identity => new(scope, fact.Acquisition);
+}
+
+/// <summary>Some bytes as one function knows them. Their aliases, their carriers and their sizes all have this identity.</summary>
+internal readonly record struct Identity(Scope Scope, Acquisition? Acquisition);
+
+/// <summary>The steps that follow from one start.</summary>
+internal abstract class Scope;
+
+/// <summary>The flow from the calls of an annotated member.</summary>
+internal sealed class SourceScope(IMethodSymbol source) : Scope
+{
+    public IMethodSymbol Source => source;
+}
+
+/// <summary>The flow from the reads of a field that holds payload.</summary>
+internal sealed class HolderScope(Slot holder) : Scope
+{
+    public Slot Holder => holder;
+}
+
+/// <summary>What a function does with one fact at one port. It is computed once, and applied to each caller.</summary>
+internal sealed class CalleeScope(FlowFunction function, int calls) : Scope
+{
+    public FlowFunction Function => function;
+
+    /// <summary>The <see cref="Step.Calls"/> of its first step.</summary>
+    public int Calls => calls;
+
+    public List<(FlowCall Call, Step Argument)> Callers { get; } = [];
+
+    public List<(Step Exit, int Port)> Exits { get; } = [];
+}

@@ -1,0 +1,71 @@
+using MemTrace.Analyzers.Holders.Graph;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>What each kind of edge makes of a fact.</summary>
+internal sealed class Transfer(PayloadTypes types)
+{
+    public IEnumerable<Fact> Apply(Edge edge, Fact fact)
+    {
+        if (fact.IsSize)
+            return OfSize(edge, fact);
+        if (edge.To.Shape.Kind == ShapeKind.Number)
+            return IsMeasured(edge, fact) ? [new(Content.Size) { Acquisition = fact.Acquisition }] : [];
+
+        var next = fact with { IsPossible = fact.IsPossible || edge.IsPossible };
+        var head = fact.Path?.Head;
+        return edge.Kind switch
+        {
+            EdgeKind.Move => [next],
+            EdgeKind.Collect when fact is { Path: null, Entry: not null } && edge.Slot is { } replaced => types.Without(replaced, next),
+            EdgeKind.Collect when head is null || head != edge.Slot => [next],
+            EdgeKind.Await when head != Slot.Captured => [next],
+            EdgeKind.Load when head == edge.Slot => [next with { Path = fact.Path!.Rest }],
+            EdgeKind.Load when fact is { Path: null, Entry: not null } && IsMemberOf(edge.Slot!, fact.Entry) => types.InMember(edge.To.Shape, next),
+            EdgeKind.Wrap => [next with { Path = AccessPath.Prepend(edge.Slot!, fact.Path) }],
+            EdgeKind.Capture when !fact.IsDeferred => [next with { Path = new(Slot.Captured, null) }],
+            EdgeKind.Flatten when !fact.IsDeferred && fact.Content != Content.Unknown => [PayloadTypes.AsBufferIn(edge.To.Shape, next)],
+            EdgeKind.Write => [next with { Write = edge.Slot is null ? new(WriteKind.Insert, null) : new(WriteKind.Assign, new(edge.Slot, null)) }],
+            EdgeKind.Invoke => [Invocation(edge, next)],
+            EdgeKind.Member when fact is { Path: null, Entry: not null } => types.InMember(edge.To.Shape, next),
+            EdgeKind.View or EdgeKind.Copy or EdgeKind.Fill when fact is { Path: null, Content: Content.Bytes or Content.Text } => [OfBuffer(edge, next)],
+            _ => [],
+        };
+    }
+
+    private static bool IsMemberOf(Slot slot, Shape entry) => slot.Field is { } field && entry.MayBe(field.ContainingType);
+
+    private static Fact Invocation(Edge edge, Fact fact) => fact with { Write = new(WriteKind.Invoke, new(edge.Slot!, null)) };
+
+    /// <summary>A number that is stored beside payload, as in <c>item.Size</c>, may be its size.</summary>
+    private static bool IsMeasured(Edge edge, Fact fact) =>
+        fact.Path?.Head != Slot.Captured && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
+
+    private static Fact OfBuffer(Edge edge, Fact fact)
+    {
+        var isCopied = edge.Kind != EdgeKind.View;
+
+        // What is copied out of a scratch buffer has its own size again.
+        var before = isCopied && fact.Extent == Extent.Fixed ? Extent.Whole : fact.Extent;
+        return PayloadTypes.AsBufferIn(edge.To.Shape, fact) with
+        {
+            Extent = before > edge.Extent ? before : edge.Extent,
+            IsCopy = fact.IsCopy || isCopied,
+            Acquisition = isCopied ? new(edge.Syntax, edge.Function) : fact.Acquisition,
+            Write = edge.Kind == EdgeKind.Fill ? new(WriteKind.Fill, null) : null,
+        };
+    }
+
+    /// <summary>A size goes through arithmetic, tuples, tasks and delegates. It is not followed into fields.</summary>
+    private static IEnumerable<Fact> OfSize(Edge edge, Fact size) =>
+        edge.Kind switch
+        {
+            EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
+            EdgeKind.Measure => [size with { Path = null }],
+            EdgeKind.Negate => [size with { Content = size.Content == Content.Size ? Content.NegatedSize : Content.Size }],
+            EdgeKind.Wrap when size.Path is null => [size with { Path = new(edge.Slot!, null) }],
+            EdgeKind.Load when size.Path?.Head == edge.Slot => [size with { Path = null }],
+            EdgeKind.Invoke => [Invocation(edge, size)],
+            _ => [],
+        };
+}

@@ -1,0 +1,54 @@
+using MemTrace.Analyzers.Holders.Graph;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>The steps that are still to be taken, and the limits that keep the work in proportion to the code.</summary>
+/// <remarks>Steps near their source come first, so a limit cuts off the long flows and never the short ones.</remarks>
+internal sealed class WorkList
+{
+    public const int MaxCalls = 16;
+    public const int MaxPathLength = 8;
+
+    /// <summary>Objects that contain each other give a value more paths than anyone could follow.</summary>
+    public const int MaxNestedForms = 8;
+
+    private readonly Queue<Step>[] _byCalls = [.. Enumerable.Range(0, MaxCalls + 1).Select(_ => new Queue<Step>())];
+    private readonly HashSet<(Node, Scope, Fact)> _seen = [];
+    private readonly Dictionary<Node, List<(AccessPath?, AccessPath?)>> _nestedForms = [];
+
+    public int Count => _seen.Count;
+
+    public Step? Next() => Array.Find(_byCalls, steps => steps.Count > 0)?.Dequeue();
+
+    /// <summary>Adds a step unless it is known. Returns the limit that it exceeds, in words, or null.</summary>
+    public string? Add(Step step)
+    {
+        var fact = step.Fact;
+        var isImplied = fact.IsPossible && _seen.Contains((step.Node, step.Scope, fact with { IsPossible = false }));
+        if (isImplied || !_seen.Add((step.Node, step.Scope, fact)))
+            return null;
+        var limit = ExceededBy(step);
+        if (limit is null)
+            _byCalls[step.Calls].Enqueue(step);
+        else
+            _seen.Remove((step.Node, step.Scope, fact));
+        return limit;
+    }
+
+    private string? ExceededBy(Step step)
+    {
+        var (path, place) = (step.Fact.Path, step.Fact.Write?.Place);
+        return step.Calls > MaxCalls ? $"they pass through more than {MaxCalls} calls"
+            : path?.Length > MaxPathLength || place?.Length > MaxPathLength ? $"they lie more than {MaxPathLength} objects deep"
+            : (path?.Length ?? 0) + (place?.Length ?? 0) > 2 && !Admits(step.Node, (path, place)) ? $"one value has them in more than {MaxNestedForms} nested places"
+            : null;
+    }
+
+    private bool Admits(Node node, (AccessPath?, AccessPath?) form)
+    {
+        var forms = _nestedForms.ListAt(node);
+        if (!forms.Contains(form) && forms.Count < MaxNestedForms)
+            forms.Add(form);
+        return forms.Contains(form);
+    }
+}

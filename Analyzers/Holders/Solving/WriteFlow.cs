@@ -1,0 +1,133 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Takes a write back to the origin of the object that it changes.</summary>
+/// <remarks>
+/// In <c>var note = new Note(); note.Text = text;</c> the origin is a new object. It only carries the payload, so the flow goes forward
+/// from there. In <c>_notes.Add(note)</c> the origin is <c>this</c>, which outlives the call, so the field is a holder.
+/// </remarks>
+internal sealed class WriteFlow(Solver solver, FlowGraph graph)
+{
+    /// <summary>An object that is reached through more fields than this is presumed to outlive the call.</summary>
+    private const int MaxOwners = 2;
+
+    public void Continue(Step step)
+    {
+        var (node, write) = (step.Node, step.Fact.Write!);
+        var owners = write.Place?.Suffixes.TakeWhile(path => path != write.OwnField).Count(path => path.Head.Field is not null);
+        var storesDelegate = write.Holder is not null && step.Fact.IsDeferred;
+        if (node.Allocation == Allocation.Static || storesDelegate || (write.OwnField is not null && owners > MaxOwners))
+        {
+            Keep(step);
+            return;
+        }
+
+        var isFollowed = FollowEdges(step, write) | FollowResult(step);
+        if (node.Allocation != Allocation.None)
+            Carry(step, write);
+        else if (Array.IndexOf(node.Function.Inputs, node) is >= 0 and var port)
+            LeaveOrKeep(step, write, port);
+        else if (!isFollowed && write.OwnField is not null)
+            Keep(step); // An object from a library, such as a service from a container.
+    }
+
+    private bool FollowEdges(Step step, Write write)
+    {
+        var isFollowed = false;
+        foreach (var edge in step.Node.In)
+        {
+            // Two containers can share an element, so a write to a field of that element reaches both.
+            var sharesElement = edge is { Kind: EdgeKind.Collect or EdgeKind.Write, Slot: null } && step.Node.Shape.Kind != ShapeKind.Object && write.OwnField is not null;
+            Fact? next = edge.Kind switch
+            {
+                _ when edge.IsAlias || sharesElement => step.Fact with { IsPossible = step.Fact.IsPossible || edge.IsPossible },
+                EdgeKind.Load when edge.Slot != Slot.Captured => IntoSlot(step.Fact, edge),
+                EdgeKind.Write or EdgeKind.Wrap when write.GoesThroughFirstSlot && write.Place!.Head == edge.Slot => step.Fact with { Write = write with { Place = write.Place.Rest } },
+                _ => null,
+            };
+            if (next is not { } fact || !CanBeChanged(edge.From, fact.Write!))
+                continue;
+            solver.Add(step, edge.From, fact, edge);
+            isFollowed = true;
+        }
+
+        return isFollowed;
+    }
+
+    private static bool CanBeChanged(Node node, Write write) =>
+        write.Place?.Head.Field is not { } field || node.Shape.Holds(ShapeKind.Any) || node.Shape.MayBe(field.ContainingType);
+
+    private bool FollowResult(Step step) =>
+        step.Node.ResultOf is var (call, port) && !call.Caller.Project.IsSource(call.Method, port) && solver.Enter(step, call, callee => callee.Outputs[port]);
+
+    private Fact IntoSlot(Fact fact, Edge load)
+    {
+        var write = fact.Write! with { Place = AccessPath.Prepend(load.Slot!, fact.Write!.Place) };
+        if (write.Kind != WriteKind.Fill || load.Slot!.Field is null || fact.Write.Holder is not null)
+            return fact with { Write = write };
+
+        // A field keeps what is copied into it if it grows. A file does not, and a scratch buffer is as large without it.
+        var stored = PayloadTypes.AsBufferIn(load.To.Shape, fact) with { Path = null, Write = write with { Kind = WriteKind.Insert } };
+        if (load.To.Shape.Contents().Any(content => content.Shape is { IsBuffer: true, Grows: true }))
+            return stored;
+        var assigned = graph.UsesOf(load.Slot, EdgeKind.Write).SelectMany(store => store.From.Origins()).Where(value => value.Shape.IsBuffer).ToList();
+        return assigned.Exists(value => value.Shape.Grows || IsMadeToFit(value)) ? stored : fact with { Write = write };
+    }
+
+    /// <summary><c>_buffer = new byte[needed]</c> after construction, with a length that comes from an argument or from other bytes.</summary>
+    private static bool IsMadeToFit(Node array)
+    {
+        if (array is not { Allocation: Allocation.New, Function.IsConstructor: false, Shape: { IsOutput: false, IsView: false } })
+            return false;
+        var lengths = array.Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To);
+        var terms = Traversal.From(lengths, term => term.Shape.Kind == ShapeKind.Number ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From) : []);
+        return terms.Any(term => term != array && (term.Shape.IsBuffer || term.Function.Inputs.Contains(term)));
+    }
+
+    private void Carry(Step step, Write write)
+    {
+        var (node, fact) = (step.Node, step.Fact with { Write = null });
+        var isMemory = node.Shape.Grows || !(node.Shape.IsOutput || node.In.Exists(edge => edge.IsAlias));
+        if (write.Kind != WriteKind.Fill)
+        {
+            solver.Add(step, node, fact with { Path = AccessPath.Concat(write.Place, fact.Path) });
+        }
+        else if (write.Place is null && node.Shape.Layers.Any(layer => layer.IsBuffer) && isMemory)
+        {
+            var room = node.Allocation switch { Allocation.Small => Extent.Small, Allocation.Fixed when !fact.IsMinor => Extent.Fixed, _ => fact.Extent };
+            solver.Add(step, node, PayloadTypes.AsBufferIn(node.Shape, fact) with { Extent = room });
+        }
+
+        // new Appender(_queue).Add(copy): the constructor says which object is in the slot.
+        foreach (var (call, _) in node.ArgumentOf.Where(use => write.GoesThroughFirstSlot && use is (Call: { IsConstructor: true }, Port: 0)))
+            solver.Enter(step, call, constructor => constructor.Inputs[0]);
+    }
+
+    private void LeaveOrKeep(Step step, Write write, int port)
+    {
+        var method = step.Node.Function.Symbol;
+        var outlivesCall = port == 0 ? write.Holder is not null && !method.ContainingType.IsValueType : write.OwnField is not null && method.IsVisibleOutside();
+        if ((outlivesCall && !Solver.HasCaller(step)) || !solver.Leave(step, port))
+            Keep(step);
+    }
+
+    private void Keep(Step step)
+    {
+        if (step.Fact.Write is not { Kind: not WriteKind.Fill, Holder.Head.Field: { ContainingType.IsRefLikeType: false } field } || !graph.Shapes.HasSource(field))
+            return;
+        var arrival = new Arrival(step, HolderKind.Field);
+        if (!arrival.Stored.IsDeferred)
+        {
+            solver.Arrivals.Add(arrival);
+            return;
+        }
+
+        // _read = cache.Get; the field keeps no bytes, but each call of it returns some.
+        foreach (var read in graph.UsesOf(arrival.Field!, EdgeKind.Load))
+            solver.Add(step, read.To, arrival.Stored with { Acquisition = new(read.Syntax, read.Function) }, read);
+    }
+}

@@ -1,0 +1,124 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>One way from a source, or from a read of a holder, to an arrival. It has the steps of one caller only.</summary>
+internal sealed class Chain
+{
+    private readonly List<Link> _links = [];
+
+    private Chain(Arrival arrival, IEnumerable<(FlowCall? Call, Step Last)> scopes)
+    {
+        Arrival = arrival;
+        foreach (var (call, last) in scopes)
+            Append(last, call);
+        Identities = [.. _links.Select(link => link.Step.Identity).Distinct()];
+        Store = FindStore();
+    }
+
+    public Arrival Arrival { get; }
+
+    public IReadOnlyList<Link> Links => _links;
+
+    /// <summary>The names that the bytes have on the way, in order.</summary>
+    public Identity[] Identities { get; }
+
+    /// <summary>The code that puts the payload into its holder.</summary>
+    public Link Store { get; }
+
+    public Scope Start => _links[0].Step.Scope;
+
+    public Fact Fact => Arrival.Step.Fact;
+
+    public IEnumerable<FlowFunction> Functions => _links.Select(link => link.Function).Distinct();
+
+    /// <summary>The identities since the last copy. They all mean the very bytes that the holder gets.</summary>
+    public IEnumerable<Identity> SameBytes => _links.Skip(_links.FindLastIndex(link => link.Role == LinkRole.Copy)).Select(link => link.Step.Identity).Distinct();
+
+    /// <summary>The shortest chain from each call at which a flow goes down to the arrival.</summary>
+    public static IEnumerable<Chain> To(Arrival arrival, HashSet<Scope> visited)
+    {
+        var pending = new Queue<(FlowCall? Call, Step Last)[]>([[(null, arrival.Step)]]);
+        while (pending.Count > 0)
+        {
+            var scopes = pending.Dequeue();
+            if (scopes[0].Last.Scope is not CalleeScope callee)
+                yield return new(arrival, scopes);
+            else if (visited.Add(callee))
+                callee.Callers.ForEach(caller => pending.Enqueue([caller, .. scopes]));
+        }
+    }
+
+    /// <summary>The last code that moves the payload in each function. At the store, that is the statement which is running there.</summary>
+    public IEnumerable<Link> Frames() => _links.Where(link => link.Role != LinkRole.Origin).GroupBy(link => link.Function, (_, links) => links.Last());
+
+    private void Append(Step last, FlowCall? next)
+    {
+        var steps = new Stack<Step>();
+        for (var step = last; step is not null; step = step.Previous)
+            steps.Push(step);
+        foreach (var step in steps)
+        {
+            if (step.CalleeExit is { } exit)
+            {
+                AddCall(step.Previous!, step.Call!);
+                Append(exit, null);
+            }
+
+            if (step.Edge is { } edge)
+                _links.Add(new(step, edge.Syntax, edge.Function, RoleOf(step, edge)));
+            else if (step.Call is { } call)
+                _links.Add(new(step, call.Syntax, call.Caller, IsOrigin(step) && step.CalleeExit is not null ? LinkRole.Origin : LinkRole.Return, call));
+            else if (step is { Previous: null, Fact.Acquisition: { } start })
+                _links.Add(new(step, start.Syntax, start.Function, LinkRole.Start));
+        }
+
+        if (next is not null)
+            AddCall(last, next);
+    }
+
+    private void AddCall(Step argument, FlowCall call) =>
+        _links.Add(new(argument, call.Syntax, call.Caller, argument.Fact.Write is null ? LinkRole.Call : LinkRole.Origin, call));
+
+    private static bool IsOrigin(Step step) => step.Previous!.Fact.Write is not null;
+
+    private static LinkRole RoleOf(Step step, Edge edge) =>
+        edge.Kind switch
+        {
+            _ when IsOrigin(step) => LinkRole.Origin,
+            EdgeKind.Copy or EdgeKind.Fill => LinkRole.Copy,
+            EdgeKind.Invoke => LinkRole.Call,
+            _ => LinkRole.Move,
+        };
+
+    /// <summary>In <c>var list = _lists[key]; list.Add(copy);</c> the write goes back to the first statement. The store is the second.</summary>
+    private Link FindStore()
+    {
+        if (Arrival.Step.Node.Sink is { } sink)
+            return new(Arrival.Step, sink.Syntax, Arrival.Step.Node.Function, LinkRole.Move);
+        var access = _links.FindLastIndex(link => Arrival.Field is null || link.Step.Edge?.Slot == Arrival.Field);
+        return _links.Take(access + 1).LastOrDefault(link => link.Role != LinkRole.Origin && !link.IsGenerated) ?? _links[0];
+    }
+}
+
+/// <summary>A step of a chain, with its place in the source.</summary>
+internal sealed record Link(Step Step, SyntaxNode Syntax, FlowFunction Function, LinkRole Role, FlowCall? Call = null)
+{
+    /// <summary>The compiler wrote the code, as for an automatic property or a positional record.</summary>
+    public bool IsGenerated => Syntax is MemberDeclarationSyntax or ParameterSyntax or AccessorDeclarationSyntax;
+}
+
+internal enum LinkRole
+{
+    Start,
+    Move,
+    Copy,
+    Call,
+    Return,
+
+    /// <summary>It tells where the written object comes from. The payload does not move there.</summary>
+    Origin,
+}

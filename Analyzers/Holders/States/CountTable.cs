@@ -1,0 +1,127 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Says where some bytes are counted, and whether that count outlasts its function. It is valid until the solver runs again.</summary>
+internal sealed class CountTable(Solver solver, FlowGraph graph)
+{
+    private readonly Dictionary<Identity, List<Count>> _counts = [];
+    private readonly ILookup<Slot, Identity> _reads = solver.Counts.Keys.Union(solver.Calls.Keys).Where(bytes => bytes.Scope is HolderScope).ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
+    private readonly HashSet<SyntaxNode> _explained =
+    [
+        .. solver.Counts.Values.SelectMany(steps => steps).Select(step => step.Node.Sink!.Syntax),
+        .. solver.Calls.Values.SelectMany(calls => calls).Select(use => use.Call.Syntax),
+    ];
+
+    /// <summary>The counts of the bytes on a chain, and of the bytes that they were copied from.</summary>
+    public List<Count> Along(Chain chain)
+    {
+        var counts = new List<Count>();
+        foreach (var bytes in chain.Identities)
+        {
+            // using var copy = CountedCopy(); the caller ends the count that its helper has begun.
+            var own = Of(bytes);
+            if (bytes.Acquisition is { } acquired && own.Exists(end => end.IsEnd && Ends(acquired.Syntax, end)))
+                counts = counts.ConvertAll(count => count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count);
+            counts.AddRange(own);
+        }
+
+        return counts;
+    }
+
+    /// <summary>The counts of what is read from a holder.</summary>
+    public IEnumerable<Count> OfContent(Slot holder) => _reads[holder].SelectMany(Of);
+
+    /// <summary>An addition in a function or in its helpers whose amount comes from no known payload. It may be any size.</summary>
+    public SyntaxNode? UnexplainedAddition(FlowFunction function)
+    {
+        var direct = function.Sinks.Where(sink => sink.Kind == SinkKind.Add).Select(sink => sink.Syntax);
+        return direct.Concat(CallsThat(SinkKind.Add, function)).FirstOrDefault(addition => !_explained.Contains(addition));
+    }
+
+    public bool Subtracts(FlowFunction function) => function.Has(SinkKind.Subtract) || CallsThat(SinkKind.Subtract, function).Any();
+
+    /// <summary>A helper that counts for its caller gets a number, or is in the same class.</summary>
+    private IEnumerable<SyntaxNode> CallsThat(SinkKind kind, FlowFunction function) =>
+        from call in solver.FollowsSizes ? function.Calls : []
+        where call.Method.Parameters.Any(parameter => graph.Shapes.Of(parameter.Type).Kind == ShapeKind.Number) || SymbolFacts.Same(call.Method.ContainingType, function.Symbol.ContainingType)
+        where !function.Project.SourcePorts(call.Method).Any()
+        where graph.Dispatch.TargetsOf(call).Any(target => graph.FunctionOf(target).Has(kind))
+        select call.Syntax;
+
+    private List<Count> Of(Identity bytes)
+    {
+        if (_counts.TryGetValue(bytes, out var known))
+            return known;
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+
+        // A recursive call adds nothing to what its function does.
+        _counts[bytes] = [];
+        var direct = solver.Counts.ListAt(bytes).Select(step => new Count(KindOf(step), step.Node.Sink!.Syntax, step.Node.Function, bytes));
+        var inCallees =
+            from use in solver.Calls.ListAt(bytes)
+            from inner in Of(new(use.Callee, null))
+            select new Count(inner.Kind, use.Call.Syntax, use.Call.Caller, bytes) { IsConditional = inner.IsEnd && (inner.IsConditional || !StatementOrder.IsUnconditional(inner.Syntax)) };
+        return _counts[bytes] = Pair([.. direct.Concat(inCallees).Distinct().OrderBy(count => count.Syntax.SpanStart)]);
+    }
+
+    private static CountKind KindOf(Step step) =>
+        (step.Node.Sink!.Kind == SinkKind.Add) != (step.Fact.Content == Content.NegatedSize) ? CountKind.Lasting
+        : step.Fact.IsSize ? CountKind.Subtraction
+        : CountKind.Release;
+
+    /// <summary>Replaces an addition and the subtraction that always follows it by one scoped count.</summary>
+    private static List<Count> Pair(List<Count> counts)
+    {
+        var ends = counts.FindAll(count => count.IsEnd);
+        var paired = new List<Count>();
+        foreach (var start in counts.Where(count => !count.IsEnd))
+        {
+            var isEnded = start.Kind == CountKind.Lasting && (IsDisposedReservation(start) || ends.Remove(ends.Find(end => Ends(start.Syntax, end))));
+            paired.Add(isEnded ? start with { Kind = CountKind.Scoped } : start);
+        }
+
+        return [.. paired, .. ends];
+    }
+
+    private static bool Ends(SyntaxNode start, Count end) => !end.IsConditional && Ends(start, end.Syntax);
+
+    private static bool Ends(SyntaxNode start, SyntaxNode end) =>
+        end is UsingStatementSyntax or LocalDeclarationStatementSyntax || StatementOrder.AlwaysFollows(start, end);
+
+    /// <summary><c>using var room = await trace.ReserveAsync(copy.Length);</c></summary>
+    private static bool IsDisposedReservation(Count start) =>
+        start.Function.Calls.Where(call => call.Syntax == start.Syntax)
+            .SelectMany(call => call.Results.Append(call.ValueAt(0)))
+            .SelectMany(result => result?.Aliases() ?? [])
+            .Any(alias => alias.Sink is { Kind: SinkKind.Dispose } disposal && alias.Function == start.Function && Ends(start.Syntax, disposal.Syntax));
+}
+
+/// <summary>An addition or subtraction, or the call of a helper that makes one.</summary>
+internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Function, Identity Bytes)
+{
+    /// <summary>The helper subtracts only on some paths.</summary>
+    public bool IsConditional { get; init; }
+
+    public bool IsEnd => Kind is CountKind.Subtraction or CountKind.Release;
+}
+
+internal enum CountKind
+{
+    /// <summary>The bytes can still be counted when the function returns.</summary>
+    Lasting,
+
+    /// <summary>The function that counts them also ends that count.</summary>
+    Scoped,
+
+    /// <summary>Their size is subtracted.</summary>
+    Subtraction,
+
+    /// <summary>They go to a <c>[ReleasesMemory]</c> member themselves.</summary>
+    Release,
+}

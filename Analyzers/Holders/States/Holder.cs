@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>A place that keeps payload. It refers to no part of the graph, so the graph can be collected.</summary>
+/// <param name="Kind">What kind of place it is.</param>
+/// <param name="Symbol">The field, or the member that has the task or the <c>await</c>.</param>
+/// <param name="Location">The declaration of the field, or the expression.</param>
+/// <param name="Stores">The ways by which it gets payload, worst first.</param>
+internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location, ImmutableArray<Store> Stores)
+{
+    public HolderState State => Stores[0].Verdict.State;
+}
+
+/// <param name="Verdict">Whether the bytes are counted.</param>
+/// <param name="Source">The annotated member that they come from.</param>
+/// <param name="Steps">The chain as the user sees it. The last step is the store.</param>
+/// <param name="IsCopy">Whether the holder gets a copy, or the cached bytes themselves.</param>
+internal sealed record Store(StoreVerdict Verdict, IMethodSymbol Source, ImmutableArray<ChainStep> Steps, bool IsCopy)
+{
+    /// <summary>The statements that the bytes pass since their source, or since their last holder.</summary>
+    public required ImmutableHashSet<SyntaxNode> Statements { get; init; }
+
+    /// <summary>All files that an analysis must read to find the store.</summary>
+    public required ImmutableArray<SyntaxTree> Files { get; init; }
+
+    public SyntaxNode Syntax => Steps[^1].Syntax;
+}
+
+internal sealed record ChainStep(SyntaxNode Syntax, string Text);
+
+/// <param name="State">The state.</param>
+/// <param name="Reason">Why, as a clause about the bytes: <c>nothing counts them</c>.</param>
+/// <param name="Evidence">The count or the removal that the reason speaks of.</param>
+internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode? Evidence = null);
+
+/// <summary>A later state is worse.</summary>
+internal enum HolderState
+{
+    Minor,
+    Cache,
+    Counted,
+    Undecided,
+    Uncounted,
+}

@@ -1,0 +1,65 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Finds the code that takes payload out of a field: <c>_batch.Clear()</c>, <c>_current = null</c>.</summary>
+internal sealed class Removals(FlowGraph graph)
+{
+    /// <summary>How many calls away a removal may be.</summary>
+    private const int MaxDepth = 3;
+
+    private readonly Dictionary<Slot, HashSet<FlowFunction>> _removers = [];
+
+    /// <summary>The functions that remove from a field.</summary>
+    public HashSet<FlowFunction> Of(Slot field) =>
+        _removers.GetOrCompute(field, _ =>
+            [.. graph.UsesOf(field, EdgeKind.Write).Concat(graph.UsesOf(field, EdgeKind.Load)).Where(access => RemovalsBy(access).Any()).Select(access => access.Function)]);
+
+    /// <summary>Code that always runs after the store, before the flow's first function returns, and that empties the field.</summary>
+    public SyntaxNode? After(Chain chain)
+    {
+        var (field, searched) = (chain.Arrival.Field!, new HashSet<FlowFunction>());
+        return chain.Frames().SelectMany(frame => Search(frame.Function, code => StatementOrder.AlwaysFollows(frame.Syntax, code), MaxDepth)).FirstOrDefault();
+
+        IEnumerable<SyntaxNode> Search(FlowFunction function, Func<SyntaxNode, bool> runs, int depth) =>
+            In(function, field).Where(runs).Concat(
+                from call in depth > 0 ? function.Calls : []
+                where IsNear(call, field) && runs(call.Syntax)
+                from callee in graph.Dispatch.TargetsOf(call).Select(graph.FunctionOf).Where(searched.Add)
+                where Search(callee, StatementOrder.IsUnconditional, depth - 1).Any()
+                select call.Syntax);
+    }
+
+    /// <summary>Code on the way that empties the object which carries the payload: <c>job.Body = null; _done.Add(job);</c>.</summary>
+    public SyntaxNode? FromCarrier(Chain chain) =>
+        (
+            from slot in chain.Fact.Path?.Slots ?? []
+            where slot.Field is not null
+            from frame in chain.Frames()
+            from removal in In(frame.Function, slot)
+            where StatementOrder.AlwaysPrecedes(removal, frame.Syntax)
+            where !chain.Links.Any(link => link.Step.Edge is { Kind: EdgeKind.Write } && (link.Syntax == removal || (link.Syntax != frame.Syntax && StatementOrder.IsBefore(removal, link.Syntax))))
+            select removal
+        ).FirstOrDefault();
+
+    private IEnumerable<SyntaxNode> In(FlowFunction function, Slot field) =>
+        function.FieldAccesses.Where(access => access.Slot == field).SelectMany(RemovalsBy);
+
+    private IEnumerable<SyntaxNode> RemovalsBy(Edge access) =>
+        access.Kind == EdgeKind.Write
+            ? access.Function.IsConstructor ? [] : [access.Syntax]
+            : access.To.Aliases().SelectMany(alias => alias.ArgumentOf).Where(use => use.Port == use.Call.Self && Removes(use.Call)).Select(use => use.Call.Syntax);
+
+    /// <summary>Only the class that has the field, and the caller's own helpers, are searched.</summary>
+    private bool IsNear(FlowCall call, Slot field) =>
+        graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) || SymbolFacts.Same(call.Method.ContainingType, call.Caller.Symbol.ContainingType);
+
+    /// <summary>A collection class of the project removes by a library call in its own member.</summary>
+    private bool Removes(FlowCall call) =>
+        IsLibraryRemoval(call) || graph.Dispatch.TargetsOf(call).Any(target => graph.FunctionOf(target).Calls.Exists(inner => IsLibraryRemoval(inner) && StatementOrder.IsUnconditional(inner.Syntax)));
+
+    private bool IsLibraryRemoval(FlowCall call) => !graph.Shapes.HasSource(call.Method) && call.Method.HasTag("removes");
+}
