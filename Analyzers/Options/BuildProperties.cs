@@ -6,6 +6,8 @@ namespace MemTrace.Analyzers.Options;
 internal static class BuildProperties
 {
     public const string Pools = "build_property.MemTracePools";
+    public const string FollowReferences = "build_property.MemTraceFollowReferences";
+    private const string TestProject = "build_property.IsTestProject";
     private const string Fixes = "build_property.MemTraceFixes";
 
     public static bool ChecksPools(AnalyzerOptions options) =>
@@ -13,6 +15,13 @@ internal static class BuildProperties
 
     public static string? InvalidPoolsValue(AnalyzerOptions options) =>
         Read(options, Pools) is { Length: > 0 } value && !bool.TryParse(value, out _) ? value : null;
+
+    public static bool FollowsReferences(AnalyzerOptions options) =>
+        bool.TryParse(Read(options, FollowReferences), out var isOn) && isOn;
+
+    /// <summary>Null if the project does not say.</summary>
+    public static bool? IsTestProject(AnalyzerOptions options) =>
+        bool.TryParse(Read(options, TestProject), out var isTest) ? isTest : null;
 
     /// <summary>A misspelled value counts as <c>Attributes</c>, so that a typo cannot change what a program does.</summary>
     public static bool FixesOnlyAttributes(AnalyzerOptions options) =>

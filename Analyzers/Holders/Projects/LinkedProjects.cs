@@ -1,50 +1,152 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Options;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Holders.Projects;
 
-/// <summary>The projects that the holder analysis reads.</summary>
+/// <summary>The projects that the holder analysis reads, as compilations that share their symbols. Thread-safe.</summary>
+/// <remarks>
+/// A workspace has referenced projects as compilations. A build has only their assemblies, and passes their source with a
+/// <see cref="ReferenceManifest"/>. Either way, each becomes an <see cref="UnlinkedProject"/> for the <see cref="Linker"/>.
+/// A given compilation keeps its syntax trees but may get new symbols, so take all symbols from <see cref="Projects"/>.
+/// </remarks>
 internal sealed class LinkedProjects
 {
-    private LinkedProjects(ImmutableArray<SourceProject> projects) => Projects = projects;
+    /// <summary>The compilation that reports the findings. Null for a solution, where no project reports for another.</summary>
+    private readonly Compilation? _analyzed;
+    private readonly ImmutableArray<ReferenceManifest> _manifests;
 
+    /// <summary>For each referenced project that reports its own findings, the compilations that its build reads.</summary>
+    private readonly ImmutableArray<ImmutableArray<Compilation>> _scopesBelow;
+
+    private LinkedProjects(
+        ImmutableArray<SourceProject> projects,
+        Compilation? analyzed,
+        ImmutableArray<ReferenceManifest> manifests,
+        ImmutableArray<ImmutableArray<Compilation>> scopesBelow
+    )
+    {
+        Projects = projects;
+        _analyzed = analyzed;
+        _manifests = manifests;
+        _scopesBelow = scopesBelow;
+    }
+
+    /// <summary>Each project comes after those that it references. The analyzed project is the last.</summary>
     public ImmutableArray<SourceProject> Projects { get; }
 
+    /// <summary>The analyzed project and, under <c>MemTraceFollowReferences</c>, the projects below it.</summary>
     public static LinkedProjects Of(
         Compilation analyzed,
         MemoryContracts? contracts,
         AnalyzerOptions options,
         CancellationToken cancellationToken
-    ) => new([new(analyzed, contracts, false)]);
+    )
+    {
+        var top = UnlinkedProject.Analyzed(analyzed, options);
+        var alone = new SourceProject(analyzed, contracts, top.IsTest);
+        if (!BuildProperties.FollowsReferences(options))
+            return new([alone], analyzed, manifests: [], scopesBelow: []);
 
+        var manifest = ReferenceManifest.Read(options, cancellationToken);
+        var loaded = UnlinkedProject.LoadedBelow([top], manifest);
+        var listed = manifest
+            .Lists.Where(list => list.MissingFile is null && loaded.All(project => project.Name != list.Name))
+            .ToList();
+        if (loaded.Count + listed.Count == 0 || !IsAnythingAnnotated())
+            return new([alone], analyzed, [manifest], scopesBelow: []);
+
+        var parsed = listed.Select(list => list.Parse(analyzed, cancellationToken));
+        var linked = Linker.Link([.. loaded, .. parsed, top], cancellationToken);
+        var annotations = new LinkedAnnotations(linked, cancellationToken);
+        var scopesBelow = linked
+            .Where(project => !project.Input.IsAnalyzed && annotations.OwnBuildKnowsAllSources(project))
+            .Select(project => project.OwnScope.Select(seen => seen.Compilation).ToImmutableArray());
+        return new(WithContracts(linked, annotations), analyzed, [manifest], [.. scopesBelow]);
+
+        // Rented buffers have no holders, so the pool annotations alone are no reason to link.
+        bool IsAnythingAnnotated() =>
+            (contracts is not null && (!contracts.ChecksPools || top.HasContracts(cancellationToken)))
+            || top.AnnotationFiles.Any()
+            || loaded.Any(project => project.HasContracts(cancellationToken))
+            || listed.Any(list => list.MayBeAnnotated(cancellationToken));
+    }
+
+    /// <summary>The projects of a workspace, one compilation for each, and the projects below them.</summary>
     public static LinkedProjects OfSolution(
         IReadOnlyList<(Compilation Compilation, AnalyzerOptions Options)> projects,
         CancellationToken cancellationToken
-    ) =>
-        new([
-            .. projects.Select(project => new SourceProject(
-                project.Compilation,
-                MemoryContracts.TryCreate(project.Compilation, project.Options.AdditionalFiles, cancellationToken),
-                false
-            )),
-        ]);
+    )
+    {
+        var inputs = projects
+            .Select(project => UnlinkedProject.Analyzed(project.Compilation, project.Options))
+            .ToList();
+        inputs.AddRange(UnlinkedProject.LoadedBelow(inputs, ReferenceManifest.Empty));
+        if (!inputs.Any(project => project.HasContracts(cancellationToken)))
+        {
+            var unlinked = inputs.Select(project => new SourceProject(project.Compilation, null, project.IsTest));
+            return new([.. unlinked], analyzed: null, manifests: [], scopesBelow: []);
+        }
 
+        var linked = Linker.Link(inputs, cancellationToken);
+        var annotations = new LinkedAnnotations(linked, cancellationToken);
+        var manifests = projects.Select(project => ReferenceManifest.Read(project.Options, cancellationToken));
+        return new(WithContracts(linked, annotations), analyzed: null, [.. manifests], scopesBelow: []);
+    }
+
+    /// <summary>A clause such as "'Storage' is not a C# project". Null for a library, and for a project that is followed or need not be.</summary>
     public string? WhyNotFollowed(IAssemblySymbol assembly) =>
-        Projects.IsEmpty ? $"'{assembly.Name}' is not linked" : null;
+        KnownAssemblies.IsRuntime(assembly.Name)
+        || Projects.Any(project => project.Compilation.AssemblyName == assembly.Name)
+            ? null
+            : _manifests
+                .Select(manifest => manifest.WhyUnreadable(assembly.Name))
+                .FirstOrDefault(reason => reason is not null);
 
-    public bool IsReportedBelow(IEnumerable<SyntaxTree> chain) =>
-        Projects.Length > 1 && chain.All(Projects[0].Compilation.ContainsSyntaxTree);
+    /// <summary>Whether a referenced project's own build reports a finding whose steps are in these files.</summary>
+    public bool IsReportedBelow(IEnumerable<SyntaxTree> chain)
+    {
+        var owners = chain.Select(OwnerOf).Distinct().ToList();
+        return owners.Count > 0 && _scopesBelow.Any(scope => !owners.Except(scope).Any());
+    }
 
-    public Diagnostic? Localize(Diagnostic diagnostic) => IsSuppressed(diagnostic) ? null : diagnostic;
+    /// <summary>
+    /// The diagnostic in a form that the analyzed compilation can report, or null if the project of its location suppresses it.
+    /// One in the analyzed project is left for the compiler to suppress. In a solution, locations stay in source.
+    /// </summary>
+    public Diagnostic? Localize(Diagnostic diagnostic)
+    {
+        var isForeign = diagnostic.Location.SourceTree is { } tree && _analyzed?.ContainsSyntaxTree(tree) != true;
+        var owner = isForeign ? OwnerOf(diagnostic.Location.SourceTree) : null;
+        var effective = owner is null ? diagnostic : ProjectDiagnostics.Filter(diagnostic, owner);
+        return effective is null || _analyzed is null
+            ? effective
+            : ProjectDiagnostics.Move(effective, owner, _analyzed);
+    }
 
+    /// <summary>Whether a <c>#pragma</c> or <c>SuppressMessage</c> in the project of its location covers the diagnostic.</summary>
     public bool IsSuppressed(Diagnostic diagnostic) =>
-        Projects.Any(project =>
-            diagnostic.Location.SourceTree is { } tree
-            && project.Compilation.ContainsSyntaxTree(tree)
-            && CompilationWithAnalyzers
-                .GetEffectiveDiagnostics([diagnostic], project.Compilation)
-                .Any(effective => effective.IsSuppressed)
-        );
+        OwnerOf(diagnostic.Location.SourceTree) is { } owner
+        && ProjectDiagnostics.IsSuppressedInSource(diagnostic, owner);
+
+    private static ImmutableArray<SourceProject> WithContracts(
+        ImmutableArray<LinkedProject> linked,
+        LinkedAnnotations annotations
+    ) =>
+        [
+            .. linked
+                .Where(project => project.Input.IsAnalyzed || !KnownAssemblies.IsRuntime(project.Input.Name))
+                .Select(project => new SourceProject(
+                    project.Compilation,
+                    annotations.ContractsOf(project),
+                    project.Input.IsTest
+                )),
+        ];
+
+    private Compilation? OwnerOf(SyntaxTree? tree) =>
+        tree is null
+            ? null
+            : Projects.LastOrDefault(project => project.Compilation.ContainsSyntaxTree(tree))?.Compilation;
 }

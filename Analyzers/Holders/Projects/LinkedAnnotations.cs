@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Projects;
+
+/// <summary>Applies the annotation files of linked projects to each other.</summary>
+internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, CancellationToken cancellationToken)
+{
+    /// <summary>A file is resolved only in its own project. In another one, a short name could mean another type.</summary>
+    private readonly Dictionary<LinkedProject, ProjectAnnotations> _own = projects.ToDictionary(
+        project => project,
+        project => ProjectAnnotations.Resolve(project.Compilation, project.Input.AnnotationFiles, cancellationToken)
+    );
+
+    public MemoryContracts? ContractsOf(LinkedProject project) =>
+        MemoryContracts.TryCreate(
+            project.Compilation,
+            _own[project] with
+            {
+                Targets = [.. TargetsIn(project)],
+            },
+            cancellationToken
+        );
+
+    /// <summary>False if a source of cached bytes is annotated only in a file that the project's own build does not read.</summary>
+    public bool OwnBuildKnowsAllSources(LinkedProject project)
+    {
+        var known = project.OwnScope.SelectMany(seen => _own[seen].Targets).Select(target => target.Annotation);
+        var unknown = TargetsIn(project).Select(target => target.Annotation).Except(known);
+        return !unknown.Any(annotation =>
+            annotation.Mark.Kind is MemoryAttributeKind.Lends or MemoryAttributeKind.Tracks
+        );
+    }
+
+    /// <summary>The project's own lines come first, because the first line for a member wins.</summary>
+    private IEnumerable<AnnotationTarget> TargetsIn(LinkedProject project)
+    {
+        var analyzedAbove = projects.Where(other => other.Input.IsAnalyzed && other.Below.Contains(project));
+        var foreign = project.Below.Concat(analyzedAbove).SelectMany(other => _own[other].Targets);
+        return _own[project]
+            .Targets.Concat(foreign.Where(target => IsInScope(target.Member.ContainingAssembly)))
+            .Distinct();
+
+        bool IsInScope(IAssemblySymbol assembly) =>
+            SymbolEqualityComparer.Default.Equals(assembly, project.Compilation.Assembly)
+            || project.Compilation.GetMetadataReference(assembly) is not null;
+    }
+}

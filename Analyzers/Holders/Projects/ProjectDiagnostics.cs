@@ -1,0 +1,74 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Holders.Projects;
+
+/// <summary>
+/// Reports a finding in another project's file. The compiler rejects a location in a tree that it does not compile, and suppresses
+/// nothing at a bare path. So the project that owns the file filters the finding first, and then the finding is moved.
+/// </summary>
+internal static class ProjectDiagnostics
+{
+    /// <summary>The diagnostic with the severity that its owner gives it, or null if the owner would not show it.</summary>
+    public static Diagnostic? Filter(Diagnostic diagnostic, Compilation owner) =>
+        Effective(diagnostic, owner) is { IsSuppressed: false } effective ? effective : null;
+
+    public static bool IsSuppressedInSource(Diagnostic diagnostic, Compilation owner)
+    {
+        // Roslyn looks for no suppression of a rule that is turned off.
+        var effective = Effective(diagnostic, owner) ?? Effective(diagnostic, WithoutSeverities(owner));
+        return effective is { IsSuppressed: true };
+    }
+
+    /// <summary>Replaces each location outside the analyzed compilation by its path. The owner is null if it is that compilation.</summary>
+    public static Diagnostic Move(Diagnostic diagnostic, Compilation? owner, Compilation analyzed)
+    {
+        if (!diagnostic.AdditionalLocations.Append(diagnostic.Location).Any(IsForeign))
+            return diagnostic;
+
+        // The analyzed project's mode would replace a severity that the owner has chosen.
+        var keepsSeverity = owner is not null && SetsSeverity(owner, diagnostic);
+        var rule = diagnostic.Descriptor;
+        return Diagnostic.Create(
+            rule.Id,
+            rule.Category,
+            diagnostic.GetMessage(CultureInfo.InvariantCulture),
+            diagnostic.Severity,
+            rule.DefaultSeverity,
+            rule.IsEnabledByDefault,
+            diagnostic.WarningLevel,
+            rule.Title,
+            rule.Description,
+            rule.HelpLinkUri,
+            Reportable(diagnostic.Location),
+            diagnostic.AdditionalLocations.Select(Reportable),
+            keepsSeverity ? rule.CustomTags.Append(WellKnownDiagnosticTags.NotConfigurable) : rule.CustomTags,
+            diagnostic.Properties
+        );
+
+        bool IsForeign(Location location) => location.SourceTree is { } tree && !analyzed.ContainsSyntaxTree(tree);
+
+        Location Reportable(Location location) =>
+            IsForeign(location)
+                ? Location.Create(location.SourceTree!.FilePath, location.SourceSpan, location.GetLineSpan().Span)
+                : location;
+    }
+
+    private static Diagnostic? Effective(Diagnostic diagnostic, Compilation owner) =>
+        CompilationWithAnalyzers.GetEffectiveDiagnostics([diagnostic], owner).FirstOrDefault();
+
+    private static Compilation WithoutSeverities(Compilation owner) =>
+        owner.WithOptions(owner.Options.WithSpecificDiagnosticOptions(null).WithSyntaxTreeOptionsProvider(null));
+
+    private static bool SetsSeverity(Compilation owner, Diagnostic diagnostic) =>
+        owner.Options.SyntaxTreeOptionsProvider is { } severities
+        && (
+            severities.TryGetDiagnosticValue(
+                diagnostic.Location.SourceTree!,
+                diagnostic.Id,
+                CancellationToken.None,
+                out _
+            ) || severities.TryGetGlobalDiagnosticValue(diagnostic.Id, CancellationToken.None, out _)
+        );
+}

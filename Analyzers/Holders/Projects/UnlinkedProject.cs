@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Options;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Holders.Projects;
+
+/// <summary>A reference by assembly name. The <see cref="Linker"/> chooses the project or library that it stands for.</summary>
+internal sealed record NamedReference(string Name, ImmutableArray<string> Aliases);
+
+/// <summary>A project as it was loaded by a workspace, or parsed from a <see cref="ProjectList"/>.</summary>
+internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<NamedReference> references)
+{
+    /// <summary>A parsed compilation has no references yet.</summary>
+    public Compilation Compilation => compilation;
+
+    public string Name => compilation.AssemblyName ?? "";
+
+    public ImmutableArray<NamedReference> References { get; } = [.. references];
+
+    public ImmutableArray<AdditionalText> AnnotationFiles { get; init; } = [];
+
+    /// <summary>The caller asked for this project. Any other is only referenced.</summary>
+    public bool IsAnalyzed { get; private init; }
+
+    /// <summary>Its own build follows references.</summary>
+    public bool FollowsReferences { get; init; }
+
+    /// <summary>Its source lacks the attributes that its own build generates.</summary>
+    public bool NeedsAttributes { get; init; }
+
+    /// <summary>The MSBuild property <c>IsTestProject</c>, if it is set.</summary>
+    public bool? IsDeclaredTest { get; init; }
+
+    public bool IsTest =>
+        IsDeclaredTest ?? References.Any(reference => KnownAssemblies.IsTestFramework(reference.Name));
+
+    public static UnlinkedProject Analyzed(Compilation compilation, AnalyzerOptions options) =>
+        new(compilation, ReferencesOf(compilation))
+        {
+            AnnotationFiles = [.. options.AdditionalFiles.Where(AnnotationFile.IsAnnotationFile)],
+            IsAnalyzed = true,
+            IsDeclaredTest = BuildProperties.IsTestProject(options),
+        };
+
+    /// <summary>The other projects that a workspace has below these. Of a project's frameworks, the nearest reference chooses one.</summary>
+    public static List<UnlinkedProject> LoadedBelow(List<UnlinkedProject> roots, ReferenceManifest manifest)
+    {
+        var found = new List<UnlinkedProject>();
+        var names = new HashSet<string?>(roots.Select(root => root.Name));
+        var pending = new Queue<Compilation>(roots.Select(root => root.Compilation));
+        while (pending.Count > 0)
+        {
+            var referenced = pending
+                .Dequeue()
+                .References.OfType<CompilationReference>()
+                .Select(reference => reference.Compilation);
+            foreach (var below in referenced.Where(below => names.Add(below.AssemblyName)))
+            {
+                pending.Enqueue(below);
+                found.Add(Loaded(below, manifest.ListOf(below.Assembly.Name)));
+            }
+        }
+
+        return found;
+    }
+
+    public bool HasContracts(CancellationToken cancellationToken) =>
+        MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
+
+    /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
+    private static UnlinkedProject Loaded(Compilation compilation, ProjectList? list) =>
+        new(compilation, ReferencesOf(compilation))
+        {
+            AnnotationFiles = list?.AnnotationFiles ?? [],
+            FollowsReferences = list?.FollowsReferences ?? false,
+            IsDeclaredTest = list?.IsDeclaredTest,
+        };
+
+    private static IEnumerable<NamedReference> ReferencesOf(Compilation compilation) =>
+        from reference in compilation.References
+        let assembly = compilation.GetAssemblyOrModuleSymbol(reference)
+        where assembly is IAssemblySymbol
+        select new NamedReference(assembly.Name, reference.Properties.Aliases);
+}
