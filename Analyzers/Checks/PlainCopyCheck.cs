@@ -84,8 +84,8 @@ internal sealed class PlainCopyCheck : Check
         // Storing the value stores its length, and so transfers the release of that number.
         if (isStored)
             state.Flag(copy, CopyFlags.SizeStored);
-        if (state.IsOpen(copy) && exception is not { IsExplicit: false } && DoubtAbout(path, copy, plain) is { } reason)
-            path.Abandon([copy], new(plain.LossSite, reason));
+        if (state.IsOpen(copy) && exception is not { IsExplicit: false } && DoubtAbout(path, copy, plain) is { } doubt)
+            path.Abandon([copy], doubt);
     }
 
     /// <summary>Whether the path has added a length that some code should subtract, and neither an owner nor this path answers for that.</summary>
@@ -111,14 +111,22 @@ internal sealed class PlainCopyCheck : Check
         return [.. outer.Append(state[copy].Obligation!.StoredIn).OfType<Field>()];
     }
 
-    private static string? DoubtAbout(PathRun path, Symbol copy, Obligation plain)
+    private static Doubt? DoubtAbout(PathRun path, Symbol copy, Obligation plain)
     {
         if (MayBeRefused(path, copy, plain))
-            return "it is dropped after its length is compared with a limit";
+            return new(
+                plain.LossSite,
+                "it is dropped after its length is compared with a limit",
+                DoubtKind.PossibleRefusal
+            );
         if (!path.State.OwesOnlyNumber(copy))
-            return plain.Has(CopyFlags.MayBeCounted) ? "the amount that is reported may be its size" : null;
+            return plain.Has(CopyFlags.MayBeCounted)
+                ? new(plain.LossSite, "the amount that is reported may be its size")
+                : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
-        return plain.Has(CopyFlags.MayBeCounted) || mayBeAcknowledged ? "its length may be subtracted elsewhere" : null;
+        return plain.Has(CopyFlags.MayBeCounted) || mayBeAcknowledged
+            ? new(plain.LossSite, "its length may be subtracted elsewhere")
+            : null;
     }
 
     /// <summary>A test such as <c>used + copy.Length &gt; limit</c> is a refused report that is written by hand.</summary>

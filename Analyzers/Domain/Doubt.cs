@@ -54,8 +54,11 @@ internal enum DoubtKind
 
     OutOfBudget,
 
-    /// <summary>A rented buffer goes to callers that no attribute tells of it.</summary>
+    /// <summary>A rented buffer or a borrow goes to callers that no attribute tells of it.</summary>
     Exposed,
+
+    /// <summary>A test of the copy's length may stand for a refused report.</summary>
+    PossibleRefusal,
 
     /// <summary>A counter is compared with nothing.</summary>
     IdleCounter,

@@ -198,6 +198,10 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             .. _ends[origin.Site].Where(end => end.IsClean && end.Progress != Progress.None).Select(end => end.Node),
         ];
 
+        // A test refuses nothing if no path accepts the copy.
+        if (!_ends[origin.Site].Any(end => end.IsClean || end.Progress != Progress.None || end.Copy.IsKept))
+            abandoned.RemoveAll(doubt => doubt.Kind == DoubtKind.PossibleRefusal);
+
         // A call that has only borrowed the copy puts nothing in doubt but the rest of its own path.
         var onlyLent = abandoned.TrueForAll(doubt => run.Copies.Loans.ContainsValue(doubt));
         if (correct.Count == 0 || !onlyLent)
