@@ -147,6 +147,8 @@ internal sealed class BorrowCheck : Check
             Array.ForEach(values, value => Start(path, value));
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
             Return(path, values[0], mayLend: boundary != Boundary.Exposed);
+        else if (boundary == Boundary.LentOutOfSight)
+            LendOutOfSight(path, values[0]);
     }
 
     public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
@@ -300,22 +302,44 @@ internal sealed class BorrowCheck : Check
         }
     }
 
+    private static void LendOutOfSight(PathRun path, Value result)
+    {
+        foreach (var lender in Borrows.LendersIn(path.State, result))
+        {
+            if (path.State[lender].Obligation is { IsBorrow: true } borrow)
+                path.Record(path.Violation(ViolationKind.LentOutOfSight, borrow, path.LastJump ?? path.Site));
+        }
+    }
+
     /// <summary>An object from outside the call that holds a borrow, and the field that leads to it.</summary>
     private static (Symbol? Holder, Field? Field) OuterPlaceOf(State state, Symbol lender)
     {
-        foreach (var pair in state.Heap.Where(pair => pair.Key is { Source: not SymbolSource.Created, Copy: null }))
+        var isFromCache = state[lender].Obligation!.IsBorrow;
+        foreach (var pair in state.Heap.Where(pair => IsOuter(pair.Key)))
         {
-            foreach (var (field, _) in pair.Value.Fields.Where(entry => Holds(entry.Value)))
-                return (pair.Key, field.Member is null ? pair.Key.DeclaredField : field);
-            if (pair.Value.Items?.Any(Holds) == true)
+            foreach (var (field, content) in pair.Value.Fields)
+            {
+                var declared = field.Member is null ? pair.Key.DeclaredField : field;
+                if (Keeps(declared, content))
+                    return (pair.Key, declared);
+            }
+
+            if (pair.Value.Items?.Any(item => Keeps(pair.Key.DeclaredField, item)) == true)
                 return (pair.Key, pair.Key.DeclaredField);
         }
         return default;
 
+        // The collection in which a cache has lent its entries is a borrow itself.
+        bool IsOuter(Symbol holder) =>
+            holder is { Source: not SymbolSource.Created, Copy: null }
+            && !(isFromCache && lender.Holders.Contains(holder));
+
         // Another outer object is looked at by itself.
-        bool Holds(Value value) =>
-            value is Symbol { Source: SymbolSource.Created } or Symbol { Copy: not null }
-            && Borrows.LendersKeptBy(state, value).Contains(lender);
+        bool Keeps(Field? field, Value value) =>
+            value is Symbol inner
+            && !IsOuter(inner)
+            && Borrows.LendersKeptBy(state, inner).Contains(lender)
+            && !(isFromCache && field?.IsLinkTo?.Invoke(lender.Type!) == true);
     }
 
     /// <summary>Records the fault, and flags the lender so that it is not found again.</summary>

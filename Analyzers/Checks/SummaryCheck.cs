@@ -105,6 +105,7 @@ internal sealed class SummaryCheck : Check
         var usable = seesFields ? left : state.CopiesBehind(values, entersOwner: false);
         return mayRunLater
             || left.Exists(state.IsOpen)
+            || (boundary == Boundary.Lent && left.Exists(copy => state[copy].Obligation!.IsBorrow))
             || (isInSight && usable.Exists(copy => state[copy].Obligation is { KeptPortion: null, IsContent: false }));
     }
 

@@ -38,6 +38,9 @@ internal sealed record InferredContracts
     /// <summary>The members that may leave a new copy to their callers.</summary>
     public HashSet<IMethodSymbol> Producers { get; } = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The producers that may return a borrow from a cache, and the members that these override or implement.</summary>
+    public HashSet<IMethodSymbol> Lenders { get; } = new(SymbolEqualityComparer.Default);
+
     /// <summary>The members that return the content of a field that may hold a copy.</summary>
     public HashSet<IMethodSymbol> Getters { get; } = new(SymbolEqualityComparer.Default);
 

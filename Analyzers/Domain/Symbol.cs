@@ -50,7 +50,7 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
 
     public bool LendsItems =>
         Copy is not null
-        && (Type?.Has(TypeTraits.LendsItems) == true || (IsLent && Type?.Element?.Has(TypeTraits.Scalar) == false));
+        && (Type?.Has(TypeTraits.LendsItems) == true || (IsLent && Type?.Element?.Has(TypeTraits.PlainData) == false));
 
     /// <summary>The nearest field of the program's own through which the value was reached.</summary>
     public Field? DeclaredField => Field?.Member is null ? Parent?.DeclaredField : Field;

@@ -171,6 +171,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
     /// <summary>An iterator runs only as far as its caller asks, so its check says nothing about a call.</summary>
     private bool LeavesCopies(Callee callee) =>
         callee is not MethodCallee { Body.IsIterator: false, Method: var method }
+        || context.Flows.LendingTargets(callee).Any()
         || OwnChecks(method) is not ({ } checks, IsOnCycle: false)
         || (
             checks is [{ Nested: null, Outcome.Summary: var summary }, ..]

@@ -67,6 +67,9 @@ internal static class Calls
         if (OwnedLists.TryStartReader(path, callee, arguments))
             return;
 
+        if (callee.Has(CalleeTraits.Virtual) && receiver?.Source != SymbolSource.Created)
+            new VirtualCall(path, callee, arguments).ForkForLenders();
+
         var policy = new CallPolicy(path, callee, arguments);
         foreach (var (owner, contract) in policy.OwnersByContract())
             Owners.ApplyContract(path, owner, contract, policy.MayPresumeFilled(owner, contract));

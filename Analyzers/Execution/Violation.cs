@@ -53,6 +53,9 @@ internal enum ViolationKind
     UsedAfterRelease,
     HeldAcrossSuspension,
     BorrowKept,
+
+    /// <summary>A borrow may go to callers that no attribute tells of it. This gives only a doubt.</summary>
+    LentOutOfSight,
     WrongTrace,
 
     /// <summary>Its size changed after the report, and the difference is not reported.</summary>

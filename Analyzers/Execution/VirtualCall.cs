@@ -38,6 +38,19 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
         return false;
     }
 
+    /// <summary>Any implementation that fits the receiver may be the one that runs, so its borrow is the caller's.</summary>
+    public void ForkForLenders()
+    {
+        foreach (var lender in path.Explorer.Options.Flows?.LendingTargets(callee).Where(MayLendHere) ?? [])
+            path.Fork(other => Calls.Call(other, lender, arguments));
+    }
+
+    private bool MayLendHere(Callee target) =>
+        path.Explorer.Options.Counter is null
+        && !IsRunning(target)
+        && (arguments is not [Symbol { Type: { } receiver }, ..] || target.MayRunOn(receiver))
+        && path.Explorer.Options.LeavesCopies(target);
+
     /// <summary>An implementation that passes its bytes on to another instance of its type does nothing new there.</summary>
     private bool IsRunning(Callee target) => path.State.Frame.Stack.Any(frame => frame.Function == target.Body);
 

@@ -66,21 +66,23 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
 
     private void Start(Instruction instruction, FlowStart start)
     {
-        var isStart = start is FlowStart.Content content
-            ? instruction is { Op: OpCode.Load, Data: Field field } && content.Member.Equals(field.Member)
+        var isStart =
+            start is FlowStart.Content content
+                ? instruction is { Op: OpCode.Load, Data: Field field } && content.Member.Equals(field.Member)
+            : start == FlowStart.NewBorrows ? instruction.Data is Acquisition { Loan: Loan.Borrow }
             : IsNewCopy(instruction);
         if (isStart)
             Alias(instruction.Result, Relation.Whole);
         if (instruction.Op == OpCode.WritePayload && start == FlowStart.NewCopies)
             AliasDestination(instruction.Args[0]);
         flow.TakesContent |= isStart && instruction.Op == OpCode.Load;
-        if (
-            instruction.Data is Callee callee
-            && callee.IsFollowable
-            && Facts.MayGive(callee, start)
-            && callee.Body is { } body
-        )
+        if (instruction.Data is not Callee callee)
+            return;
+
+        if (callee.IsFollowable && Facts.MayGive(callee, start) && callee.Body is { } body)
             Receive(instruction, table.Of(body, start), Relation.Whole);
+        foreach (var target in start is FlowStart.Content ? [] : table.LendingTargets(callee))
+            Receive(instruction, table.Of(target.Body!, FlowStart.NewBorrows), Relation.Whole);
     }
 
     /// <summary>The object that payload is written to holds a copy, also if the write goes through a slice of it.</summary>

@@ -39,6 +39,14 @@ internal sealed class FlowTable(IFlowFacts facts)
     public IEnumerable<Callee> KeepingTargets(Callee callee, int argument) =>
         callee.Implementations.Where(target => OfArgument(target, argument).Has(Effect.Keeps | Effect.TakesBytes));
 
+    /// <summary>The implementations of a virtual callee that may return a borrow without an attribute.</summary>
+    public IEnumerable<Callee> LendingTargets(Callee callee) =>
+        callee.Has(CalleeTraits.Virtual) && facts.MayGive(callee, FlowStart.NewBorrows)
+            ? callee.Implementations.Where(target =>
+                facts.MayGive(target, FlowStart.NewBorrows) && target.Body is not null
+            )
+            : [];
+
     /// <summary>The slice of a function. Each bit of <paramref name="parameters"/> stands for a parameter that leads to copies.</summary>
     public Slice SliceOf(Function function, ulong parameters, bool isResultRead, bool isScreening)
     {
@@ -113,6 +121,9 @@ internal abstract record FlowStart
     /// <summary>The copies and owners that a function makes, gets from its callees, or takes out of owned fields.</summary>
     public static readonly FlowStart NewCopies = new New();
 
+    /// <summary>Those of the new copies that are borrows from a cache.</summary>
+    public static readonly FlowStart NewBorrows = new Borrowed();
+
     public sealed record Parameter(int Register) : FlowStart;
 
     /// <summary>Those of the new copies that one instruction gives.</summary>
@@ -122,4 +133,6 @@ internal abstract record FlowStart
     public sealed record Content(object Member) : FlowStart;
 
     private sealed record New : FlowStart;
+
+    private sealed record Borrowed : FlowStart;
 }

@@ -29,7 +29,8 @@ internal sealed class ProjectInference
 
     public FieldInference Fields { get; }
 
-    private int Extent => _members.Count + _found.Producers.Count + _found.Getters.Count + Fields.Extent;
+    private int Extent =>
+        _members.Count + _found.Producers.Count + _found.Lenders.Count + _found.Getters.Count + Fields.Extent;
 
     public InferredContracts Run()
     {
@@ -91,6 +92,9 @@ internal sealed class ProjectInference
         if (_context.Contracts.For(method) != MemberContract.None || method.IsDisposal())
             return;
 
+        if (_context.Contracts.HasLenders && ReturnsBorrow(member, flows))
+            AddLender(method);
+
         var made = flows.Of(member.Body, FlowStart.NewCopies);
         var givesCopy =
             GivesCopy(made, method) || (!method.IsVisibleOutside() && ReturnsHolder(made)) || MayBeAbandoned(member);
@@ -108,6 +112,28 @@ internal sealed class ProjectInference
             Add(_context.Index.CallersOf(method).Members);
         else if (needsCaller)
             Add(_context.Index.Mentioning(method, onlyOwnType: true));
+    }
+
+    /// <summary>Whether a borrow from a cache may be in the result, or in an <c>out</c> or <c>ref</c> argument.</summary>
+    private static bool ReturnsBorrow(MemberCode member, FlowTable flows)
+    {
+        var borrows = flows.Of(member.Body, FlowStart.NewBorrows);
+        var first = member.Method.IsStatic ? 0 : 1;
+        return borrows.Has(Effect.Returns)
+            || member.Method.Parameters.Any(parameter =>
+                parameter.RefKind != RefKind.None && borrows.Holders.ContainsKey(first + parameter.Ordinal)
+            );
+    }
+
+    /// <summary>Its callers answer for the borrow, also those that call it through an interface or a base class.</summary>
+    private void AddLender(IMethodSymbol method)
+    {
+        foreach (var called in method.SelfAndOverridden().Where(called => !called.IsLibrary()))
+        {
+            _found.Lenders.Add(called);
+            _found.Producers.Add(called);
+            Add(_context.Index.CallersOf(called).Members);
+        }
     }
 
     /// <summary>Whether a member reports or releases an argument itself, or reports a part or a size of one.</summary>

@@ -74,6 +74,9 @@ internal abstract class Callee(string name, CalleeKind kind)
     /// <summary>The override or implementation that runs for an object of this type.</summary>
     public virtual Callee Resolve(IrType receiver) => this;
 
+    /// <summary>Whether a call on a receiver of this declared type may run this implementation.</summary>
+    public virtual bool MayRunOn(IrType receiver) => true;
+
     /// <summary>Whether it may access a field of its own type, directly or through other members.</summary>
     public virtual bool MayAccess(Field field) => true;
 

@@ -55,6 +55,9 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Its value is a borrow.</summary>
     public bool Lends { get; init; }
 
+    /// <summary>Whether it is one of a cache's own references to entries of a type. Such a link keeps nothing.</summary>
+    public Func<IrType, bool>? IsLinkTo { get; init; }
+
     /// <summary>
     /// It comes from the name, so that models can name a field, and an override is the property that it overrides. A member that only
     /// has the name of one in a base class gets its own.

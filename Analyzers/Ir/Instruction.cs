@@ -105,8 +105,11 @@ internal enum Boundary
     /// <summary>Returned by a delegate that no path of its member calls.</summary>
     ReturnedByDelegate,
 
-    /// <summary>Returned by a member that has <c>[LendsMemory]</c>.</summary>
+    /// <summary>Returned by a member that lends, by <c>[LendsMemory]</c> or because the project calls it.</summary>
     Lent,
+
+    /// <summary>Follows <see cref="Lent"/> if the member has no attribute, and may also have callers that are not checked.</summary>
+    LentOutOfSight,
 
     /// <summary>Passed to a call that is awaited.</summary>
     Awaited,

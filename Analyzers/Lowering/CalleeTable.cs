@@ -148,6 +148,13 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
             : context.Callees.Of(target, target, mayBeOverridden ? CalleeTraits.Virtual : CalleeTraits.None);
     }
 
+    public override bool MayRunOn(IrType receiver)
+    {
+        var own = context.TypeOf(method.ContainingType);
+        var hasTypeParameters = own.Has(TypeTraits.Generic) || receiver.Has(TypeTraits.Generic);
+        return method.IsStatic || hasTypeParameters || own.IsSubtypeOf(receiver) || receiver.IsSubtypeOf(own);
+    }
+
     public override IrType? TypeOfArgument(int argument) => context.TypeOf(ParameterFor(argument)?.Type);
 
     public override Layout? ResultLayout(IrType result, Portion portion) =>

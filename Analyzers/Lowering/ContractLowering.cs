@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Flows;
 using MemTrace.Analyzers.Ir;
@@ -48,7 +49,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         };
 
         Layout LayoutOf(ITypeSymbol part) =>
-            IsSystem(part) && TypeShapes.ElementOf(part) is { } element && !PlainTypes.IsScalar(element)
+            IsSystem(part) && TypeShapes.ElementOf(part) is { } element && !IsOnlyNumbers(element)
                 ? new ListLayout(code.TypeOf(part)!, LayoutOf(element), TypeShapes.IsLazy(part))
                 : new CopyLayout(code.TypeOf(part)!, NeedsRelease: false, Disposal.None, IsWrapper: false)
                 {
@@ -105,6 +106,24 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         return LowerResult(shared);
     }
 
+    /// <summary>A number, or a struct of numbers, keeps no cached bytes alive. A pointer or an address in a struct may lead to some.</summary>
+    private static bool IsOnlyNumbers(ITypeSymbol type)
+    {
+        // In code with errors, a struct may contain itself.
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        var value = type.WithoutNullable();
+        var isPlainStruct = value is { TypeKind: TypeKind.Struct, IsUnmanagedType: true, IsRefLikeType: false };
+        return PlainTypes.IsScalar(value)
+            || (
+                isPlainStruct
+                && value.GetMembers().OfType<IFieldSymbol>().Where(field => !field.IsStatic).All(HasOnlyNumbers)
+            );
+
+        static bool HasOnlyNumbers(IFieldSymbol field) =>
+            field.Type.SpecialType is not (SpecialType.System_IntPtr or SpecialType.System_UIntPtr)
+            && IsOnlyNumbers(field.Type);
+    }
+
     /// <summary>The value for each parameter before the call. A lazy sequence that the callee accounts for is enumerated first.</summary>
     private List<int> ArgumentValues()
     {
@@ -134,7 +153,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         var type = call.IsCreation ? _method.ContainingType : _method.ReturnType;
         if (contract.Tracks is { } tracks && type.SpecialType != SpecialType.System_Void)
             return Acquire(type, _method.OriginalDefinition.ReturnType, tracks, isCertain: call.IsCreation) ?? _result;
-        if (contract.Lends && ResultTypes.Of(_method) is { } lent && !PlainTypes.IsScalar(lent))
+        if (contract.Lends && ResultTypes.Of(_method) is { } lent && !IsOnlyNumbers(lent))
             return AsResult(Lend(lent));
         if (_method.MethodKind == MethodKind.Constructor && !call.IsCreation)
             return code.Unsupported("a chained constructor that wraps a copy", [.. shared.Select(one => one.Value)]);
@@ -229,7 +248,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
             part.Lends
             && parameter.RefKind == RefKind.Out
             && argument?.Value is not IDiscardOperation
-            && !PlainTypes.IsScalar(parameter.Type)
+            && !IsOnlyNumbers(parameter.Type)
         )
             When(ContractReader.ImpliedWhen(parameter), () =>
                 code.Store(call.OperandFor(parameter), Field.Value, Lend(parameter.Type))

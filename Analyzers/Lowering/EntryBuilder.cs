@@ -170,7 +170,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         );
 
         foreach (var input in inputs)
-            CheckAfterCall(input, ResultTypes.IsBoolean(method) ? result : null, exit);
+            CheckAfterCall(method, input, ResultTypes.IsBoolean(method) ? result : null, exit);
         if (isResultLast)
             DeliverResult();
         if (isInSight)
@@ -182,7 +182,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 result,
                 ResultTypes.Of(method),
                 contract.Tracks,
-                IsAllocator(method) ? Boundary.Returned : BoundaryOf(exit, contract.Lends)
+                IsAllocator(method) ? [Boundary.Returned] : BoundariesOf(method, exit, contract.Lends)
             );
     }
 
@@ -232,8 +232,28 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         return copy.IsLent ? Emit(OpCode.Lend, [whole], type: context.TypeOf(parameter.Type)) : whole;
     }
 
-    private static Boundary BoundaryOf(Boundary exit, bool lends) =>
-        lends && exit == Boundary.Exposed ? Boundary.Lent : exit;
+    /// <summary>A member that the project calls may lend without an attribute, because those callers are judged.</summary>
+    private Boundary[] BoundariesOf(IMethodSymbol method, Boundary exit, bool hasLendsAttribute)
+    {
+        if (exit != Boundary.Exposed)
+            return [exit];
+        if (hasLendsAttribute)
+            return [Boundary.Lent];
+        if (!context.Inferred.Lenders.Contains(method.Definition()))
+            return [exit];
+
+        var callers = method
+            .SelfAndOverridden()
+            .Where(context.Inferred.Lenders.Contains)
+            .Select(context.Index.CallersOf)
+            .ToList();
+        if (!callers.Exists(known => known.HasCall))
+            return [exit];
+        var mayHaveOtherCallers =
+            method.SelfAndOverridden().Any(called => called.IsVisibleOutside())
+            || callers.Exists(known => known.HasDelegate);
+        return mayHaveOtherCallers ? [Boundary.Lent, Boundary.LentOutOfSight] : [Boundary.Lent];
+    }
 
     private List<Input> InputsOf(IMethodSymbol method, MemberContract contract, bool isInSight)
     {
@@ -264,10 +284,11 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     }
 
     /// <summary>Delivers what an <c>out</c> or <c>ref</c> parameter holds, and checks one that the member has declined.</summary>
+    /// <param name="method">The member.</param>
     /// <param name="input">The parameter.</param>
     /// <param name="answer">The result, if it is a <c>bool</c>.</param>
     /// <param name="exit">How values leave the member.</param>
-    private void CheckAfterCall(Input input, int? answer, Boundary exit)
+    private void CheckAfterCall(IMethodSymbol method, Input input, int? answer, Boundary exit)
     {
         var (parameter, part) = (input.Parameter, input.Contract);
         var mayGiveCopy =
@@ -276,7 +297,12 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             || context.TypeOf(parameter.Type).Has(TypeTraits.HoldsCopies | TypeTraits.View);
         if (parameter.RefKind == RefKind.Out || (parameter.RefKind == RefKind.Ref && mayGiveCopy))
             When(part.Tracks?.When, () =>
-                Deliver(Load(input.Argument, Field.Value), parameter.Type, part.Tracks, BoundaryOf(exit, part.Lends))
+                Deliver(
+                    Load(input.Argument, Field.Value),
+                    parameter.Type,
+                    part.Tracks,
+                    BoundariesOf(method, exit, part.Lends)
+                )
             );
         if (part.Owns?.When is { } accepted && answer is not null)
             When(!accepted, () => Do(OpCode.Check, [input.Value], Boundary.Declined));
@@ -332,7 +358,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     }
 
     /// <summary>Gives a result to the caller. A lazy sequence is enumerated, as the caller will do.</summary>
-    private void Deliver(int value, ITypeSymbol? type, PortionContract? tracks, Boundary boundary)
+    private void Deliver(int value, ITypeSymbol? type, PortionContract? tracks, Boundary[] boundaries)
     {
         if (
             type is not null
@@ -358,7 +384,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                     new Accounting((Portion)promised.Portion, ArgumentForm.Result, context.TypeOf(type), Site)
                 );
             else
-                Do(OpCode.Check, [given], boundary);
+                Array.ForEach(boundaries, boundary => Do(OpCode.Check, [given], boundary));
         }
     }
 

@@ -36,7 +36,7 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
     public bool MayGive(Callee callee, FlowStart start) =>
         callee is not MethodCallee { Method: var method }
             ? callee.Body!.Kind != FunctionKind.Synthetic
-            : (start is FlowStart.Content ? inferred.Getters : inferred.Producers).Contains(method.Definition());
+            : MembersThatGive(start).Contains(method.Definition());
 
     public bool IsEvent(Instruction instruction) => false;
 
@@ -78,6 +78,11 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
             || outputs.Any(type => type is { IsRefLikeType: true } or IPointerTypeSymbol);
         return given.Has(TypeTraits.Span) && element.Has(TypeTraits.PlainData) && !hasWayOut;
     }
+
+    private HashSet<IMethodSymbol> MembersThatGive(FlowStart start) =>
+        start is FlowStart.Content ? inferred.Getters
+        : start == FlowStart.NewBorrows ? inferred.Lenders
+        : inferred.Producers;
 
     private List<ISymbol> HoldingFieldsOf(ITypeSymbol type) =>
         _holding.TryGetValue(type = type.OriginalDefinition, out var known)

@@ -98,15 +98,17 @@ internal sealed class MemberIndex(LoweringContext context)
             var calling = member
                 .Functions.Where(function => function.Code.Any(instruction => Calls(instruction, method)))
                 .ToList();
-            callers.HasDelegate |= calling.Exists(function =>
-                function.Kind == FunctionKind.Member && function != member.Body
-            );
+            var groups = calling.Count(function => function.Kind == FunctionKind.Member && function != member.Body);
+            callers.HasDelegate |= groups > 0;
             if (
                 calling.Count > 0
                 && !SymbolFacts.Same(member.Method, method)
                 && !GeneratedCode.Is(member.Declaration.SyntaxTree)
             )
+            {
                 callers.Members.Add(member.Method);
+                callers.HasCall |= calling.Count > groups;
+            }
         }
 
         return callers;
@@ -227,4 +229,7 @@ internal sealed record Callers(List<IMethodSymbol> Members)
 {
     /// <summary>The method is also used as a delegate.</summary>
     public bool HasDelegate { get; set; }
+
+    /// <summary>One of the members calls it, and does not only make a delegate of it.</summary>
+    public bool HasCall { get; set; }
 }

@@ -131,13 +131,15 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             ? array
             : parameter.Type;
 
-    /// <summary>A task cannot hold a span. A string may be decoded payload.</summary>
+    /// <summary>A task cannot hold a span, and the result of another task does not exist yet. A string may be decoded payload.</summary>
     private static bool CanBeHeld(ITypeSymbol type) =>
-        !type.IsRefLikeType && (type.SpecialType == SpecialType.System_String || !PlainTypes.IsPlain(type));
+        !type.IsRefLikeType
+        && !type.IsTask()
+        && (type.SpecialType == SpecialType.System_String || !PlainTypes.IsPlain(type));
 
     private IEnumerable<int> HeldOperands() =>
         call
-            .Operands.Take(call.Instance is null ? 0 : 1)
+            .Operands.Take(call.Instance is null || call.Instance.Type.IsTask() ? 0 : 1)
             .Concat(_method.Parameters.Where(parameter => CanBeHeld(parameter.Type)).Select(call.OperandFor));
 
     /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>

@@ -86,6 +86,10 @@ internal static class SymbolFacts
     public static bool IsPolymorphic(this IMethodSymbol method) =>
         method.IsVirtual || method.IsAbstract || BaseMembers.Of(method.AssociatedSymbol ?? method).Any();
 
+    /// <summary>The definitions of a method and of all that it overrides or implements. A call of any of these may run it.</summary>
+    public static IEnumerable<IMethodSymbol> SelfAndOverridden(this IMethodSymbol method) =>
+        BaseMembers.Of(method).OfType<IMethodSymbol>().SelectMany(SelfAndOverridden).Prepend(method.Definition());
+
     /// <summary>Whether only the code of one type or file can use the member.</summary>
     public static bool IsPrivateCode(this ISymbol member) =>
         member switch

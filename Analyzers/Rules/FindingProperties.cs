@@ -36,7 +36,7 @@ internal static class FindingProperties
     /// <summary>The name of a <c>SubjectKind</c>.</summary>
     public const string Subject = "subject";
 
-    /// <summary>Present if the copy is undecided only because its member lacks <c>[TracksMemory]</c>.</summary>
+    /// <summary>Present if the copy is undecided only because its member lacks <c>[TracksMemory]</c>, or <c>[LendsMemory]</c> for a borrow.</summary>
     public const string LacksTracks = "lacksTracks";
 
     /// <summary>Present if a counter is undecided because it measures no collection and gets no copy.</summary>

@@ -14,6 +14,7 @@ internal static class Remedies
             "Add [TracksMemory] to the member, so that its callers are checked",
             ["callers that are out of sight", "the caller may have its bytes released"]
         ),
+        ("Add [LendsMemory] to the member, so that all its callers are checked", ["lent to callers"]),
         (
             "Move the code that handles the copy to a smaller member",
             [

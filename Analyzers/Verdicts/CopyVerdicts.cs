@@ -93,7 +93,8 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                 : null,
             release is { Kind: FindingKind.UsedAfterRelease } or { Kind: FindingKind.ReleasedUnreported, Doubt: null }
                 ? null
-                : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept]),
+                : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept])
+                    ?? LentOutOfSight(found[ViolationKind.LentOutOfSight]),
             Judge(FindingKind.WrongTrace, found[ViolationKind.WrongTrace]),
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDeclined]),
             Judge(FindingKind.ContractNotKept, found[ViolationKind.NotDisposed]),
@@ -118,6 +119,14 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             .OrderBy(verdict => verdict.IsSuggestion)
             .ThenBy(verdict => verdict.Doubt is not null)
             .FirstOrDefault();
+
+    private Verdict? LentOutOfSight(IEnumerable<Violation> returns) =>
+        Judge(FindingKind.BorrowKept, returns) is { } verdict
+            ? verdict with
+            {
+                Doubt = new(verdict.Site, "it is lent to callers that may be out of sight", DoubtKind.Exposed),
+            }
+            : null;
 
     private Verdict? ReleasedTwice(List<Violation> repeats)
     {
