@@ -31,6 +31,7 @@ internal sealed class HolderAnalysis
 
     /// <summary>The fields that flows go on through, each with a chain that fills it. A chain starts at an earlier field, or at a source.</summary>
     private readonly Dictionary<Slot, Chain> _passed = [];
+    private List<Chain> _chains = [];
 
     private HolderAnalysis(FlowGraph graph, bool listsMinor)
     {
@@ -56,6 +57,7 @@ internal sealed class HolderAnalysis
                 StartAtReads(chain.Arrival);
 
             var chains = Solve();
+            System.Diagnostics.Trace.WriteLine($"chains {chains.Count} links {chains.Sum(c => c.Links.Count)}"); //DBG
             var judge = new StoreJudge(chains, _graph, new(_solver, _graph), caches);
             var stores = chains.Where(IsLive).Select(chain => (Chain: chain, Verdict: judge.Judge(chain))).ToList();
             var known = _passed.Count;
@@ -68,16 +70,7 @@ internal sealed class HolderAnalysis
 
     private bool IsLive(Chain chain) => chain.Start is not HolderScope read || _passed.ContainsKey(read.Holder);
 
-    private List<Chain> Solve()
-    {
-        _solver.Run();
-
-        // One limit is enough for each start of a flow, so those chains share their search.
-        var cutOff = new HashSet<Scope>();
-        List<Chain> r = [.. _solver.Arrivals.Where(ExistsInTime).SelectMany(arrival => Chain.To(arrival, arrival.IsLimit ? cutOff : []))];
-        System.Diagnostics.Trace.WriteLine($"chains {r.Count} links {r.Sum(c => c.Links.Count)}"); //DBG
-        return r; //DBG
-    }
+    private List<Chain> Solve() => _solver.Run() ? _chains = [.. Chain.To(_solver.Arrivals.Where(ExistsInTime))] : _chains;
 
     /// <summary>
     /// The graph has no order, so a buffer seems full from its creation on. It is not at an <c>await</c> that fills it, nor at an earlier

@@ -57,8 +57,17 @@ internal sealed class Dispatch(FlowGraph graph)
         var declared = receiver?.Shape.Kind == ShapeKind.Object ? receiver.Shape.Type : method.ContainingType;
         if (!graph.Shapes.HasSource(declared) && !IsCallback(method))
             return [];
-        return ImplementationsOf(method, declared).Where(target => graph.Shapes.ProjectOf(target) is { IsTest: false });
+        var isInDecorator = IsGenericDecorator(call.Caller.Symbol, method);
+        return ImplementationsOf(method, declared).Where(target => graph.Shapes.ProjectOf(target) is { IsTest: false } && !(isInDecorator && IsGenericDecorator(target, method)));
     }
+
+    /// <summary>
+    /// <c>PairCodec&lt;T&gt; : ICodec&lt;Pair&lt;T&gt;&gt;</c> calls an <c>ICodec&lt;T&gt;</c>. If that could be such a class again, the
+    /// types would nest without end, and show nothing that one level does not.
+    /// </summary>
+    private static bool IsGenericDecorator(IMethodSymbol implementation, IMethodSymbol method) =>
+        implementation.ContainingType.AllInterfaces.Any(parent =>
+            SymbolFacts.Same(parent, method.ContainingType) && parent.TypeArguments.SelectMany(Shape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any());
 
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>
     private List<ITypeSymbol>? CreatedTypes(Node receiver)

@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -62,7 +61,7 @@ internal sealed class FlowGraph
     public void Register(FlowCall call)
     {
         call.Caller.Calls.Add(call);
-        foreach (var name in NamesOf(call.Method))
+        foreach (var name in call.Method.OriginalDefinition.SelfAndOverridden())
             _callsByName.ListAt(name).Add(call);
     }
 
@@ -77,7 +76,7 @@ internal sealed class FlowGraph
     public List<FlowCall> CallersOf(IMethodSymbol method) =>
         _callers.GetOrCompute(method.Definition(), _ =>
         {
-            var names = NamesOf(method).Where(name => Shapes.HasSource(name) || Dispatch.IsCallback(name));
+            var names = method.OriginalDefinition.SelfAndOverridden().Where(name => Shapes.HasSource(name) || Dispatch.IsCallback(name));
             return [.. names.SelectMany(CallsOf).Distinct().Where(call => Dispatch.TargetsOf(call).Any(target => SymbolFacts.Same(target, method)))];
         });
 
@@ -95,9 +94,6 @@ internal sealed class FlowGraph
             FunctionOf(constructor);
         return [.. _fieldEdges.ListAt(field).Where(edge => edge.Kind == EdgeKind.Write).Select(edge => edge.From)];
     }
-
-    private static IEnumerable<IMethodSymbol> NamesOf(IMethodSymbol method) =>
-        BaseMembers.Of(method.OriginalDefinition).OfType<IMethodSymbol>().SelectMany(NamesOf).Prepend(method.Definition());
 
     private void BuildUsers(ISymbol member)
     {

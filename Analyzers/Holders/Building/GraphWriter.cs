@@ -59,7 +59,8 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
     public Node Sink(SinkKind kind, string? reason = null)
     {
         var node = Untyped();
-        Function.Sinks.Add(node.Sink = new(kind, Syntax, reason));
+        node.Sink = new(kind, Syntax, reason);
+        Function.Sinks.Add(node);
         return node;
     }
 }

@@ -44,9 +44,13 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 
         if (compound is not null)
             value = member.Expressions.Combine(compound.OperatorKind, compound.OperatorMethod, member.Evaluate(target), value, compound.Type);
-        else if (assignment is ICoalesceAssignmentOperation)
-            value = writer.LinkAll([member.Evaluate(target), value], writer.Value(target.Type));
-        return Assign(target, value);
+        if (assignment is not ICoalesceAssignmentOperation)
+            return Assign(target, value);
+
+        // A field that keeps its value is not written again.
+        var either = writer.LinkAll([member.Evaluate(target), value], writer.Value(target.Type));
+        Assign(target, Variables.NamedBy(target) is null ? value : either);
+        return either;
     }
 
     public Node? Assign(IOperation target, Node? value)

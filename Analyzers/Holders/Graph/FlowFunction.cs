@@ -19,14 +19,14 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
 
     public List<Edge> FieldAccesses { get; } = [];
 
-    public List<Sink> Sinks { get; } = [];
+    public List<Node> Sinks { get; } = [];
 
     /// <summary>It runs only through a delegate, so no call names it.</summary>
     public bool IsLambda { get; init; }
 
     public bool IsConstructor => symbol.MethodKind == MethodKind.Constructor;
 
-    public bool Has(SinkKind kind) => Sinks.Exists(sink => sink.Kind == kind);
+    public IEnumerable<Node> SinksOf(SinkKind kind) => Sinks.Where(node => node.Sink!.Kind == kind);
 }
 
 /// <summary>A call, with the ports of <see cref="FlowFunction"/>. A value that cannot matter, such as a constant, has no node.</summary>

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
@@ -50,11 +51,14 @@ internal sealed class Solver
             Enqueue(new(scope, node, adapted, previous: null) { Calls = (scope as CalleeScope)?.Calls ?? 0 });
     }
 
-    public void Run()
+    /// <summary>Returns whether there was anything to do.</summary>
+    public bool Run()
     {
+        var hasWorked = false;
         while (_work.Next() is { } step)
         {
             _graph.Cancellation.ThrowIfCancellationRequested();
+            hasWorked = true;
             if (step.Fact.Write is null)
                 Forward(step);
             else if (step.Fact.Write.Kind == WriteKind.Invoke)
@@ -63,6 +67,8 @@ internal sealed class Solver
                 _writes.Continue(step);
         }
         System.Diagnostics.Trace.WriteLine($"steps {_work.Count} scopes {_callees.Count} arrivals {Arrivals.Count} functions {_graph.FunctionCount}"); //DBG
+
+        return hasWorked;
     }
 
     public void Add(Step previous, Node? node, Fact fact, Edge? edge = null, FlowCall? call = null, Step? calleeExit = null)
@@ -89,7 +95,8 @@ internal sealed class Solver
             if (!_callees.TryGetValue((start, fact), out var callee))
                 Start(_callees[(start, fact)] = callee = new(function, step.Calls + 1), start, fact);
             callee.Callers.Add((call, step));
-            Calls.ListAt(step.Identity).Add((call, callee));
+            if (fact.Write is null)
+                Calls.ListAt(step.Identity).Add((call, callee));
             foreach (var (exit, exitPort) in callee.Exits)
                 Return(exit, exitPort, call, step);
         }
@@ -124,7 +131,7 @@ internal sealed class Solver
     }
 
     /// <summary>The fields in which a receiver has its payload tell its class.</summary>
-    private bool MayReceive(Microsoft.CodeAnalysis.IMethodSymbol target, FlowCall call, Step step) =>
+    private bool MayReceive(IMethodSymbol target, FlowCall call, Step step) =>
         !call.IsVirtual || call.Arguments[0] != step.Node || Types.Adapt(step.Fact, _graph.Shapes.Of(target.ContainingType)).Any();
 
     private void Return(Step exit, int port, FlowCall call, Step argument)

@@ -8,12 +8,15 @@ internal sealed class Step(Scope scope, Node node, Fact fact, Step? previous)
 {
     public Scope Scope => scope;
 
-    public Node Node => node;
+    public Node Node { get; } = node;
 
     public Fact Fact => fact;
 
     /// <summary>Null at the start of the scope.</summary>
-    public Step? Previous => previous;
+    public Step? Previous { get; } = previous;
+
+    /// <summary>The node at which the scope started.</summary>
+    public Node First { get; } = previous?.First ?? node;
 
     public Edge? Edge { get; init; }
 

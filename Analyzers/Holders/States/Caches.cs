@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Names;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -21,34 +22,45 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<(IMethodSymbol Metho
     public bool Stores(Arrival arrival)
     {
         var (fact, field) = (arrival.Step.Fact, arrival.Field!);
-        var isLink = fact is { Content: Content.Entry, IsCopy: false };
-        if (IsEntry(field.Field!.ContainingType) && !field.Field.IsStatic)
-        {
-            // entry.Value = other.Value replaces the entry's payload. entry.Packed = Pack(entry.Value) adds to it.
-            var isReplacement = fact.Write!.Kind == WriteKind.Assign && graph.Shapes.Of(field.Type!).IsBuffer && (!fact.IsCopy || WasReadFrom(field, arrival.Step));
-            return isLink || isReplacement || Storage.Contains(field);
-        }
+        var slots = AccessPath.Concat(fact.Write!.Place, fact.Path)!.Slots.ToList();
+        var getsEntry = (fact is { Entry: { } entry, IsCopy: false } && IsEntry(entry.Type)) || fact.Path?.Slots.Any(IsInEntry) == true;
+        if (Storage.Contains(field))
+            return true;
+        if (IsInEntry(field))
+            return getsEntry || ReplacesPayload(arrival);
+        if (getsEntry && (slots.Exists(IsInCache) || IsEndOfList(field)))
+            return true;
 
-        var slots = AccessPath.Concat(fact.Write!.Place, fact.Path)!.Slots;
-        var isLibraryCache = !graph.Shapes.HasSource(field.Type!) && IsCache(field.Type!);
-        return isLibraryCache
-            || Storage.Contains(field)
-            || slots.Any(slot => IsInCache(slot) && (isLink || (Storage.Contains(slot) && (!field.IsOwnField || !IsInCache(field)))))
-            || (isLink && IsListHead(field, fact.Entry!));
+        // The storage of a generic cache is reached through the field that has the cache.
+        var isLibraryCache = !graph.Shapes.HasSource(field.Type!) && DeclaresSource(field.Type!);
+        return isLibraryCache || slots.Exists(slot => IsInCache(slot) && Storage.Contains(slot));
     }
 
-    public bool IsInCache(Slot slot) => slot.Field is { } field && (IsCache(field.ContainingType) || IsCache((ITypeSymbol)field.OutermostType()));
+    /// <summary>Whether a field is in a class that has a source and its storage. A class that only forwards a source is no cache.</summary>
+    public bool IsInCache(Slot slot) =>
+        slot.Field is { } field
+        && Storage.Select(stored => stored.Field!.ContainingType).Any(cache =>
+            (SymbolFacts.Same(cache, field.ContainingType) || SymbolFacts.Same(cache, field.ContainingType.ContainingType)) && DeclaresSource(cache));
 
-    /// <summary><c>_newest = entry</c>, where entries have a field for the next one.</summary>
-    private static bool IsListHead(Slot field, Shape entry) =>
-        SymbolFacts.Same(field.Type, entry.Type) && entry.Type.GetMembers().Any(link => !link.IsStatic && SymbolFacts.Same(Slot.TypeOf(link), entry.Type));
+    private bool IsInEntry(Slot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
+
+    /// <summary><c>entry.Value = other.Value</c> replaces the entry's payload. <c>entry.Packed = Pack(entry.Value)</c> adds to it.</summary>
+    private bool ReplacesPayload(Arrival arrival) =>
+        arrival.Step.Fact.Write!.Kind == WriteKind.Assign
+        && graph.Shapes.Of(arrival.Field!.Type!).IsBuffer
+        && (!arrival.Step.Fact.IsCopy || WasReadFrom(arrival.Field, arrival.Step));
+
+    /// <summary><c>_newest = entry</c>, in a class that uses the links from one entry to the next.</summary>
+    private static bool IsEndOfList(Slot field) =>
+        field.Type!.GetMembers().Any(link =>
+            !link.IsStatic && SymbolFacts.Same(Slot.TypeOf(link), field.Type) && new NameIndex(field.Field!.ContainingType).UsesOf(link.Name).Any());
 
     private static bool WasReadFrom(Slot field, Step last) =>
         Traversal.From([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>()).Any(step => step is { Edge.Kind: EdgeKind.Load, Fact.Write: null } && step.Edge.Slot == field);
 
     private bool IsEntry(ITypeSymbol type) => entries.Any(entry => entry.MayBe(type));
 
-    private bool IsCache(ITypeSymbol type) =>
+    private bool DeclaresSource(ITypeSymbol type) =>
         sources.Any(source => graph.Shapes.Of(type).DerivesFrom(source.Method.IsExtensionMethod ? source.Method.Parameters[0].Type : source.Method.ContainingType));
 
     private IEnumerable<Slot> StorageOf(IMethodSymbol source, int port)

@@ -16,6 +16,7 @@ internal sealed class Chain
         foreach (var (call, last) in scopes)
             Append(last, call);
         Identities = [.. _links.Select(link => link.Step.Identity).Distinct()];
+        SameBytes = [.. _links.Skip(_links.FindLastIndex(link => link.Role == LinkRole.Copy)).Select(link => link.Step.Identity).Distinct()];
         Store = FindStore();
     }
 
@@ -35,20 +36,33 @@ internal sealed class Chain
 
     public IEnumerable<FlowFunction> Functions => _links.Select(link => link.Function).Distinct();
 
-    /// <summary>The identities since the last copy. They all mean the very bytes that the holder gets.</summary>
-    public IEnumerable<Identity> SameBytes => _links.Skip(_links.FindLastIndex(link => link.Role == LinkRole.Copy)).Select(link => link.Step.Identity).Distinct();
+    /// <summary>The edges that write the payload into an object.</summary>
+    public IEnumerable<Edge> Writes => _links.Where(link => link is { Role: LinkRole.Move, Step.Edge.Kind: EdgeKind.Write }).Select(link => link.Step.Edge!);
 
-    /// <summary>The shortest chain from each call at which a flow goes down to the arrival.</summary>
-    public static IEnumerable<Chain> To(Arrival arrival, HashSet<Scope> visited)
+    /// <summary>The identities since the last copy. They all mean the very bytes that the holder gets.</summary>
+    public Identity[] SameBytes { get; }
+
+    /// <summary>For each arrival, the shortest chain from each call at which a flow goes down to it.</summary>
+    public static IEnumerable<Chain> To(IEnumerable<Arrival> arrivals)
     {
-        var pending = new Queue<(FlowCall? Call, Step Last)[]>([[(null, arrival.Step)]]);
+        // One limit is enough for each start of a flow.
+        var (cutScopes, cutStarts) = (new HashSet<Scope>(), new HashSet<Node>());
+        return from arrival in arrivals
+            from stack in CallStacks(arrival.Step, arrival.IsLimit ? cutScopes : [])
+            where !arrival.IsLimit || cutStarts.Add(stack[0].Last.First)
+            select new Chain(arrival, stack);
+    }
+
+    private static IEnumerable<(FlowCall? Call, Step Last)[]> CallStacks(Step last, HashSet<Scope> visited)
+    {
+        var pending = new Queue<(FlowCall? Call, Step Last)[]>([[(null, last)]]);
         while (pending.Count > 0)
         {
-            var scopes = pending.Dequeue();
-            if (scopes[0].Last.Scope is not CalleeScope callee)
-                yield return new(arrival, scopes);
+            var stack = pending.Dequeue();
+            if (stack[0].Last.Scope is not CalleeScope callee)
+                yield return stack;
             else if (visited.Add(callee))
-                callee.Callers.ForEach(caller => pending.Enqueue([caller, .. scopes]));
+                callee.Callers.ForEach(caller => pending.Enqueue([caller, .. stack]));
         }
     }
 

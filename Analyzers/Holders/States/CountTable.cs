@@ -11,6 +11,7 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class CountTable(Solver solver, FlowGraph graph)
 {
     private readonly Dictionary<Identity, List<Count>> _counts = [];
+    private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
     private readonly ILookup<Slot, Identity> _reads = solver.Counts.Keys.Union(solver.Calls.Keys).Where(bytes => bytes.Scope is HolderScope).ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
     private readonly HashSet<SyntaxNode> _explained =
     [
@@ -37,22 +38,40 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     /// <summary>The counts of what is read from a holder.</summary>
     public IEnumerable<Count> OfContent(Slot holder) => _reads[holder].SelectMany(Of);
 
-    /// <summary>An addition in a function or in its helpers whose amount comes from no known payload. It may be any size.</summary>
-    public SyntaxNode? UnexplainedAddition(FlowFunction function)
+    /// <summary>An addition in a function or in its helpers whose amount comes from no known bytes. It may be any size.</summary>
+    public SyntaxNode? UnexplainedAddition(FlowFunction function) =>
+        _unexplained.GetOrCompute(function, _ =>
+        {
+            var direct = function.SinksOf(SinkKind.Add).Where(MayBeAnySize).Select(addition => addition.Sink!.Syntax);
+
+            // cache.Put(key, loaded, cost) counts the bytes that it gets.
+            var inHelpers = HelperCalls(function)
+                .Where(call => !call.Arguments.Skip(1).OfType<Node>().Any(argument => graph.Shapes.Has(argument.Shape, ShapeKind.Bytes)))
+                .Where(call => SinksBehind(call, SinkKind.Add).Any(MayBeAnySize));
+            return direct.Concat(inHelpers.Select(call => call.Syntax)).FirstOrDefault(addition => !_explained.Contains(addition));
+        });
+
+    public bool Subtracts(FlowFunction function) =>
+        function.SinksOf(SinkKind.Subtract).Any() || HelperCalls(function).Any(call => SinksBehind(call, SinkKind.Subtract).Any());
+
+    /// <summary>False for <c>loaded.Length + 24</c>, which is the size of another buffer. One in a field may have the bytes.</summary>
+    private static bool MayBeAnySize(Node addition)
     {
-        var direct = function.Sinks.Where(sink => sink.Kind == SinkKind.Add).Select(sink => sink.Syntax);
-        return direct.Concat(CallsThat(SinkKind.Add, function)).FirstOrDefault(addition => !_explained.Contains(addition));
+        var terms = Traversal.From([addition], term => term.Shape.IsBuffer ? [] : term.In.Select(edge => edge.From));
+        var buffers = terms.Where(term => term.Shape.IsBuffer).ToList();
+        return buffers.Count == 0
+            || terms.Any(term => term is { Shape.IsBuffer: false, In: [] })
+            || buffers.SelectMany(buffer => buffer.Origins()).SelectMany(origin => origin.In).Any(edge => edge.From == edge.Function.Inputs[0]);
     }
 
-    public bool Subtracts(FlowFunction function) => function.Has(SinkKind.Subtract) || CallsThat(SinkKind.Subtract, function).Any();
-
     /// <summary>A helper that counts for its caller gets a number, or is in the same class.</summary>
-    private IEnumerable<SyntaxNode> CallsThat(SinkKind kind, FlowFunction function) =>
+    private IEnumerable<FlowCall> HelperCalls(FlowFunction function) =>
         from call in solver.FollowsSizes ? function.Calls : []
         where call.Method.Parameters.Any(parameter => graph.Shapes.Of(parameter.Type).Kind == ShapeKind.Number) || SymbolFacts.Same(call.Method.ContainingType, function.Symbol.ContainingType)
         where !function.Project.SourcePorts(call.Method).Any()
-        where graph.Dispatch.TargetsOf(call).Any(target => graph.FunctionOf(target).Has(kind))
-        select call.Syntax;
+        select call;
+
+    private IEnumerable<Node> SinksBehind(FlowCall call, SinkKind kind) => graph.Dispatch.TargetsOf(call).SelectMany(target => graph.FunctionOf(target).SinksOf(kind));
 
     private List<Count> Of(Identity bytes)
     {

@@ -1,17 +1,20 @@
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Names;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Finds the code that takes payload out of a field: <c>_batch.Clear()</c>, <c>_current = null</c>.</summary>
-internal sealed class Removals(FlowGraph graph)
+/// <param name="graph">The code.</param>
+/// <param name="stores">The writes that store payload. They leave their field as full as it was.</param>
+internal sealed class Removals(FlowGraph graph, HashSet<Edge> stores)
 {
     /// <summary>How many calls away a removal may be.</summary>
     private const int MaxDepth = 3;
 
     private readonly Dictionary<Slot, HashSet<FlowFunction>> _removers = [];
+    private readonly Dictionary<ISymbol, NameIndex> _names = new(SymbolEqualityComparer.Default);
 
     /// <summary>The functions that remove from a field.</summary>
     public HashSet<FlowFunction> Of(Slot field) =>
@@ -27,8 +30,8 @@ internal sealed class Removals(FlowGraph graph)
         IEnumerable<SyntaxNode> Search(FlowFunction function, Func<SyntaxNode, bool> runs, int depth) =>
             In(function, field).Where(runs).Concat(
                 from call in depth > 0 ? function.Calls : []
-                where IsNear(call, field) && runs(call.Syntax)
-                from callee in graph.Dispatch.TargetsOf(call).Select(graph.FunctionOf).Where(searched.Add)
+                where graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) && runs(call.Syntax)
+                from callee in graph.Dispatch.TargetsOf(call).Where(target => MayUse(target, field.Field!)).Select(graph.FunctionOf).Where(searched.Add)
                 where Search(callee, StatementOrder.IsUnconditional, depth - 1).Any()
                 select call.Syntax);
     }
@@ -41,7 +44,7 @@ internal sealed class Removals(FlowGraph graph)
             from frame in chain.Frames()
             from removal in In(frame.Function, slot)
             where StatementOrder.AlwaysPrecedes(removal, frame.Syntax)
-            where !chain.Links.Any(link => link.Step.Edge is { Kind: EdgeKind.Write } && (link.Syntax == removal || (link.Syntax != frame.Syntax && StatementOrder.IsBefore(removal, link.Syntax))))
+            where !chain.Links.Any(link => link.Step.Edge is { Kind: EdgeKind.Write } && link.Syntax != frame.Syntax && StatementOrder.IsBefore(removal, link.Syntax))
             select removal
         ).FirstOrDefault();
 
@@ -50,12 +53,11 @@ internal sealed class Removals(FlowGraph graph)
 
     private IEnumerable<SyntaxNode> RemovalsBy(Edge access) =>
         access.Kind == EdgeKind.Write
-            ? access.Function.IsConstructor ? [] : [access.Syntax]
+            ? access.Function.IsConstructor || stores.Contains(access) ? [] : [access.Syntax]
             : access.To.Aliases().SelectMany(alias => alias.ArgumentOf).Where(use => use.Port == use.Call.Self && Removes(use.Call)).Select(use => use.Call.Syntax);
 
-    /// <summary>Only the class that has the field, and the caller's own helpers, are searched.</summary>
-    private bool IsNear(FlowCall call, Slot field) =>
-        graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) || SymbolFacts.Same(call.Method.ContainingType, call.Caller.Symbol.ContainingType);
+    private bool MayUse(IMethodSymbol method, ISymbol field) =>
+        method.DeclaringSyntaxReferences.Any(declaration => _names.GetOrCompute(field.ContainingType, static type => new(type)).Reaches(declaration.GetSyntax(), field.Name));
 
     /// <summary>A collection class of the project removes by a library call in its own member.</summary>
     private bool Removes(FlowCall call) =>

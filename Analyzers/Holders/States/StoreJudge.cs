@@ -20,7 +20,8 @@ internal sealed class StoreJudge
 
     public StoreJudge(IReadOnlyList<Chain> chains, FlowGraph graph, CountTable counts, Caches caches)
     {
-        (_graph, _counts, _caches, _removals) = (graph, counts, caches, new(graph));
+        (_graph, _counts, _caches) = (graph, counts, caches);
+        _removals = new(graph, [.. chains.SelectMany(chain => chain.Writes)]);
         _countsAlong = chains.ToDictionary(chain => chain, counts.Along);
         var inFields = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
         _cached = [.. inFields.Where(chain => caches.Stores(chain.Arrival))];
@@ -79,7 +80,7 @@ internal sealed class StoreJudge
             return new(Counted, "the size of its content is counted", measure.Syntax);
 
         // A pinned page is released, and keeps the views of it in the same object valid until then.
-        var beside = SiblingsOf(chain).Select(other => other.Arrival.Field!).Where(other => SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType) && IsEmptiedWith(field, other));
+        var beside = SiblingsOf(chain).Select(other => other.Arrival.Field!).Where(other => SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType) && (IsEmptiedWith(field, other) || _graph.Shapes.Of(field.Type!).IsView));
         if (beside.Prepend(field).SelectMany(_counts.OfContent).FirstOrDefault(count => count.Kind == CountKind.Release) is { } release)
             return new(Counted, "its content is released", release.Syntax);
 
@@ -110,12 +111,12 @@ internal sealed class StoreJudge
         bool IsMadeOnTheWay(Chain one) => one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
 
         bool IsOnlyOneSubtracted(Chain other) =>
-            IsSubtracted(other.Arrival.Field!) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other.Arrival.Field!) || IsEmptiedAtSubtraction(field)));
+            IsSubtracted(other.Arrival.Field!) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other.Arrival.Field!)));
     }
 
     private bool IsSubtracted(Slot field) => _counts.OfContent(field).Any(count => count.IsEnd);
 
-    private bool IsEmptiedWith(Slot field, Slot other) => _removals.Of(field).Overlaps(_removals.Of(other));
+    private bool IsEmptiedWith(Slot field, Slot other) => _removals.Of(other) is { Count: > 0 } removers && removers.IsSubsetOf(_removals.Of(field));
 
     private bool IsEmptiedAtSubtraction(Slot field) => _removals.Of(field).Any(_counts.Subtracts);
 
@@ -147,13 +148,13 @@ internal sealed class StoreJudge
             return true;
 
         // _current = _queue.Peek(); the bytes stay counted where they are.
-        var staysCounted = chain.Start is HolderScope && !chain.Fact.IsCopy && !counts.Exists(count => count.IsEnd);
-        if (staysCounted && IsEmptiedAtSubtraction(field))
+        var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !counts.Exists(count => count.IsEnd);
+        if ((isPeeked || counts.Exists(count => count.Kind == CountKind.Lasting)) && IsEmptiedAtSubtraction(field))
             return true;
 
         // _queue.Enqueue(job); await job.Done; the function that has the count waits for a consumer.
         var counting = chain.Frames().Where(frame => counts.Exists(count => count.Function == frame.Function && count.Kind != CountKind.Lasting));
-        var waits = counting.Any(frame => frame.Function.Sinks.Exists(sink => sink.Kind == SinkKind.Await && StatementOrder.AlwaysFollows(frame.Syntax, sink.Syntax)));
+        var waits = counting.Any(frame => frame.Function.SinksOf(SinkKind.Await).Any(wait => StatementOrder.AlwaysFollows(frame.Syntax, wait.Sink!.Syntax)));
         return waits && _removals.Of(field).Except(chain.Functions).Any();
     }
 
