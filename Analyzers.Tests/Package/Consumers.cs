@@ -42,7 +42,7 @@ public sealed class Consumers : IAsyncLifetime
     public const string Readme = nameof(Readme);
 
     private const string RuntimeReference = """<ItemGroup><PackageReference Include="MemTrace" Version="*" /></ItemGroup>""";
-    private const string AnalyzersReference = """<ItemGroup><PackageReference Include="MemTrace.Analyzers" Version="*" PrivateAssets="all" /></ItemGroup>""";
+    internal const string AnalyzersReference = """<ItemGroup><PackageReference Include="MemTrace.Analyzers" Version="*" PrivateAssets="all" /></ItemGroup>""";
     private const string LibraryReference = """<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>""";
 
     private static readonly (string, string) s_leak = ("ApplyPath.cs", ConsumerSources.LeakingApply);
