@@ -27,11 +27,12 @@ internal static class ProgramCoverage
         "MT3001",
     ];
 
-    /// <summary>The programs with a doubt about an owned field or a trace, whose places are all clean by themselves.</summary>
+    /// <summary>The programs with a doubt about a borrow, an owned field or a trace, whose places are all clean by themselves.</summary>
     private static readonly string[] s_withDoubtAboutNoPlace =
     [
         "Amounts/CountedCopies/ElementIsCountedInAFieldOfItsOwn.Correct",
         "Amounts/TracesBesideCollections/ElementIsQueuedAgainAndSubtracted.Faulty",
+        "Borrows/Wrappers/ReadFromPublicWrapper.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
         "Releasing/Proof/AWorkerEmptiesTheFieldBeforeTheDisposal",
         "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",

@@ -274,11 +274,11 @@ namespace OtherTypeArgument.Correct
         public byte[] Open() => pages.Get(0);
     }
 
-    internal sealed class Viewer(ISource<Uri> addresses)
+    internal sealed class Viewer(ISource<Version> versions)
     {
-        public Uri? Last { get; private set; }
+        public Version? Last { get; private set; }
 
-        public void Show() => Last = addresses.Open();
+        public void Show() => Last = versions.Open();
     }
 }
 
