@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Coverage;
+using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Projects;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
 using MemTrace.Tour.Sdk;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

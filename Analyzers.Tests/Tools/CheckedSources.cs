@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Projects;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Coverage;
-using MemTrace.Explain;
+using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Explain;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 

@@ -1,4 +1,4 @@
-using MemTrace.Explain;
+using MemTrace.Tool.Explain;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 

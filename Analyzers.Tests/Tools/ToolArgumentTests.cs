@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Tests.Package;
-using MemTrace.Projects;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 

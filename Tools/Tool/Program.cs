@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using MemTrace.Projects;
 using MemTrace.Tool.Commands;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using MemTrace.Projects;
+using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

@@ -1,4 +1,4 @@
-using MemTrace.Coverage;
+using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using MemTrace.Coverage;
+using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Checking;

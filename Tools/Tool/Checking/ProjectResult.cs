@@ -1,5 +1,5 @@
-using MemTrace.Coverage;
-using MemTrace.Projects;
+using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Checking;
 

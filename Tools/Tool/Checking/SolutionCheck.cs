@@ -1,5 +1,5 @@
-using MemTrace.Projects;
 using MemTrace.Tool.Baselines;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Checking;
 

@@ -1,4 +1,4 @@
-using MemTrace.Coverage;
+using MemTrace.Tool.Coverage;
 
 namespace MemTrace.Tool.Checking;
 

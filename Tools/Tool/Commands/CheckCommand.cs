@@ -1,7 +1,7 @@
 using System.CommandLine;
-using MemTrace.Projects;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 
 namespace MemTrace.Tool.Commands;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using MemTrace.Explain;
-using MemTrace.Projects;
+using MemTrace.Tool.Explain;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Commands;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using MemTrace.Projects;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Commands;
 

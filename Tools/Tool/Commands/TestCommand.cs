@@ -1,6 +1,6 @@
 using System.CommandLine;
-using MemTrace.Projects;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 using MemTrace.Tool.Testing;
 

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using MemTrace.Coverage;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Reports;

@@ -1,6 +1,6 @@
-using MemTrace.Coverage;
-using MemTrace.Projects;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Reports;

@@ -1,4 +1,4 @@
-using MemTrace.Projects;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Testing;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using MemTrace.Projects;
+using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Testing;
 

@@ -1,5 +1,5 @@
-using MemTrace.Coverage;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Reports;
 
 namespace MemTrace.Tool.Testing;

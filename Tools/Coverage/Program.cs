@@ -1,0 +1,3 @@
+using MemTrace.Tool.Coverage;
+
+return await CoverageCommand.RunAsync(args, Console.Out, Console.Error);

@@ -1,0 +1,3 @@
+using MemTrace.Tool.Explain;
+
+return await ExplainCommand.RunAsync(args, Console.Out, Console.Error);

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Verdicts;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Tool.Coverage;
+
+/// <summary>The rules of the analyzer, which give a finding the id and the message that it has in a build.</summary>
+internal static class AnalyzerRules
+{
+    private static readonly ImmutableArray<MemTraceAnalyzer> s_all =
+    [
+        .. typeof(MemTraceAnalyzer)
+            .Assembly.GetExportedTypes()
+            .Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(MemTraceAnalyzer)))
+            .Select(type => (MemTraceAnalyzer)Activator.CreateInstance(type)!),
+    ];
+
+    private static readonly Dictionary<FindingKind, DiagnosticDescriptor> s_descriptors = s_all
+        .OfType<FlowRule>()
+        .ToDictionary(rule => rule.Kind, rule => rule.SupportedDiagnostics[0]);
+
+    public static ImmutableArray<DiagnosticAnalyzer> Analyzers { get; } = [.. s_all];
+
+    public static DiagnosticDescriptor Undecided => Descriptors.MT5001CouldNotBeChecked;
+
+    /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
+    public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
+    [.. s_all.Where(rule => rule is not FlowRule)];
+
+    public static bool IsFault(Diagnostic finding) => finding.Id != Undecided.Id;
+
+    /// <summary>The steps of a finding's path. An additional location without a text is not one.</summary>
+    public static IEnumerable<(Location Location, string Text)> StepsOf(Diagnostic finding) =>
+        from step in finding.AdditionalLocations.Index()
+        let text = finding.Properties.GetValueOrDefault($"{FindingProperties.Step}{step.Index + 1}")
+        where text is not null
+        select (step.Item, text);
+
+    public static Diagnostic DiagnosticOf(Finding finding) =>
+        FindingDiagnostic.Create(s_descriptors[finding.Kind], finding);
+
+    /// <summary>Also for a verdict that a build leaves out because another one has the same cause.</summary>
+    public static Diagnostic DiagnosticOf(FoundVerdict found, GroupCheck group) =>
+        DiagnosticOf(GroupFindings.FindingOf(found, group));
+}

@@ -1,0 +1,69 @@
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Tool.Coverage;
+
+/// <summary>The verdicts of one project. No severity or suppression changes them.</summary>
+/// <param name="Copies">The places that acquire a copy.</param>
+/// <param name="Counters">The fields and properties with <c>[CountsMemory]</c>.</param>
+/// <param name="OtherFindings">The findings of a build that are the reason for no verdict, such as a borrow that is kept.</param>
+internal sealed record ProjectCoverage(
+    IReadOnlyList<Place> Copies,
+    IReadOnlyList<Place> Counters,
+    IReadOnlyList<Diagnostic> OtherFindings
+)
+{
+    /// <summary>Null if nothing is annotated, so that nothing can be checked.</summary>
+    /// <param name="compilation">The project.</param>
+    /// <param name="options">Its settings.</param>
+    /// <param name="errors">Its compiler errors.</param>
+    public static ProjectCoverage? Of(Compilation compilation, AnalyzerOptions options, IEnumerable<Diagnostic> errors)
+    {
+        if (SharedAnalysis.Of(compilation, options).Project(default) is not { } project)
+            return null;
+
+        var skipped = new SkippedCode(compilation, errors);
+        var (copies, counters, shown) = (new CopyTally(skipped), new CounterTally(skipped), new List<Diagnostic>());
+        foreach (var group in GroupsOf(compilation))
+        {
+            // As in a build, each file gets the findings of a check with its own options.
+            var trees = group.Files.Select(file => file.Model.SyntaxTree);
+            foreach (
+                var same in trees.GroupBy(tree => AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, tree))
+            )
+            {
+                var (check, files) = (project.Check(group, same.Key, check => check, default), same.ToHashSet());
+                copies.Add(check, [.. new PlaceFinder(check.Members).In(group)], files);
+                shown.AddRange(
+                    GroupFindings
+                        .Of(check)
+                        .Findings.Where(finding => files.Contains(finding.Location.SourceTree!))
+                        .Select(AnalyzerRules.DiagnosticOf)
+                );
+            }
+
+            counters.Add(group, project.Context(default));
+        }
+
+        var (copyPlaces, counterPlaces) = (copies.Places(), counters.Places(shown));
+        var placed = copyPlaces.Concat(counterPlaces).SelectMany(place => place.Reasons).Select(IdentityOf);
+        var others = shown.ExceptBy(placed, IdentityOf).Where(finding => skipped.ReasonAt(finding.Location) is null);
+        return new(copyPlaces, counterPlaces, [.. others]);
+    }
+
+    private static (string, Location) IdentityOf(Diagnostic finding) => (finding.Id, finding.Location);
+
+    private static IEnumerable<FileGroup> GroupsOf(Compilation compilation)
+    {
+        var seen = new HashSet<SyntaxTree>();
+        foreach (var tree in compilation.SyntaxTrees.Where(tree => !seen.Contains(tree)))
+        {
+            var group = FileGroup.Of(compilation.GetSemanticModel(tree), default);
+            seen.UnionWith(group.Files.Select(file => file.Model.SyntaxTree));
+            yield return group;
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+
+namespace MemTrace.Tool.Projects;
+
+/// <summary>Runs a command line, and shows bad input as a message without a stack trace.</summary>
+/// <param name="usage">The line before the errors of a command line that cannot be parsed. A subcommand gets its own.</param>
+/// <param name="badInputExitCode">The exit code for those, and for a <see cref="BadInputException"/>.</param>
+internal sealed class CommandRunner(string usage, int badInputExitCode)
+{
+    public async Task<int> RunAsync(Command command, string[] args, TextWriter output, TextWriter error)
+    {
+        try
+        {
+            var parsed = command.Parse(args);
+            if (UnknownOption(parsed) is { } unknown)
+                throw new BadInputException($"{UsageOf(parsed)}\n'{unknown}' is not an option.");
+            if (parsed.Errors.Count > 0)
+                throw new BadInputException(
+                    string.Join('\n', [UsageOf(parsed), .. parsed.Errors.Select(Describe).Distinct()])
+                );
+            return await parsed.InvokeAsync(
+                new()
+                {
+                    Output = output,
+                    Error = error,
+                    EnableDefaultExceptionHandler = false,
+                    ProcessTerminationTimeout = null,
+                }
+            );
+        }
+        catch (BadInputException failure)
+        {
+            error.WriteLine(failure.Message);
+            return badInputExitCode;
+        }
+    }
+
+    /// <summary>The parser takes an unknown option for an argument, and then blames the real argument that follows.</summary>
+    private static string? UnknownOption(ParseResult parsed) =>
+        parsed
+            .CommandResult.Children.OfType<ArgumentResult>()
+            .SelectMany(argument => argument.Tokens)
+            .Select(token => token.Value)
+            .FirstOrDefault(word => word.StartsWith('-') && !Path.Exists(word));
+
+    /// <summary>The parser's message for a wrong value does not name its option.</summary>
+    private static string Describe(ParseError error) =>
+        error.SymbolResult is OptionResult { Option.Name: var name }
+        && !error.Message.Contains(name, StringComparison.Ordinal)
+            ? $"{name}: {error.Message}"
+            : error.Message;
+
+    private string UsageOf(ParseResult parsed)
+    {
+        var (root, chosen) = (parsed.RootCommandResult.Command, parsed.CommandResult.Command);
+        if (chosen == root)
+            return usage;
+
+        var arguments = chosen.Arguments.Select(argument =>
+            argument.HasDefaultValue ? $"[{argument.Name}]" : argument.Name
+        );
+        return $"Usage: {root.Name} {chosen.Name} {string.Join(' ', arguments).ToUpperInvariant()} [options]. Add --help to list the options.";
+    }
+}

@@ -1,0 +1,225 @@
+using System.Xml.Linq;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.MSBuild;
+
+namespace MemTrace.Tool.Projects;
+
+/// <summary>
+/// Restores a solution or project, and loads it as an IDE does. It writes only to the output folders. A project that fails does not
+/// stop the others.
+/// </summary>
+internal sealed class LoadedSolution : IDisposable
+{
+    private readonly LoadOptions _options;
+    private readonly MSBuildWorkspace _workspace;
+
+    private LoadedSolution(SolutionFile file, List<SolutionProject> projects, Sdk sdk, LoadOptions options)
+    {
+        (File, Projects, Sdk, _options) = (file, projects, sdk, options);
+        _workspace = MSBuildWorkspace.Create(sdk.Properties);
+    }
+
+    public SolutionFile File { get; }
+
+    public Sdk Sdk { get; }
+
+    /// <summary>The projects that the options select, in the order of their paths.</summary>
+    public IReadOnlyList<SolutionProject> Projects { get; }
+
+    /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
+    /// <param name="options">What to load, and how.</param>
+    /// <exception cref="BadInputException">The solution cannot be read, or has nothing that the options select.</exception>
+    public static async Task<LoadedSolution> OpenAsync(string path, LoadOptions options)
+    {
+        var file = await SolutionFile.ReadAsync(path);
+        var projects = Select(file, options.Projects);
+        var solution = new LoadedSolution(file, projects, await Sdk.FindAsync(file, options.Properties), options);
+        try
+        {
+            await solution.LoadAsync();
+            return solution;
+        }
+        catch
+        {
+            solution.Dispose();
+            throw;
+        }
+        finally
+        {
+            options.OnEnd();
+        }
+    }
+
+    public void Dispose()
+    {
+        _workspace.Dispose();
+        Sdk.Dispose();
+    }
+
+    private static List<SolutionProject> Select(SolutionFile file, IReadOnlyList<string> names)
+    {
+        var all = file.Projects.Select(path => new SolutionProject(path)).ToList();
+        if (names.FirstOrDefault(name => !all.Exists(project => HasName(project, name))) is { } unknown)
+        {
+            throw new BadInputException(
+                $"'{file.Path}' has no project '{unknown}'. Its projects: {string.Join(", ", all.Select(project => project.Name))}."
+            );
+        }
+
+        var selected = all.FindAll(project => names.Count == 0 || names.Any(name => HasName(project, name)));
+        foreach (var project in selected)
+        {
+            if (!InputFile.IsProject(project.Path))
+                project.SkipReason = "it is not a C# project";
+            else if (!System.IO.File.Exists(project.Path))
+                project.Problems.Add(new("there is no project file", [project.Path]));
+        }
+
+        return selected.Exists(project => project.SkipReason is null)
+            ? selected
+            : throw new BadInputException(
+                $"'{file.Path}' has no C# project{(names.Count > 0 ? " with that name" : "")}."
+            );
+
+        static bool HasName(SolutionProject project, string name) =>
+            new[] { project.Name, Path.GetFileName(project.Path) }.Contains(name, StringComparer.OrdinalIgnoreCase);
+    }
+
+    private async Task LoadAsync()
+    {
+        List<SolutionProject> present = [.. Projects.Where(project => project is { SkipReason: null, Problems: [] })];
+        if (present.Count == 0)
+            return;
+        if (_options.Restores)
+            await RestoreAsync(present);
+
+        await OpenProjectsAsync(present);
+        if (Generators.Unbuilt(_workspace.CurrentSolution) is [_, ..] generators)
+        {
+            foreach (var generator in generators)
+            {
+                _options.OnStep($"Building {Path.GetFileName(generator)}");
+                if (await Sdk.BuildAsync(generator) is { } problem)
+                    AffectedBy(generator, present).ForEach(project => project.Problems.Add(problem));
+            }
+
+            await OpenProjectsAsync(present);
+        }
+
+        var targets = Generators
+            .WithOwnAttributes(_workspace.CurrentSolution)
+            .Projects.ToLookup(project => project.FilePath);
+        foreach (var project in present)
+            AddTargets(project, [.. targets[project.Path]]);
+
+        if (present.TrueForAll(project => project.SkipReason is not null))
+        {
+            var known = present
+                .SelectMany(project => targets[project.Path])
+                .Select(SolutionProject.FrameworkOf)
+                .Distinct();
+            throw new BadInputException(
+                $"No project targets '{_options.Framework}'. The frameworks: {string.Join(", ", known)}."
+            );
+        }
+    }
+
+    /// <summary>The project of a generator, or its users if that project is not selected.</summary>
+    private List<SolutionProject> AffectedBy(string generator, List<SolutionProject> projects)
+    {
+        var users = Generators.UsersOf(generator, _workspace.CurrentSolution);
+        return projects.Find(project => project.Path == generator) is { } own
+            ? [own]
+            : projects.FindAll(project => users.Contains(project.Path));
+    }
+
+    /// <summary>One restore is faster. But one project can stop it for all, and its errors do not say which projects are affected.</summary>
+    private async Task RestoreAsync(List<SolutionProject> projects)
+    {
+        if (projects.Count > 1 && _options.Projects.Count == 0)
+        {
+            _options.OnStep($"Restoring {Path.GetFileName(File.Path)}");
+            if (await Sdk.RestoreAsync(File.Path) is null)
+                return;
+        }
+
+        foreach (var project in projects)
+        {
+            _options.OnStep($"Restoring {Path.GetFileName(project.Path)}");
+            if (await Sdk.RestoreAsync(project.Path) is { } problem)
+                project.Problems.Add(problem);
+        }
+    }
+
+    /// <summary>
+    /// The workspace takes the SDK of the first project that it opens, and fails if that SDK is missing. So it opens an empty
+    /// project in a folder where the chosen SDK applies, and loads the others as its references.
+    /// </summary>
+    private async Task OpenProjectsAsync(List<SolutionProject> projects)
+    {
+        var root = Path.Combine(Sdk.ScratchFolder, "MemTrace.Root.csproj");
+        new XElement(
+            "Project",
+            new XElement("PropertyGroup", new XElement("TargetFramework", "net10.0")),
+            new XElement(
+                "ItemGroup",
+                projects.Select(project => new XElement(
+                    "ProjectReference",
+                    new XAttribute("Include", Escape(project.Path))
+                ))
+            ),
+            new XElement("Target", new XAttribute("Name", "Compile")),
+            new XElement("Target", new XAttribute("Name", "CoreCompile"))
+        ).Save(root);
+
+        _workspace.CloseSolution();
+        _options.OnStep("Loading the projects");
+        try
+        {
+            await _workspace.OpenProjectAsync(root, new LoadSteps(root, _options.OnStep));
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            // The failures of MSBuild arrive from another process, and have no common type.
+            throw new BadInputException($"Cannot load '{File.Path}':\n{failure.Message}");
+        }
+
+        static string Escape(string path) =>
+            string.Concat(path.Select(letter => "%$@;'*?".Contains(letter) ? $"%{(int)letter:X2}" : $"{letter}"));
+    }
+
+    private void AddTargets(SolutionProject project, List<Project> all)
+    {
+        // A project that has failed may have no known framework, and must not pass for one that was left out.
+        project.Targets = all.FindAll(target =>
+            _options.Framework is not { } wanted
+            || SolutionProject.FrameworkOf(target) is var own
+                && (own is "" || own.Equals(wanted, StringComparison.OrdinalIgnoreCase))
+        );
+        project.BuildMessages = MessagesAbout(project.Path);
+        project.OmitsFrameworks = project.Targets.Count < all.Count;
+        if (project is { OmitsFrameworks: true, Targets: [] })
+        {
+            project.SkipReason = $"it does not target {_options.Framework}";
+            project.Problems.Clear();
+        }
+    }
+
+    private IReadOnlyList<string> MessagesAbout(string project) =>
+        [
+            .. _workspace
+                .Diagnostics.Select(diagnostic => diagnostic.Message)
+                .Where(message => message.Contains($"'{project}'", StringComparison.Ordinal))
+                .Select(message => message.Split($"'{project}' with message: ")[^1])
+                .Distinct(),
+        ];
+
+    private sealed class LoadSteps(string root, Action<string> onStep) : IProgress<ProjectLoadProgress>
+    {
+        public void Report(ProjectLoadProgress value)
+        {
+            if (value.Operation == ProjectLoadOperation.Evaluate && value.FilePath != root)
+                onStep($"Loading {Path.GetFileName(value.FilePath)}");
+        }
+    }
+}

@@ -1,0 +1,24 @@
+using System.CommandLine;
+
+namespace MemTrace.Tool.Projects;
+
+/// <summary>The options that add to a project's own settings.</summary>
+internal sealed class SettingsOptions
+{
+    public Option<bool> Pools { get; } =
+        new("--pools")
+        {
+            Description = "Check buffers from ArrayPool<T> and MemoryPool<T>, as MemTracePools does.",
+            Arity = ArgumentArity.Zero,
+        };
+
+    public Option<string[]> Annotations { get; } =
+        new("--annotations")
+        {
+            Description = "Add an annotation file to each project. May be repeated.",
+            HelpName = "FILE",
+        };
+
+    /// <exception cref="BadInputException">An annotation file cannot be used.</exception>
+    public AddedSettings Read(ParseResult parsed) => new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? []);
+}
