@@ -26,7 +26,7 @@ public sealed partial class DescriptorTests
     public void Descriptors_AllFields_BelongToExactlyOneAnalyzer()
     {
         var fields = typeof(Descriptors).GetFields().Select(field => field.GetValue(null)).OfType<DiagnosticDescriptor>().ToArray();
-        var supported = Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).ToArray();
+        var supported = Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics.DistinctBy(rule => rule.Id)).ToArray();
         Assert.NotEmpty(fields);
         Assert.Equal(fields.Select(field => field.Id).Order(StringComparer.Ordinal), supported.Select(rule => rule.Id).Order(StringComparer.Ordinal));
         Assert.Equal(fields.Length, fields.Select(field => field.Id).Distinct().Count());

@@ -36,7 +36,7 @@ public sealed class MT2008Tests
             """,
             [
                 "'_bytes' does not match its collection: an element of size 'key.Length + value.Length' leaves '_rows', "
-                    + "and 'value.Length' is subtracted. Change the counter by the size of each element that enters or leaves.",
+                    + "and 'value.Length' is subtracted ('value' stands for the element). Change the counter by the size of each element that enters or leaves.",
             ]
         );
 }

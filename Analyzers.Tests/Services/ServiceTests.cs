@@ -55,7 +55,7 @@ public sealed class ServiceTests(ITestOutputHelper output)
 
     private static bool IsWarning(string rule) =>
         AllAnalyzers
-            .Instances.SelectMany(analyzer => analyzer.SupportedDiagnostics)
+            .Instances.SelectMany(analyzer => analyzer.SupportedDiagnostics.DistinctBy(rule => rule.Id))
             .Any(known => known.Id == rule && known.DefaultSeverity == DiagnosticSeverity.Warning);
 
     private static async Task<List<(string Rule, string Message)>> FindingsAsync(string source)

@@ -20,7 +20,7 @@ internal static class AllAnalyzers
     /// <summary>Makes every rule a warning, suggestions included.</summary>
     public static ImmutableDictionary<string, ReportDiagnostic> Severities { get; } =
         Instances
-            .SelectMany(analyzer => analyzer.SupportedDiagnostics)
+            .SelectMany(analyzer => analyzer.SupportedDiagnostics.DistinctBy(rule => rule.Id))
             .Select(rule => rule.Id)
             .Distinct()
             .ToImmutableDictionary(id => id, _ => ReportDiagnostic.Warn);

@@ -20,6 +20,9 @@ internal enum AnnotationProblemKind
     /// <summary>There is no such member here. Another project or target framework may see one.</summary>
     MayExistElsewhere,
 
+    /// <summary>This project has the member in another namespace. Another project may have it in the one that is written.</summary>
+    OtherNamespace,
+
     /// <summary>The line may be right, but this project has no use for it.</summary>
     Unused,
 }

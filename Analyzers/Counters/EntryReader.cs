@@ -17,9 +17,8 @@ internal sealed class EntryReader
     public EntryReader(PathRun path, Field collection, Symbol entry)
     {
         (_state, _scope) = (path.State, path.Explorer.Options.Counter!);
-        var hasKeys = collection.Type?.Element?.Has(TypeTraits.Pair) == true;
-        AddRoot(Field.Value, hasKeys ? "value" : "item");
-        if (hasKeys)
+        AddRoot(Field.Value, ElementName(collection));
+        if (HasKeys(collection))
             AddRoot(Field.Key, "key");
         for (var (depth, done) = (1, 0); depth < MaxDepth; depth++)
         {
@@ -36,7 +35,7 @@ internal sealed class EntryReader
 
         void AddRoot(Field field, string name)
         {
-            var type = hasKeys ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
+            var type = HasKeys(collection) ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
             var reads = field == Field.Key ? EntryParts.Key : EntryParts.Element;
             var term = new SizeTerm(name, reads, (anyPath, anyEntry) => Read(anyPath, anyEntry, field)) { Type = type };
             if (_state[entry][field] is { } value)
@@ -71,6 +70,11 @@ internal sealed class EntryReader
         amount
             .Terms.Where(term => !IsSetting(state, term.Symbol))
             .Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol, term.Factor));
+
+    /// <summary>What formulas call an element of the collection.</summary>
+    public static string ElementName(Field collection) => HasKeys(collection) ? "value" : "item";
+
+    private static bool HasKeys(Field collection) => collection.Type?.Element?.Has(TypeTraits.Pair) == true;
 
     /// <summary>Whether a value is the same in every call, as far as a size is concerned.</summary>
     private static bool IsSetting(State state, Symbol value) =>

@@ -169,7 +169,10 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
     private Mismatch Fault(ElementChange change, Measure measure, string? counted = null) =>
         CounterScope.MovesWithReport(path.State, change.Entry!)
             ? Unclear(change.Site, "this element moves between owners with its report, so the other owner may count it")
-            : Fault(change.Site, $"{Describe(change, measure)}, and {counted ?? DescribeCounted(change)}") with
+            : Fault(
+                change.Site,
+                $"{Describe(change, measure)}, and {counted ?? DescribeCounted(change)}{Legend(change, measure)}"
+            ) with
             {
                 DependsOnCallers = _scope.IsNested(change.Collection) && _tally.Has(TallyFlags.HasOverhead),
                 IsReplacement = IsReplaced(change),
@@ -195,6 +198,13 @@ internal sealed class Reckoning(PathRun path, List<Measure> measures, MemberRole
             _ => $"{collection} does not change on this path",
         };
     }
+
+    /// <summary>A size is one formula for all members, so its name for the element is no variable of the source.</summary>
+    private static string Legend(ElementChange change, Measure measure) =>
+        change.Kind is ChangeKind.Inserted or ChangeKind.Removed or ChangeKind.Modified
+        && measure.SizeIn(change.Collection)!.Reads.HasFlag(EntryParts.Element)
+            ? $" ('{EntryReader.ElementName(change.Collection)}' stands for the element)"
+            : "";
 
     private string DescribeCounted(ElementChange change)
     {

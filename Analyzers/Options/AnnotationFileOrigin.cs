@@ -20,6 +20,10 @@ internal static class AnnotationFileOrigin
         !IsUnder(path, options, "build_property.ProjectDir")
         || (options.TryGetValue("build_property.TargetFrameworks", out var frameworks) && frameworks.Length > 0);
 
+    /// <summary>False if the host does not tell the project's folder.</summary>
+    public static bool IsOutsideProject(string path, AnalyzerConfigOptions options) =>
+        options.TryGetValue("build_property.ProjectDir", out _) && !IsUnder(path, options, "build_property.ProjectDir");
+
     private static bool IsUnder(string path, AnalyzerConfigOptions options, string property) =>
         options.TryGetValue(property, out var folder)
         && folder.Length > 0

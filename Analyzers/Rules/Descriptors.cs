@@ -147,6 +147,9 @@ internal static class Descriptors
         "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing report or release would not be found.",
         DiagnosticSeverity.Info);
 
+    public static DiagnosticDescriptor AsWarning(DiagnosticDescriptor rule) =>
+        Create(rule.Id, rule.Category, $"{rule.Title}", $"{rule.MessageFormat}", $"{rule.Description}");
+
     private static DiagnosticDescriptor Create(
         string id, string category, string title, string message, string description, DiagnosticSeverity severity = DiagnosticSeverity.Warning,
         params string[] customTags)

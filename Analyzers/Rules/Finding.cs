@@ -85,6 +85,9 @@ internal enum PathStepKind
     Report,
     Exit,
 
+    /// <summary>The copy is stored, reported, released or used.</summary>
+    Event,
+
     /// <summary>The place in the code of another type at which the fault of a call happens.</summary>
     Callee,
 }

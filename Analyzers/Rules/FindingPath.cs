@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -7,7 +8,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Rules;
 
-/// <summary>Picks the steps that a finding shows: the acquisition, the last decisions and the exit.</summary>
+/// <summary>Picks the steps that a finding shows: the acquisition, the last decisions, the last event, and the fault or the exit.</summary>
 internal static class FindingPath
 {
     private const int MaxDecisions = 6;
@@ -27,13 +28,66 @@ internal static class FindingPath
         );
         if (verdict.Example is not { } example)
             yield break;
-        var steps = Trail.Between(example.Copy.Start, example.Trail);
-        foreach (var step in Decisions(steps))
-            yield return new(KindOf(step.Step), ((SourceSite)step.Site).Location, PathWords.Decision(step));
-        if (example.InCallee is SourceSite inner)
-            yield return new(PathStepKind.Callee, inner.Location, "the call does that here");
-        if (ExitOf(example, start, steps, verdict.Cause) is { } exit)
-            yield return exit;
+        foreach (var step in AfterAcquisition(verdict, example, start))
+            yield return step;
+    }
+
+    private static List<PathStep> AfterAcquisition(Verdict verdict, Violation example, SourceSite start)
+    {
+        var trail = Trail.Between(example.Copy.Start, example.Trail);
+        var steps = Decisions(trail)
+            .Select(step => StepAt(step.Site, KindOf(step.Step), PathWords.Decision(step)))
+            .ToList();
+        if (
+            verdict.Kind == FindingKind.BorrowKept
+            && example is { Kind: not ViolationKind.BorrowKept, Copy.Kept: { } kept }
+        )
+        {
+            // The fault of copied payload is that it is kept. Where the method ends adds nothing to that.
+            Insert(steps, [StepAt(kept.Site, PathStepKind.Event, "it is " + kept.How), .. StepsIn(kept.InCallee)]);
+            return steps;
+        }
+
+        if (verdict.Kind == FindingKind.WrongAmount && example.Kind != ViolationKind.Resized)
+        {
+            // The example may be the later loss of a copy that this amount has not covered.
+            Insert(steps, [StepAt(verdict.Site, PathStepKind.Event, "this amount is counted for it")]);
+            return steps;
+        }
+
+        var isEarlier = example.Copy.LastEvent != example.Site && example.Copy.LastEvent != start;
+        if (isEarlier && example.Copy.LastEvent is SourceSite last && PathWords.LastEvent(example) is { } happened)
+            Insert(steps, [StepAt(last, PathStepKind.Event, happened)]);
+
+        var exit = ExitOf(example, start, trail, verdict.Cause);
+        if (exit is null && PathWords.Fault(verdict, example) is { } fault)
+            steps.Add(StepAt(example.Site, PathStepKind.Event, fault));
+        steps.AddRange(StepsIn(example.InCallee));
+        if (exit is not null)
+            steps.Add(exit.Value);
+        return steps;
+    }
+
+    private static PathStep StepAt(Site site, PathStepKind kind, string text) =>
+        new(kind, ((SourceSite)site).Location, text);
+
+    private static PathStep[] StepsIn(Site? callee) =>
+        callee is null ? [] : [StepAt(callee, PathStepKind.Callee, "the call does that here")];
+
+    /// <summary>A trail has no events, so an event goes before the first decision that follows it in the text of its member.</summary>
+    private static void Insert(List<PathStep> decisions, PathStep[] eventSteps)
+    {
+        var place = eventSteps[0].Location;
+        var member = place
+            .SourceTree!.GetRoot()
+            .FindNode(place.SourceSpan)
+            .FirstAncestorOrSelf<MemberDeclarationSyntax>();
+        var next = decisions.FindIndex(decision =>
+            decision.Location.SourceTree == place.SourceTree
+            && decision.Location.SourceSpan.Start >= place.SourceSpan.End
+            && (member is null or GlobalStatementSyntax || member.Span.Contains(decision.Location.SourceSpan))
+        );
+        decisions.InsertRange(next < 0 ? decisions.Count : next, eventSteps);
     }
 
     /// <summary>The last decision at each site. The test of a call's result says nothing that the result does not.</summary>
@@ -77,6 +131,8 @@ internal static class FindingPath
             );
         if (jump?.Site is SourceSite exit)
             return new(PathStepKind.Exit, exit.Location, "the path leaves here");
-        return block is null ? null : new(PathStepKind.Exit, block.GetLocation(), "this block ends");
+        return block is { CloseBraceToken: { IsMissing: false } end }
+            ? new(PathStepKind.Exit, end.GetLocation(), "this block ends")
+            : null;
     }
 }

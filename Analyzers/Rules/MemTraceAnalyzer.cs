@@ -14,7 +14,7 @@ public abstract class MemTraceAnalyzer : DiagnosticAnalyzer
     }
 
     /// <inheritdoc/>
-    public sealed override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; }
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; }
 
     private protected DiagnosticDescriptor Descriptor { get; }
 

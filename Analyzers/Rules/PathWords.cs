@@ -54,6 +54,42 @@ internal static class PathWords
             _ => "it comes from here",
         };
 
+    /// <summary>What has last happened to the copy before its fault. Null if that does not explain the fault.</summary>
+    public static string? LastEvent(Violation example)
+    {
+        var copy = example.Copy;
+        var isLoss = example.Kind is ViolationKind.Unreported or ViolationKind.Unreleased;
+        var isAfterRelease = example.Kind is ViolationKind.ReleasedTwice or ViolationKind.UsedAfterRelease;
+        if (copy.Has(CopyFlags.Stored))
+            return isLoss && copy.StoredIn is { } keeper ? $"it is stored in {keeper.Words}" : null;
+        if (!isAfterRelease && example.Kind != ViolationKind.ReportedTwice)
+            return null;
+        if (copy.Has(CopyFlags.Transferred))
+            return "its ownership is transferred here";
+
+        // Work that goes on in the background is found at the release, which is then not recorded yet.
+        return !isAfterRelease ? "it is already reported here"
+            : copy.LaterUse is null ? "it is released here"
+            : null;
+    }
+
+    /// <summary>The last step of a path. Null if the fault is that something does not happen.</summary>
+    public static string? Fault(Verdict verdict, Violation example) =>
+        example.Kind switch
+        {
+            _ when verdict.Kind == FindingKind.ReleasedBySecondDisposal => "a second disposal releases it again",
+            _ when example.StaysInOwner => "its owner still holds it after this",
+            ViolationKind.BorrowKept => example.Reason,
+            ViolationKind.ReportedTwice => "this leads to a second report",
+            ViolationKind.ReleasedTwice => "this leads to a second release",
+            ViolationKind.ReleasedUnreported => "it is released here, without a report",
+            ViolationKind.UsedAfterRelease => "it is used here",
+            ViolationKind.NotDisposed => "it is still held after the disposal",
+            ViolationKind.WrongTrace => "it is released from another trace here",
+            ViolationKind.Resized => "its size changes here",
+            _ => null,
+        };
+
     /// <summary>Source text on one line.</summary>
     public static string Short(SyntaxNode node)
     {

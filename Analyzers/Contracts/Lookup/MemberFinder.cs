@@ -27,6 +27,10 @@ internal sealed class MemberFinder(Compilation compilation, CancellationToken ca
         return found.Count > 0 ? found : FindIn(Split(pattern, Types.WithShortName), pattern);
     }
 
+    /// <summary>The project's own members that the pattern would name if it had their namespace.</summary>
+    public List<(TypeMatch Owner, ISymbol Member)> FindInAnyNamespace(MemberPattern pattern) =>
+        FindIn(Split(pattern, Types.OwnInAnyNamespace), pattern);
+
     /// <summary>
     /// The ways to read a path as a type and a member. A member's name has one part, none (a constructor or a
     /// delegate), or two (<c>Property.get</c> and <c>Interface.Method</c>).

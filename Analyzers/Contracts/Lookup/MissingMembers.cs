@@ -45,6 +45,8 @@ internal sealed class MissingMembers(Compilation compilation, MemberFinder finde
             return ExplainMember(other, pattern);
         if (byFullName?.Length > 1)
             return ExplainMember(byFullName, pattern);
+        if (finder.FindInAnyNamespace(pattern) is [_, ..] moved)
+            return new(OtherNamespace, $"{missing}. {Suggest(moved.Select(one => one.Member))}");
         return pattern.Path.Length == 1 && !pattern.HasPrefix
             ? new(Mismatch, $"{missing}. Write the member like 'Namespace.Type.Member'")
             : new(

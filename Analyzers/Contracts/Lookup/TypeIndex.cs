@@ -63,6 +63,13 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
             path
         );
 
+    /// <summary>The project's own types that have the last name of the path, whatever is around them.</summary>
+    public IEnumerable<INamedTypeSymbol> OwnInAnyNamespace(IReadOnlyList<NamePattern> path)
+    {
+        var last = path[path.Count - 1];
+        return TypesOf(compilation.Assembly)[last.Name].Where(type => Matches(last, type));
+    }
+
     /// <summary>The types whose name differs from the path by letter case, one typo, or a namespace that is left out.</summary>
     public IEnumerable<INamedTypeSymbol> Near(IReadOnlyList<NamePattern> path)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -10,6 +11,13 @@ namespace MemTrace.Analyzers.Rules.Releasing;
 public sealed class MT2007SecondDisposal()
     : FlowRule(Descriptors.MT2007SecondDisposal, FindingKind.ReleasedBySecondDisposal)
 {
+    /// <summary>
+    /// <c>dotnet format</c> skips an analyzer that declares no warning, even if a global configuration raises its rule. So the
+    /// rule is declared with both of its severities.
+    /// </summary>
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+    [Descriptors.MT2007SecondDisposal, Descriptors.AsWarning(Descriptors.MT2007SecondDisposal)];
+
     /// <summary>In a pool, a second release corrupts data. Elsewhere it only makes a figure wrong.</summary>
     private protected override DiagnosticSeverity SeverityIn(AnalyzerOptions options) =>
         BuildProperties.ChecksPools(options) ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
