@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -29,7 +30,8 @@ internal sealed class UserFolder : IDisposable
     public Task<DotNetResult> RunAsync(
         string folder,
         Dictionary<string, string> environment,
-        IEnumerable<string> arguments
+        IEnumerable<string> arguments,
+        Action<Process>? started = null
     ) =>
         DotNet.RunAsync(
             System.IO.Path.Combine(Path, folder),
@@ -49,7 +51,8 @@ internal sealed class UserFolder : IDisposable
                 ["DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE"] = "true",
                 // These processes end before profile-guided optimization pays off.
                 ["DOTNET_TieredPGO"] = "0",
-            }
+            },
+            started: started
         );
 
     public void Dispose() => _folder.Dispose();

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Reports;
 using static MemTrace.Analyzers.Tests.Tools.CheckedSources;
@@ -46,8 +47,33 @@ public sealed class ReportFormatTests
             [
                 .. Sarif(await SolutionAsync(source))["results"]!
                     .AsArray()
-                    .Select(result => (string)result!["partialFingerprints"]!["primaryLocationLineHash"]!),
+                    .Select(result => (string)result!["partialFingerprints"]!["memTrace/v1"]!),
             ];
+    }
+
+    /// <summary>The values are those that GitHub's upload action gives these lines.</summary>
+    [Theory]
+    [InlineData("a\nb\nc\nd")]
+    [InlineData("\ta \r\nb\r c\nd")]
+    public void Line_hashes_are_those_of_GitHub(string text) =>
+        Assert.Equal(
+            ["271789c17abda88f:1", "54703d4cd895b18:1", "180aee12dab6264:1", "a23a3dc5e078b07b:1"],
+            LineHashes.Of(text)
+        );
+
+    [Fact]
+    public void Equal_line_hashes_are_numbered() => Assert.EndsWith(":2", LineHashes.Of(new string('\n', 200))[1]);
+
+    [Fact]
+    public void A_solution_below_the_root_of_its_repository_is_told_of_the_source_root()
+    {
+        using var repository = new UserFolder();
+        repository.Write(".git/HEAD", "");
+        var result = Solution() with { Folder = Path.Combine(repository.Path, "src") };
+
+        Assert.Contains("--source-root", Assert.Single(CodeScanningNotes.For(result, false, isRootChosen: false)));
+        Assert.Empty(CodeScanningNotes.For(result, false, isRootChosen: true));
+        Assert.Empty(CodeScanningNotes.For(result with { Folder = repository.Path }, false, isRootChosen: false));
     }
 
     [Fact]

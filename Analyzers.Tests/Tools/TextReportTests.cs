@@ -8,6 +8,34 @@ namespace MemTrace.Analyzers.Tests.Tools;
 public sealed class TextReportTests
 {
     [Fact]
+    public async Task A_counter_that_misses_a_copy_is_not_called_a_second_copy()
+    {
+        var result = await SolutionAsync(
+            """
+            public sealed class Sender
+            {
+                private readonly Queue<byte[]> _outbox = [];
+
+                [CountsMemory]
+                private long _bytes;
+
+                public void Send(IShelf shelf) => _outbox.Enqueue(shelf.Get().ToArray());
+
+                public void Sent() => _bytes -= _outbox.Dequeue().Length;
+            }
+
+            public interface IShelf
+            {
+                [LendsMemory]
+                byte[] Get();
+            }
+            """
+        );
+
+        Assert.StartsWith("'Faulty' includes 1 counter.", Words.CountRemark(result));
+    }
+
+    [Fact]
     public async Task Prints_a_finding_once_with_its_line_and_steps_and_then_the_counts()
     {
         var target = await CheckAsync(Compile(Reader));

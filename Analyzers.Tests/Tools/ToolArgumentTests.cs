@@ -36,6 +36,8 @@ public sealed class ToolArgumentTests : IDisposable
     [InlineData("check ~ --format xml", "'sarif'")]
     [InlineData("check ~ --fail-on all", "'never'")]
     [InlineData("check ~ --property Release", "needs NAME=VALUE")]
+    [InlineData("check ~ -p:Release", "needs NAME=VALUE")]
+    [InlineData("check ~ --source-root ~/All.slnx", "--source-root needs a folder")]
     [InlineData("check ~ --project C", "has no project 'C'. Its projects: A, B.")]
     [InlineData("check ~ --output ~/bad", "Cannot write")]
     [InlineData("check ~ --output ~/bad", "It is a folder")]

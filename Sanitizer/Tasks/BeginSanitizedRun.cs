@@ -12,9 +12,12 @@ public sealed class BeginSanitizedRun : ITask
 
     public ITaskHost? HostObject { get; set; }
 
+    /// <summary>Where to create the <see cref="StatusFolder" />. The tool names a folder that it deletes after Ctrl+C too.</summary>
+    public string ParentFolder { get; set; } = Path.GetTempPath();
+
     /// <summary>A new folder for the status files of this run.</summary>
     [Output]
-    public string StatusFolder { get; } = Path.Combine(Path.GetTempPath(), $"memtrace-{Guid.NewGuid():N}");
+    public string StatusFolder => field ??= Path.Combine(ParentFolder, $"memtrace-{Guid.NewGuid():N}");
 
     public bool Execute()
     {

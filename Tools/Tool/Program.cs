@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using System.Runtime.InteropServices;
 using MemTrace.Tool.Commands;
 using MemTrace.Tool.Projects;
 
@@ -35,5 +36,12 @@ internal static class Program
         );
     }
 
-    private static Task<int> Main(string[] args) => RunAsync(args, Terminal.OfConsole());
+    private static async Task<int> Main(string[] args)
+    {
+        // A shell gives these exit codes to a process that does not handle the signal.
+        using var hangUp = Cleanup.RunOn(PosixSignal.SIGHUP, exitCode: 129);
+        using var interrupt = Cleanup.RunOn(PosixSignal.SIGINT, exitCode: 130);
+        using var termination = Cleanup.RunOn(PosixSignal.SIGTERM, exitCode: 143);
+        return await RunAsync(args, Terminal.OfConsole());
+    }
 }

@@ -16,13 +16,15 @@ internal static class DotNet
     /// <param name="cancellationToken">Ends the run.</param>
     /// <param name="lineWritten">Called for each line of output as it comes, from any thread.</param>
     /// <param name="environment">More environment variables.</param>
+    /// <param name="started">Gets the process when it has started.</param>
     public static async Task<DotNetResult> RunAsync(
         string folder,
         string? packageCache,
         IEnumerable<string> arguments,
         CancellationToken cancellationToken,
         Action<string>? lineWritten = null,
-        IReadOnlyDictionary<string, string>? environment = null)
+        IReadOnlyDictionary<string, string>? environment = null,
+        Action<Process>? started = null)
     {
         ProcessStartInfo start = new(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet")
         {
@@ -63,6 +65,7 @@ internal static class DotNet
         process.OutputDataReceived += (_, line) => Append(output, line.Data, lineWritten);
         process.ErrorDataReceived += (_, line) => Append(output, line.Data, lineWritten);
         process.Start();
+        started?.Invoke(process);
         process.StandardInput.Close();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();

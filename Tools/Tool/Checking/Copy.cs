@@ -10,9 +10,11 @@ namespace MemTrace.Tool.Checking;
 /// <param name="RentName">For a call that rents from a pool of the .NET libraries: the method's name, where the sanitizer places it.</param>
 internal sealed record Copy(SourceRange Place, PlaceVerdict Verdict, SourceRange? RentName)
 {
-    public static Copy? Of(Place place, Compilation compilation) =>
+    public bool IsCounter { get; init; }
+
+    public static Copy? Of(Place place, Compilation compilation, bool isCounter) =>
         SourceRange.Of(place.Location) is { } range
-            ? new(range, place.Verdict, RentNameAt(place.Location, compilation))
+            ? new(range, place.Verdict, RentNameAt(place.Location, compilation)) { IsCounter = isCounter }
             : null;
 
     /// <summary>Each place once, with the worst verdict that any framework gives it.</summary>

@@ -11,6 +11,9 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
     /// <summary>Finds what would be found without the baseline files.</summary>
     public bool IgnoresBaseline { get; init; }
 
+    /// <summary>The check goes with a test run, which covers exempt projects too, and no caches.</summary>
+    public bool IsForTests { get; init; }
+
     /// <summary>Gets each project as soon as it is checked.</summary>
     public Action<ProjectResult> OnChecked { get; init; } = _ => { };
 
@@ -19,11 +22,12 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         if (solution.Sdk.Substitution is { } substitution)
             _notes.Add(substitution);
 
+        var setup = new SetupNotes(solution.File.Folder);
         List<ProjectResult> projects = [];
         foreach (var project in solution.Projects)
         {
             projects.Add(
-                await CheckAsync(project, name =>
+                await CheckAsync(project, setup, name =>
                     terminal.ShowProgress($"Checking {name}", projects.Count, solution.Projects.Count)
                 )
             );
@@ -31,24 +35,28 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
             OnChecked(projects[^1]);
         }
 
-        if (projects.Exists(project => project.Targets.Count > 0) && !projects.Exists(project => project.IsChecked))
-            _notes.Add(
-                "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers, or --annotations FILE."
-            );
+        _notes.AddRange(setup.For(projects, isOnlyForPools: IsForTests));
         return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
     }
 
-    private async Task<ProjectResult> CheckAsync(SolutionProject project, Action<string> onStart)
+    private async Task<ProjectResult> CheckAsync(SolutionProject project, SetupNotes setup, Action<string> onStart)
     {
         List<TargetResult> targets = [];
         List<(string Framework, ProjectProblem Problem)> problems = [];
-        var frameworks = 0;
+        var (frameworks, isExempt) = (0, false);
         await foreach (var loaded in project.CompileAsync(settings))
         {
+            if (!IsForTests && ProjectSettings.IsExempt(loaded.Options))
+            {
+                isExempt = true;
+                continue;
+            }
+
             frameworks++;
             onStart(loaded.Name);
             try
             {
+                setup.Add(loaded);
                 targets.Add(await TargetResult.CheckAsync(ApplyBaseline(loaded)));
                 problems.AddRange(targets[^1].Problems.Select(problem => (loaded.Framework, problem)));
 
@@ -73,9 +81,10 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         );
         return new(project.Path, targets)
         {
-            SkipReason = project.SkipReason,
+            SkipReason =
+                isExempt && frameworks == 0 ? "it keeps the mode None with TreatAsLocalProperty" : project.SkipReason,
             Problems = [.. project.Problems, .. merged],
-            OmitsFrameworks = project.OmitsFrameworks,
+            OmitsFrameworks = project.OmitsFrameworks || isExempt,
         };
     }
 

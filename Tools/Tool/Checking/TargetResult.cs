@@ -71,7 +71,7 @@ internal sealed record TargetResult(
             project.Framework,
             coverage is not null,
             Finding.Merge(findings),
-            [.. places.Select(place => Copy.Of(place, compilation)).OfType<Copy>()],
+            [.. places.Select(place => Copy.Of(place, compilation, coverage!.Counters.Contains(place))).OfType<Copy>()],
             problems
         );
     }

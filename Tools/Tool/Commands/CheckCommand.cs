@@ -12,6 +12,7 @@ internal sealed class CheckCommand : Command
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
     private readonly SettingsOptions _settings = new();
+    private readonly SourceRootOption _sourceRoot = new();
     private readonly Option<string[]> _projects = new("--project")
     {
         Description = "Check only this project. May be repeated.",
@@ -43,6 +44,7 @@ internal sealed class CheckCommand : Command
             [_settings.Pools, _settings.Annotations, _undecided, _format, _output, _failOn, _writeBaseline, _projects],
             Add
         );
+        Add(_sourceRoot);
         _load = new(this);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
@@ -76,6 +78,7 @@ internal sealed class CheckCommand : Command
             _settings.Read(parsed)
         );
         var options = _load.OptionsOf(parsed, _terminal) with { Projects = parsed.GetValue(_projects) ?? [] };
+        var sourceRoot = _sourceRoot.Read(parsed);
 
         // A run that fails must show why.
         var listsUndecided = parsed.GetValue(_undecided) || failOn == FailOn.Undecided;
@@ -83,9 +86,10 @@ internal sealed class CheckCommand : Command
             OutputFile.Prepare(file);
 
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
+        var folder = sourceRoot ?? solution.File.Folder;
         var text =
             format == Format.Text || file is not null
-                ? new TextReport(_terminal.Output, solution.File.Folder, _terminal.HasColors)
+                ? new TextReport(_terminal.Output, folder, _terminal.HasColors)
                 : null;
         var result = await new SolutionCheck(settings, _terminal)
         {
@@ -94,6 +98,17 @@ internal sealed class CheckCommand : Command
         }.RunAsync(solution);
         if (writesBaseline)
             result = Baseline.Write(result);
+
+        result = result with { Folder = folder };
+        if (format == Format.Sarif)
+            result = result with
+            {
+                Notes =
+                [
+                    .. result.Notes,
+                    .. CodeScanningNotes.For(result, listsUndecided, isRootChosen: sourceRoot is not null),
+                ],
+            };
 
         if (text is null)
             _terminal.Output.Write(Render(result, format, listsUndecided));

@@ -11,12 +11,17 @@ internal sealed class LoadArguments
         Description = "A solution, a solution filter, a project, or a folder that has one.",
         DefaultValueFactory = _ => ".",
     };
-    private readonly Option<string> _framework = new("--framework")
+    private readonly Option<string> _framework = new("--framework", "-f")
     {
         Description = "Use only this target framework.",
         HelpName = "TFM",
     };
-    private readonly Option<string[]> _properties = new("--property")
+    private readonly Option<string> _configuration = new("--configuration", "-c")
+    {
+        Description = "Use this build configuration, such as Release.",
+        HelpName = "NAME",
+    };
+    private readonly Option<string[]> _properties = new("--property", "-p")
     {
         Description = "Set an MSBuild property. May be repeated.",
         HelpName = "NAME=VALUE",
@@ -31,6 +36,7 @@ internal sealed class LoadArguments
     {
         command.Add(_path);
         command.Add(_framework);
+        command.Add(_configuration);
         command.Add(_properties);
         command.Add(_noRestore);
     }
@@ -47,6 +53,9 @@ internal sealed class LoadArguments
                 throw new BadInputException($"--property needs NAME=VALUE, and got '{property}'.");
             properties[name] = value;
         }
+
+        if (parsed.GetValue(_configuration) is { } configuration)
+            properties["Configuration"] = configuration;
 
         return new()
         {

@@ -32,12 +32,13 @@ internal sealed class TestCommand : Command
         var settings = new AddedSettings(checksPools: true, parsed.GetValue(_settings.Annotations) ?? []);
         var options = _load.OptionsOf(parsed, _terminal);
 
-        // The libraries under test may target another framework than the tests.
-        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options with { Framework = null });
-        var result = await new SolutionCheck(settings, _terminal).RunAsync(solution);
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options with { IsForTests = true });
+        var result = await new SolutionCheck(settings, _terminal) { IsForTests = true }.RunAsync(solution);
         var run = await SanitizedRun.StartAsync(solution, options.Framework, testArguments, _terminal.Error);
 
         var text = new TextReport(_terminal.Output, result.Folder, _terminal.HasColors);
+        foreach (var project in result.Projects)
+            text.Add(project);
         text.PrintProblems(result);
         new TestReport(result, run, _terminal.Output).Write();
         text.PrintNotes(result);

@@ -12,6 +12,9 @@ internal sealed record LoadOptions
     /// <summary>Global MSBuild properties.</summary>
     public IReadOnlyDictionary<string, string> Properties { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Also loads the referenced projects, with the frameworks that are referenced, and restores F# and Visual Basic projects.</summary>
+    public bool IsForTests { get; init; }
+
     public bool Restores { get; init; } = true;
 
     /// <summary>Gets the name of each step when it starts.</summary>

@@ -16,7 +16,7 @@ internal sealed class LoadedSolution : IDisposable
     private LoadedSolution(SolutionFile file, List<SolutionProject> projects, Sdk sdk, LoadOptions options)
     {
         (File, Projects, Sdk, _options) = (file, projects, sdk, options);
-        _workspace = MSBuildWorkspace.Create(sdk.Properties);
+        _workspace = MSBuildWorkspace.Create(ProjectSettings.LoadProperties(sdk));
     }
 
     public SolutionFile File { get; }
@@ -24,7 +24,7 @@ internal sealed class LoadedSolution : IDisposable
     public Sdk Sdk { get; }
 
     /// <summary>The projects that the options select, in the order of their paths.</summary>
-    public IReadOnlyList<SolutionProject> Projects { get; }
+    public IReadOnlyList<SolutionProject> Projects { get; private set; }
 
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
     /// <param name="options">What to load, and how.</param>
@@ -91,7 +91,10 @@ internal sealed class LoadedSolution : IDisposable
         if (present.Count == 0)
             return;
         if (_options.Restores)
-            await RestoreAsync(present);
+            await RestoreAsync([
+                .. present,
+                .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic),
+            ]);
 
         await OpenProjectsAsync(present);
         if (Generators.Unbuilt(_workspace.CurrentSolution) is [_, ..] generators)
@@ -106,18 +109,25 @@ internal sealed class LoadedSolution : IDisposable
             await OpenProjectsAsync(present);
         }
 
-        var targets = Generators
-            .WithOwnAttributes(_workspace.CurrentSolution)
-            .Projects.ToLookup(project => project.FilePath);
-        foreach (var project in present)
-            AddTargets(project, [.. targets[project.Path]]);
+        ChooseTargets(present);
+    }
+
+    private void ChooseTargets(List<SolutionProject> present)
+    {
+        var selection = new TargetSelection(Generators.WithOwnAttributes(_workspace.CurrentSolution), _options);
+        var chosen = selection.Choose(Projects);
+        var referenced = chosen
+            .Select(target => target.FilePath!)
+            .Except(Projects.Select(project => project.Path))
+            .Select(path => new SolutionProject(path))
+            .ToList();
+        Projects = [.. Projects.Concat(referenced).OrderBy(project => project.Path, StringComparer.Ordinal)];
+        foreach (var project in present.Concat(referenced))
+            AddTargets(project, selection.AllOf(project), chosen);
 
         if (present.TrueForAll(project => project.SkipReason is not null))
         {
-            var known = present
-                .SelectMany(project => targets[project.Path])
-                .Select(SolutionProject.FrameworkOf)
-                .Distinct();
+            var known = present.SelectMany(selection.AllOf).Select(SolutionProject.FrameworkOf).Distinct();
             throw new BadInputException(
                 $"No project targets '{_options.Framework}'. The frameworks: {string.Join(", ", known)}."
             );
@@ -188,14 +198,9 @@ internal sealed class LoadedSolution : IDisposable
             string.Concat(path.Select(letter => "%$@;'*?".Contains(letter) ? $"%{(int)letter:X2}" : $"{letter}"));
     }
 
-    private void AddTargets(SolutionProject project, List<Project> all)
+    private void AddTargets(SolutionProject project, List<Project> all, HashSet<Project> chosen)
     {
-        // A project that has failed may have no known framework, and must not pass for one that was left out.
-        project.Targets = all.FindAll(target =>
-            _options.Framework is not { } wanted
-            || SolutionProject.FrameworkOf(target) is var own
-                && (own is "" || own.Equals(wanted, StringComparison.OrdinalIgnoreCase))
-        );
+        project.Targets = all.FindAll(chosen.Contains);
         project.BuildMessages = MessagesAbout(project.Path);
         project.OmitsFrameworks = project.Targets.Count < all.Count;
         if (project is { OmitsFrameworks: true, Targets: [] })

@@ -11,6 +11,7 @@ internal sealed partial class Sdk : IDisposable
     private const string IgnoreWarnings = "-p:TreatWarningsAsErrors=false";
 
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("memtrace-");
+    private readonly Cleanup _scratchRemoval;
     private readonly GlobalJson? _globalJson;
 
     /// <summary>The working folder decides which SDK runs, wherever the project is.</summary>
@@ -18,6 +19,7 @@ internal sealed partial class Sdk : IDisposable
 
     private Sdk(SolutionFile file, IReadOnlyDictionary<string, string> properties)
     {
+        _scratchRemoval = new(() => Cleanup.DeleteFolder(ScratchFolder));
         (_workingFolder, _globalJson) = (file.Folder, GlobalJson.Find(file.Folder));
         if (file.Solution is { } solution)
             Properties["SolutionDir"] = Path.GetDirectoryName(solution) + Path.DirectorySeparatorChar;
@@ -74,13 +76,30 @@ internal sealed partial class Sdk : IDisposable
         return [.. details.Select(line => line.Trim()).Distinct()];
     }
 
-    public void Dispose() => _scratch.Delete(recursive: true);
+    public void Dispose() => _scratchRemoval.Dispose();
 
     /// <summary>Null on success. The locked mode keeps NuGet from rewriting a <c>packages.lock.json</c>.</summary>
     internal Task<ProjectProblem?> RestoreAsync(string path) => RunQuietlyAsync("restore", path, "--locked-mode");
 
     /// <summary>Null on success.</summary>
     internal Task<ProjectProblem?> BuildAsync(string path) => RunQuietlyAsync("build", path, "--no-restore");
+
+    /// <summary>The target frameworks of a project that the workspace cannot load. Empty if MSBuild cannot read it either.</summary>
+    internal async Task<string[]> FrameworksOfAsync(string project)
+    {
+        foreach (var property in (string[])["TargetFramework", "TargetFrameworks"])
+        {
+            List<string> lines = [];
+            if (await RunAsync("msbuild", [project, $"-getProperty:{property}"], lines.Add) != 0)
+                break;
+            var names = string.Concat(lines)
+                .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            if (names.Length > 0)
+                return names;
+        }
+
+        return [];
+    }
 
     private async Task ChooseAsync()
     {
@@ -142,6 +161,7 @@ internal sealed partial class Sdk : IDisposable
             );
         }
 
+        using var stop = new Cleanup(() => Stop(process));
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         await process.WaitForExitAsync();
@@ -155,6 +175,15 @@ internal sealed partial class Sdk : IDisposable
                     onLine(line.Data);
             }
         }
+    }
+
+    /// <summary>A build that went on would write to folders that are about to be deleted.</summary>
+    private static void Stop(Process process)
+    {
+        if (process.HasExited)
+            return;
+        process.Kill(entireProcessTree: true);
+        process.WaitForExit(TimeSpan.FromSeconds(10));
     }
 
     /// <summary>An error of MSBuild, between the file that raised it and the project that was built. Its further lines are indented.</summary>

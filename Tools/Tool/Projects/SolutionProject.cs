@@ -9,6 +9,8 @@ internal sealed class SolutionProject(string path)
 
     public string Name => System.IO.Path.GetFileNameWithoutExtension(path);
 
+    public bool IsFSharpOrVisualBasic => System.IO.Path.GetExtension(path).ToLowerInvariant() is ".fsproj" or ".vbproj";
+
     /// <summary>Why the project is left out on purpose. Null if it is not.</summary>
     public string? SkipReason { get; internal set; }
 

@@ -33,6 +33,7 @@ internal sealed class SarifReport(SolutionResult result)
 
     /// <summary>How often each fingerprint was given, since a member may have the same line twice.</summary>
     private readonly Dictionary<string, int> _occurrences = [];
+    private readonly LineHashes _lineHashes = new();
 
     public void Write(bool listsUndecided, TextWriter output)
     {
@@ -86,6 +87,7 @@ internal sealed class SarifReport(SolutionResult result)
 
     private object ResultOf(Finding finding)
     {
+        var (place, fingerprint) = (finding.Place ?? ProjectWith(finding), FingerprintOf(finding));
         var steps = finding.Steps.Select(step => new
         {
             location = new { physicalLocation = LocationOf(step.Place), message = MessageOf(step.Text) },
@@ -96,13 +98,17 @@ internal sealed class SarifReport(SolutionResult result)
             ruleIndex = s_rules.FindIndex(rule => rule.Id == finding.Rule.Id),
             level = LevelOf(finding.Severity),
             message = MessageOf(finding.Message),
-            locations = new[] { new { physicalLocation = LocationOf(finding.Place ?? ProjectWith(finding)) } },
+            locations = new[] { new { physicalLocation = LocationOf(place) } },
             codeFlows = finding.Steps.Count == 0
                 ? null
                 : new[] { new { threadFlows = new[] { new { locations = steps } } } },
 
-            // GitHub reads only this key.
-            partialFingerprints = new { primaryLocationLineHash = FingerprintOf(finding) },
+            // GitHub reads only the first key. The second also survives edits to the lines that follow.
+            partialFingerprints = new Dictionary<string, string>
+            {
+                ["primaryLocationLineHash"] = _lineHashes.At(place) ?? fingerprint,
+                ["memTrace/v1"] = fingerprint,
+            },
         };
     }
 

@@ -53,8 +53,7 @@ internal static class Words
 
     /// <summary>Explains a count of places that the findings do not add up to. Null if they do.</summary>
     public static string? CountRemark(SolutionResult result) =>
-        result.Count(PlaceVerdict.Faulty) > result.Findings.Count(finding => !finding.IsDoubt)
-            ? "One finding can make several copies faulty. Rules that are turned off count too."
+        result.Count(PlaceVerdict.Faulty) > result.Findings.Count(finding => !finding.IsDoubt) ? FaultyRemark(result)
         : result.Count(PlaceVerdict.Undecided) == 0 && result.Findings.Any(finding => finding.IsDoubt)
             ? "An MT5001 about a trace, a plain number or a copy that is faulty too adds no undecided place."
         : null;
@@ -62,4 +61,16 @@ internal static class Words
     /// <summary>One line, without characters that a terminal or a viewer would act on.</summary>
     public static string Printable(string text) =>
         string.Concat(text.Select(letter => char.IsControl(letter) || letter is '\u2028' or '\u2029' ? ' ' : letter));
+
+    private static string FaultyRemark(SolutionResult result)
+    {
+        var counters = result
+            .Projects.SelectMany(project => project.Copies)
+            .Count(copy => copy is { IsCounter: true, Verdict: PlaceVerdict.Faulty });
+        var cause =
+            counters > 0
+                ? $"'Faulty' includes {Count(counters, "counter")}. One finding can make both a copy and its counter faulty."
+                : "One finding can make several copies faulty.";
+        return $"{cause} Rules that are turned off count too.";
+    }
 }

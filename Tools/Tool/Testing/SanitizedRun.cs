@@ -10,7 +10,6 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
 {
     public bool HasFailed => ExitCode != 0 || Reports.Any(report => report.Failed);
 
-    /// <summary>Tests the projects that have restored, since one that has not would stop the whole run.</summary>
     public static async Task<SanitizedRun> StartAsync(
         LoadedSolution solution,
         string? framework,
@@ -18,24 +17,18 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
         TextWriter log
     )
     {
-        var (sdk, path) = (solution.Sdk, solution.File.Path);
-        var usable = solution
-            .Projects.Where(project => project is { Problems: [], SkipReason: null })
-            .Where(project =>
-                framework is null || project.Frameworks.Contains(framework, StringComparer.OrdinalIgnoreCase)
-            )
-            .Select(project => project.Path)
-            .ToList();
-        if (usable.Count == 0)
+        if (await TestedProjects.ChooseAsync(solution, framework) is not { } path)
             return new(null, [], "");
-        if (usable.Count < solution.Projects.Count)
-        {
-            path = Path.Combine(sdk.ScratchFolder, "Tested.slnf");
-            solution.File.WriteFilter(path, usable);
-        }
 
         // A new folder has no reports of earlier runs.
-        var folder = Directory.CreateTempSubdirectory("memtrace-reports-").FullName;
+        var (sdk, folder) = (solution.Sdk, Directory.CreateTempSubdirectory("memtrace-reports-").FullName);
+        var keepsReports = false;
+        using var cleanup = new Cleanup(() =>
+        {
+            SeparateOutput.RemoveAll(sdk.ScratchFolder, log);
+            if (!keepsReports)
+                Cleanup.DeleteFolder(folder);
+        });
         List<string> all =
         [
             .. sdk.UsesTestingPlatform
@@ -46,24 +39,24 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
             .. framework is not null ? ["--framework", framework] : Array.Empty<string>(),
             Sdk.PropertyArgument("MemTraceSanitize", "true"),
             Sdk.PropertyArgument("MemTraceSanitizeReports", folder),
-            Sdk.PropertyArgument(
-                "CustomAfterDirectoryBuildTargets",
-                Path.Combine(AppContext.BaseDirectory, "sanitizer", "AddSanitizer.targets")
-            ),
-            .. arguments,
+            Sdk.PropertyArgument("GeneratePackageOnBuild", "false"),
+            Sdk.PropertyArgument("_MemTraceScratchFolder", sdk.ScratchFolder),
+            ImportArgument("CustomBeforeMicrosoftCommonTargets", "SeparateOutput.targets"),
+            ImportArgument("CustomAfterDirectoryBuildTargets", "AddSanitizer.targets"),
+            // The instrumented build is never kept, so there is none to reuse.
+            .. arguments.Where(argument => argument != "--no-build"),
         ];
         log.WriteLine("Running the tests");
         var exitCode = await sdk.RunAsync("test", all, log.WriteLine);
-        if (Directory.GetFileSystemEntries(folder) is [])
-        {
-            Directory.Delete(folder);
-            return new(exitCode, [], "");
-        }
-
+        var reports = Directory.GetFiles(folder, "*.json");
+        keepsReports = reports.Length > 0;
         return new(
             exitCode,
-            [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal).Select(SanitizerReport.Read)],
-            folder
+            [.. reports.Order(StringComparer.Ordinal).Select(SanitizerReport.Read)],
+            keepsReports ? folder : ""
         );
     }
+
+    private static string ImportArgument(string property, string file) =>
+        Sdk.PropertyArgument(property, Path.Combine(AppContext.BaseDirectory, "sanitizer", file));
 }

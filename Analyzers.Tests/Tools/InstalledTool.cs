@@ -1,0 +1,124 @@
+using System.Diagnostics;
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Tour.Sdk;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+/// <summary>Packs the tool and the analyzers, and installs the tool outside the repository. Each test has a subfolder there.</summary>
+public sealed class InstalledTool : IAsyncLifetime
+{
+    public const string Analyzers = """<PackageReference Include="MemTrace.Analyzers" Version="*" />""";
+
+    private readonly UserFolder _user = new();
+
+    /// <summary>The test framework is the one that this build has restored, so no registry is needed.</summary>
+    public static string Xunit { get; } =
+        $"""<PackageReference Include="xunit.v3" Version="{typeof(FactAttribute).Assembly.GetName().Version!.ToString(3)}" />""";
+
+    public PackageFeed Feed => new(PathOf("feed"));
+
+    public async ValueTask InitializeAsync()
+    {
+        await Task.WhenAll(PackAsync("Tools/Tool"), PackAsync("CodeFixes"));
+        await DotNetAsync(0, "new", "tool-manifest");
+        await DotNetAsync(0, "tool", "install", "MemTrace.Tool", "--source", Feed.Folder);
+        Write(
+            "nuget.config",
+            $"""
+            <configuration>
+              <packageSources><clear /><add key="packed" value="{Feed.Folder}" /><add key="built" value="{Repository.PackageCache}" /></packageSources>
+              <packageSourceMapping>
+                <packageSource key="packed"><package pattern="MemTrace*" /></packageSource>
+                <packageSource key="built"><package pattern="*" /></packageSource>
+              </packageSourceMapping>
+            </configuration>
+            """
+        );
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _user.Dispose();
+        return default;
+    }
+
+    public string PathOf(string path) => Path.Combine(_user.Path, path);
+
+    public void Write(string path, string content) => _user.Write(path, content);
+
+    /// <summary>The project has the name of its folder. It targets .NET 10, unless the properties name a framework.</summary>
+    public void WriteProject(
+        string folder,
+        string properties = "",
+        string items = "",
+        string attributes = "",
+        string extension = "csproj"
+    )
+    {
+        var framework = properties.Contains("<TargetFramework", StringComparison.Ordinal)
+            ? ""
+            : "<TargetFramework>net10.0</TargetFramework>";
+        Write(
+            $"{folder}/{Path.GetFileName(folder)}.{extension}",
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk" {attributes}>
+              <PropertyGroup><ImplicitUsings>enable</ImplicitUsings>{framework}{properties}</PropertyGroup>
+              <ItemGroup>{items}</ItemGroup>
+            </Project>
+            """
+        );
+    }
+
+    /// <summary>The solution has all projects that are under the folder.</summary>
+    public void WriteSolution(string folder)
+    {
+        var projects = Directory
+            .GetFiles(PathOf(folder), "*.??proj", SearchOption.AllDirectories)
+            .Select(project => $"""<Project Path="{Path.GetRelativePath(PathOf(folder), project)}" />""");
+        Write($"{folder}/All.slnx", $"<Solution>{string.Concat(projects)}</Solution>");
+    }
+
+    public Task<string> MemTraceAsync(int exitCode, params string[] arguments) =>
+        DotNetAsync(exitCode, ["memtrace", .. arguments]);
+
+    public async Task<string> DotNetAsync(int exitCode, params string[] arguments) =>
+        (await _user.RunAsync(".", VariablesFor("tmp"), arguments)).EndedWith(exitCode).Output;
+
+    /// <summary>Starts the tool without the SDK in between, so that a test can send it a signal.</summary>
+    internal (Process Process, Task<DotNetResult> Result) Start(string[] arguments, string temporaryFolder)
+    {
+        var assembly = Directory.GetFiles(_user.Home, "MemTrace.Tool.dll", SearchOption.AllDirectories).Single();
+        Process? process = null;
+        var result = _user.RunAsync(".", VariablesFor(temporaryFolder), [assembly, .. arguments], started => process = started);
+        return (process!, result);
+    }
+
+    private Dictionary<string, string> VariablesFor(string temporaryFolder)
+    {
+        var path = Directory.CreateDirectory(PathOf(temporaryFolder)).FullName;
+        return new() { ["TMPDIR"] = path, ["TMP"] = path, ["NUGET_SCRATCH"] = PathOf("nuget-locks") };
+    }
+
+    private async Task PackAsync(string project)
+    {
+        string[] pack =
+        [
+            "pack",
+            project,
+            "--no-build",
+            "-c",
+            Repository.Configuration,
+            "-o",
+            Feed.Folder,
+            "-m:1",
+            $"-p:PublishDir={PathOf("publish")}/",
+            $"-p:NuspecOutputPath={PathOf("nuspec")}",
+        ];
+        (
+            await DotNet.RunAsync(Repository.Folder, packageCache: null, pack, TestContext.Current.CancellationToken)
+        ).EndedWith(0);
+    }
+}
+
+[CollectionDefinition(nameof(InstalledTool))]
+public sealed class InstalledToolCollection : ICollectionFixture<InstalledTool>;

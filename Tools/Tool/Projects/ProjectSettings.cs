@@ -1,0 +1,37 @@
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Tool.Projects;
+
+/// <summary>Adds the tool's MSBuild files to the projects that it loads, and reads what those files have found.</summary>
+internal static class ProjectSettings
+{
+    /// <summary>The global properties of the design-time build. One that the user has set wins.</summary>
+    public static Dictionary<string, string> LoadProperties(Sdk sdk)
+    {
+        var folder = Path.Combine(AppContext.BaseDirectory, "msbuild");
+        var properties = new Dictionary<string, string>(sdk.Properties, sdk.Properties.Comparer);
+        properties.TryAdd("_MemTraceScratchFolder", sdk.ScratchFolder);
+        properties.TryAdd("CustomAfterMicrosoftCSharpTargets", Path.Combine(folder, "ProjectSettings.targets"));
+        properties.TryAdd(
+            "CustomBeforeMicrosoftCommonCrossTargetingTargets",
+            Path.Combine(folder, "FrameworkList.targets")
+        );
+        return properties;
+    }
+
+    /// <summary>Whether the project has the mode <c>None</c>, and keeps it against the command line.</summary>
+    public static bool IsExempt(AnalyzerOptions options) =>
+        ReplacementOfNone(options).Equals("None", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Whether the project has the mode <c>None</c>, and is checked all the same.</summary>
+    public static bool IsModeOverridden(AnalyzerOptions options) =>
+        ReplacementOfNone(options) is not "" && !IsExempt(options);
+
+    private static string ReplacementOfNone(AnalyzerOptions options) =>
+        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(
+            "build_property._MemTraceReplacementOfNone",
+            out var mode
+        )
+            ? mode
+            : "";
+}
