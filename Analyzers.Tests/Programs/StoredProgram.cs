@@ -24,7 +24,7 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
             .GetDirectories(Folder)
             .SelectMany(topic => Directory.GetFiles(topic, "*.cs"))
             .Order(StringComparer.Ordinal)
-            .SelectMany(Read),
+            .SelectMany(path => Read(path, Folder)),
     ];
 
     private static readonly Dictionary<string, StoredProgram> ByName = All.ToDictionary(program => program.Name);
@@ -62,9 +62,10 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
             others
         );
 
-    private static IEnumerable<StoredProgram> Read(string path)
+    /// <summary>The programs of a file, with names that are relative to a folder.</summary>
+    public static IEnumerable<StoredProgram> Read(string path, string folder)
     {
-        string topic = System.IO.Path.GetRelativePath(Folder, path)[..^".cs".Length].Replace('\\', '/');
+        string topic = System.IO.Path.GetRelativePath(folder, path)[..^".cs".Length].Replace('\\', '/');
         return CSharpSyntaxTree
             .ParseText(File.ReadAllText(path), TestCompilation.ParseOptions)
             .GetCompilationUnitRoot()

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
@@ -57,7 +58,6 @@ internal sealed class HolderAnalysis
                 StartAtReads(chain.Arrival);
 
             var chains = Solve();
-            System.Diagnostics.Trace.WriteLine($"chains {chains.Count} links {chains.Sum(c => c.Links.Count)}"); //DBG
             var judge = new StoreJudge(chains, _graph, new(_solver, _graph), caches);
             var stores = chains.Where(IsLive).Select(chain => (Chain: chain, Verdict: judge.Judge(chain))).ToList();
             var known = _passed.Count;
@@ -112,9 +112,16 @@ internal sealed class HolderAnalysis
         {
             if (fact is { Entry: { } entry, IsCopy: false })
                 _entries.Add(entry);
-            _solver.Start(scope, result, fact);
+
+            // Nothing says which strings of a tracked object are its bulk data.
+            var isObject = fact.IsCopy && result.Shape.Contents().Any(content => !IsSystem(content.Shape.Type));
+            _solver.Start(scope, result, fact with { IsTracked = isObject && IsKnownToPaths(scope.Source, result.Function.Project), IsPossible = isObject && !_graph.Shapes.Has(result.Shape, ShapeKind.Bytes) });
         }
     }
+
+    /// <summary>The path engine does not read the annotation files of other projects.</summary>
+    private bool IsKnownToPaths(IMethodSymbol source, SourceProject caller) =>
+        (_graph.Shapes.ProjectOf(source) ?? caller) == caller || caller.Contracts?.IsOnlyAnnotated(source) == false;
 
     /// <summary>A reader only borrows what the field has.</summary>
     private void StartAtReads(Arrival arrival)

@@ -136,7 +136,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         }
 
         // Any number that code out of sight computes from payload may be its size.
-        if (!hasSource || isDelegate || call.Method.IsAbstract)
+        if (!hasSource || isDelegate || call.Method.IsAbstract || writer.ContractOf(call.Method).Bytes is not null)
         {
             foreach (var number in call.Results.Where(result => result?.Shape.Kind == ShapeKind.Number))
                 writer.LinkAll(call.Arguments, number, EdgeKind.Measure);

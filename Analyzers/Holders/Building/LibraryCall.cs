@@ -35,6 +35,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
         if (call.IsConstructor && call.ValueAt(0) is { Shape.KeepsDelegate: true } lazy)
             writer.LinkAll(call.Arguments.Skip(1), lazy, EdgeKind.Capture);
 
+        PassState();
         var destination = DestinationPort();
         for (var port = call.IsConstructor ? 1 : 0; port < call.Arguments.Length; port++)
         {
@@ -52,6 +53,19 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
         if (destination is { } target)
             CompleteDestination(call.Arguments[target]);
+    }
+
+    /// <summary><c>QueueUserWorkItem(callback, state)</c> passes its <c>object</c> to the callback that takes one.</summary>
+    private void PassState()
+    {
+        var passes =
+            from callback in _method.Parameters
+            from taken in (callback.Type as INamedTypeSymbol)?.DelegateInvokeMethod?.Parameters ?? []
+            from state in _method.OriginalDefinition.Parameters
+            where taken.Type.SpecialType == SpecialType.System_Object && state.Type.SpecialType == SpecialType.System_Object
+            select (State: call.Arguments[state.Ordinal + 1], Callback: call.Arguments[callback.Ordinal + 1], Port: taken.Ordinal + 1);
+        foreach (var (state, callback, port) in passes)
+            writer.Link(state, callback, EdgeKind.Invoke, Slot.At(port));
     }
 
     private ITypeSymbol DeclaredAt(int port) => port == 0 ? _method.OriginalDefinition.ContainingType : _method.OriginalDefinition.Parameters[port - 1].Type;

@@ -53,16 +53,16 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             _inputs.Add(((path?.Slots ?? []).Aggregate(argument, (outer, slot) => writer.Link(outer, writer.Untyped(), EdgeKind.Load, slot)!), variable, port));
     }
 
-    /// <summary>An instance member returns a part of its receiver. Other members return a new container.</summary>
+    /// <summary>An instance member returns a part of its receiver. Other members return a new container. A removed element is as good as new.</summary>
     private void AddResult(Node? result, ITypeSymbol declared)
     {
         if (result is null)
             return;
         var makesContainer = call.IsConstructor || call.Method.IsStatic || call.Method.HasTag("copies");
         var isNew = makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
-        if (isNew)
-            result.Allocation = Allocation.New;
-        writer.Link(Gather(declared, _ => true), result, isNew ? EdgeKind.Collect : EdgeKind.Move);
+        var isTakenOut = declared is ITypeParameterSymbol && call.Method.HasTag("removes");
+        result.Allocation = isNew ? Allocation.New : isTakenOut ? Allocation.Fixed : Allocation.None;
+        writer.Link(Gather(declared, _ => true), result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }
 
     /// <summary>A value of the declared type that is made of the inputs at some ports. Null if none fits.</summary>

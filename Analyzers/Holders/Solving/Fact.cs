@@ -12,6 +12,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>The bytes were copied since the start of the flow. Otherwise they are borrowed.</summary>
     public bool IsCopy { get; init; }
 
+    /// <summary>The bytes belong to an object from a <c>[TracksMemory]</c> member, whose report the path engine checks.</summary>
+    public bool IsTracked { get; init; }
+
     public Extent Extent { get; init; }
 
     /// <inheritdoc cref="Edge.IsPossible"/>

@@ -66,7 +66,6 @@ internal sealed class Solver
             else
                 _writes.Continue(step);
         }
-        System.Diagnostics.Trace.WriteLine($"steps {_work.Count} scopes {_callees.Count} arrivals {Arrivals.Count} functions {_graph.FunctionCount}"); //DBG
 
         return hasWorked;
     }
@@ -76,8 +75,8 @@ internal sealed class Solver
         if (node is null || (fact.IsSize && !FollowsSizes) || (fact.IsMinor && !FollowsMinor))
             return;
 
-        // A call that has returned counts once, whatever it has called. A constructor or an accessor does not count.
-        var isFree = call is null || (calleeExit is not null && (call.IsConstructor || call.Method.AssociatedSymbol is not null));
+        // A call that has returned counts once, whatever it has called. An accessor, and a call that only writes, do not count.
+        var isFree = call is null || (calleeExit is not null && (fact.Write is not null || call.Method.AssociatedSymbol is not null));
         var calls = previous.Calls + (isFree ? 0 : 1);
         foreach (var adapted in Types.Adapt(fact, node.Shape))
             Enqueue(new(previous.Scope, node, adapted, previous) { Edge = edge, Call = call, CalleeExit = calleeExit, Calls = calls });
@@ -168,7 +167,11 @@ internal sealed class Solver
             Enter(step, call, callee => callee.Inputs[port]);
 
         var output = Array.IndexOf(node.Function.Outputs, node);
-        if (output >= 0 && !Leave(step, output) && fact.Path?.Head == Slot.Captured && node.Shape.Kind == ShapeKind.Container)
+        if (output < 0 || Leave(step, output))
+            return;
+
+        // return client.WriteAsync(copy); no caller is in sight, so the task is the holder. One from a field has its holder already.
+        if (fact.Path?.Head == Slot.Captured && node.Shape.Kind == ShapeKind.Container && step.Scope is not HolderScope)
             Arrivals.Add(new(step, HolderKind.Task));
     }
 

@@ -51,6 +51,7 @@ internal sealed class Transfer(PayloadTypes types)
         {
             Extent = before > edge.Extent ? before : edge.Extent,
             IsCopy = fact.IsCopy || isCopied,
+            IsTracked = fact.IsTracked && !isCopied,
             Acquisition = isCopied ? new(edge.Syntax, edge.Function) : fact.Acquisition,
             Write = edge.Kind == EdgeKind.Fill ? new(WriteKind.Fill, null) : null,
         };

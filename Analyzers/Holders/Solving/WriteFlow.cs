@@ -98,7 +98,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         }
         else if (write.Place is null && node.Shape.Layers.Any(layer => layer.IsBuffer) && isMemory)
         {
-            var room = node.Allocation switch { Allocation.Small => Extent.Small, Allocation.Fixed when !fact.IsMinor => Extent.Fixed, _ => fact.Extent };
+            var room = node.Allocation switch { Allocation.Small => Extent.Small, Allocation.Fixed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed, _ => fact.Extent };
             solver.Add(step, node, PayloadTypes.AsBufferIn(node.Shape, fact) with { Extent = room });
         }
 

@@ -111,14 +111,14 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private static bool Ends(SyntaxNode start, Count end) => !end.IsConditional && Ends(start, end.Syntax);
 
     private static bool Ends(SyntaxNode start, SyntaxNode end) =>
-        end is UsingStatementSyntax or LocalDeclarationStatementSyntax || StatementOrder.AlwaysFollows(start, end);
+        (end is UsingStatementSyntax or LocalDeclarationStatementSyntax && StatementOrder.FunctionOf(start) == StatementOrder.FunctionOf(end)) || StatementOrder.AlwaysFollows(start, end);
 
     /// <summary><c>using var room = await trace.ReserveAsync(copy.Length);</c></summary>
     private static bool IsDisposedReservation(Count start) =>
         start.Function.Calls.Where(call => call.Syntax == start.Syntax)
             .SelectMany(call => call.Results.Append(call.ValueAt(0)))
             .SelectMany(result => result?.Aliases() ?? [])
-            .Any(alias => alias.Sink is { Kind: SinkKind.Dispose } disposal && alias.Function == start.Function && Ends(start.Syntax, disposal.Syntax));
+            .Any(alias => alias.Sink is { Kind: SinkKind.Dispose } disposal && Ends(start.Syntax, disposal.Syntax));
 }
 
 /// <summary>An addition or subtraction, or the call of a helper that makes one.</summary>

@@ -42,6 +42,9 @@ internal enum HolderState
     Minor,
     Cache,
     Counted,
+
+    /// <summary>It keeps a tracked object. The path engine decides whether that is reported, and gives the finding.</summary>
+    Tracked,
     Undecided,
     Uncounted,
 }

@@ -54,5 +54,5 @@ internal static class StatementOrder
     private static bool IsFunction(SyntaxNode node) =>
         node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax);
 
-    private static SyntaxNode? FunctionOf(SyntaxNode code) => code.Ancestors().FirstOrDefault(IsFunction);
+    public static SyntaxNode? FunctionOf(SyntaxNode code) => code.Ancestors().FirstOrDefault(IsFunction);
 }

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Holders.States.HolderState;
 
@@ -29,12 +30,15 @@ internal sealed class StoreJudge
     }
 
     public StoreVerdict Judge(Chain chain) =>
-        AsMinor(chain) ?? AsCache(chain) ?? AsCounted(chain) ?? AsUndecided(chain) ?? AsUncounted(chain);
+        AsMinor(chain) ?? AsCache(chain) ?? AsCounted(chain) ?? AsTracked(chain) ?? AsUndecided(chain) ?? AsUncounted(chain);
 
     /// <summary>Whether the field is the current element of an enumerator, which the next element replaces.</summary>
     public static bool IsCursor(Chain chain) =>
         chain.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign }
-        && chain.Arrival.Field?.Field!.ContainingType.AllInterfaces.Any(type => type.Name is "IEnumerator" or "IAsyncEnumerator" && IsSystem(type)) == true;
+        && chain.Arrival.Field is { } field && IsInEnumerator(field);
+
+    private static bool IsInEnumerator(Slot field) =>
+        field.Field!.ContainingType.SelfAndBases().Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
 
     /// <summary>The other stores of the same bytes into fields.</summary>
     private IEnumerable<Chain> SiblingsOf(Chain chain) =>
@@ -84,8 +88,16 @@ internal sealed class StoreJudge
         if (beside.Prepend(field).SelectMany(_counts.OfContent).FirstOrDefault(count => count.Kind == CountKind.Release) is { } release)
             return new(Counted, "its content is released", release.Syntax);
 
-        var bringsItsCount = chain.Start is HolderScope from && !chain.Fact.IsCopy && (from.Holder == field || IsSubtracted(field));
-        return bringsItsCount ? new(Counted, "they are counted already") : null;
+        return BringsItsCount(chain, field) ? new(Counted, "they are counted already") : null;
+    }
+
+    /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
+    private bool BringsItsCount(Chain chain, Slot field)
+    {
+        if (chain is not { Start: HolderScope { Holder: var origin }, Fact.IsCopy: false } || IsInEnumerator(origin))
+            return false;
+        var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
+        return origin == field || IsSubtracted(field) || isNeverSubtracted || (IsEmptiedWith(field, origin) && !_countsAlong[chain].Exists(count => count.IsEnd));
     }
 
     private bool Covers(Count count, Chain chain) =>
@@ -116,9 +128,17 @@ internal sealed class StoreJudge
 
     private bool IsSubtracted(Slot field) => _counts.OfContent(field).Any(count => count.IsEnd);
 
-    private bool IsEmptiedWith(Slot field, Slot other) => _removals.Of(other) is { Count: > 0 } removers && removers.IsSubsetOf(_removals.Of(field));
+    /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
+    private bool IsEmptiedWith(Slot field, Slot counted) =>
+        _removals.Of(counted).Where(_counts.Subtracts).ToList() is { Count: > 0 } removers && _removals.Of(field).IsSupersetOf(removers);
 
     private bool IsEmptiedAtSubtraction(Slot field) => _removals.Of(field).Any(_counts.Subtracts);
+
+    /// <summary>The paths know more ways to report a copy. What they can miss is a holder that outlives the count.</summary>
+    private StoreVerdict? AsTracked(Chain chain) =>
+        chain.Fact.IsTracked && chain.Arrival.Kind != HolderKind.Unchecked && _countsAlong[chain] is []
+            ? new(Tracked, "they are a tracked copy, whose report the other rules check")
+            : null;
 
     private StoreVerdict? AsUndecided(Chain chain)
     {
@@ -159,7 +179,7 @@ internal sealed class StoreJudge
     }
 
     private StoreVerdict AsUncounted(Chain chain) =>
-        _countsAlong[chain].FirstOrDefault() switch
+        _countsAlong[chain].Find(count => count.Kind != CountKind.Lasting || !_cached.Contains(OwnerOf(count, chain)!)) switch
         {
             null => new(Uncounted, "nothing counts them"),
             { Kind: CountKind.Lasting } taken => new(Uncounted, $"their count is for '{OwnerOf(taken, chain)!.Arrival.Field!.Field!.Name}'", taken.Syntax),

@@ -53,6 +53,6 @@ internal static class HolderDiagnostic
             ? "Add their size to a [CountsMemory] counter or a trace at the store, and subtract it at each removal"
             : "Add their size to a [CountsMemory] counter or a trace before it starts, and subtract it when it ends";
 
-    private static string LineOf(SyntaxNode code) =>
+    public static string LineOf(SyntaxNode code) =>
         $"{code.SyntaxTree.FilePath.Split('/', '\\')[^1]}:{code.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";
 }

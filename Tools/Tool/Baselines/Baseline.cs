@@ -1,5 +1,8 @@
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Reports;
+using Microsoft.CodeAnalysis;
+using Finding = MemTrace.Tool.Checking.Finding;
 
 namespace MemTrace.Tool.Baselines;
 
@@ -21,7 +24,7 @@ internal static class Baseline
         List<string> notes = [];
         foreach (var (path, projects, old) in files)
         {
-            var entries = Update(old, projects, Path.GetDirectoryName(path)!);
+            var entries = Update(old, projects, result.Projects, Path.GetDirectoryName(path)!);
             if (old.Count == 0 && entries.Count == 0)
                 continue;
 
@@ -40,18 +43,19 @@ internal static class Baseline
         };
     }
 
-    private static List<BaselineEntry> Update(List<BaselineEntry> old, List<ProjectResult> projects, string folder)
+    private static List<BaselineEntry> Update(List<BaselineEntry> old, List<ProjectResult> projects, IReadOnlyList<ProjectResult> solution, string folder)
     {
         var found =
             from project in projects
             from target in project.Targets
             from finding in target.Findings.Where(NeedsEntry)
-            let build = new Build(Path.GetFileName(project.Path), target.Framework)
+            let builds = finding.FoundThrough.Append((project.Path, target.Framework))
+            let named = TargetOf(finding, old)
             select new BaselineEntry(
-                finding.Rule.Id,
-                finding.Member!,
-                BaselineFile.AttributeFor(finding.Rule, finding.Member!),
-                [build]
+                named.Rule.Id,
+                named.Member,
+                BaselineFile.AttributeFor(named.Rule, named.Member),
+                [.. builds.Select(build => new Build(Path.GetRelativePath(folder, build.Path).Replace('\\', '/'), build.Framework))]
             );
 
         // An old entry comes first, so that its text is kept.
@@ -82,11 +86,17 @@ internal static class Baseline
 
         // A project or framework that is gone needs no check.
         bool IsUnchecked(Build build) =>
-            projects.Find(project => Path.GetFileName(project.Path) == build.Project) is { } project
+            solution.FirstOrDefault(project => project.Path == Path.GetFullPath(build.Project, folder) && project.IsChecked) is { } project
                 ? project.Problems.Count > 0
                     || (project.OmitsFrameworks && project.Targets.All(target => target.Framework != build.Framework))
                 : File.Exists(Path.Combine(folder, build.Project));
     }
+
+    /// <summary>An entry for a field accepts that holder alone. An older entry for the member stays, with its justification.</summary>
+    private static (DiagnosticDescriptor Rule, string Member) TargetOf(Finding finding, List<BaselineEntry> old) =>
+        finding.Holder is { } field && !old.Exists(entry => KeyOf(entry) == (finding.Rule.Id, finding.Member))
+            ? (Descriptors.MT1010UncountedHolder, field)
+            : (finding.Rule, finding.Member!);
 
     private static bool IsCheckedInFull(ProjectResult project) => project is { Problems: [], OmitsFrameworks: false };
 

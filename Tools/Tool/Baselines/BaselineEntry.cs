@@ -8,6 +8,6 @@ namespace MemTrace.Tool.Baselines;
 internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds);
 
 /// <summary>A project for one target framework. Projects in the same folder share a baseline.</summary>
-/// <param name="Project">The name of the project file.</param>
+/// <param name="Project">The path of the project file, relative to the baseline.</param>
 /// <param name="Framework">Empty if it is not known.</param>
 internal readonly record struct Build(string Project, string Framework);

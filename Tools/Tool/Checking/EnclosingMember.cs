@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -32,6 +34,15 @@ internal static class EnclosingMember
 
         return null;
     }
+
+    /// <summary>The same for the field that a finding names as its holder.</summary>
+    public static string? IdOfHolder(Diagnostic finding, Compilation compilation) =>
+        finding.Properties.GetValueOrDefault(FindingProperties.HolderKind) == nameof(HolderKind.Field)
+        && finding.Properties.GetValueOrDefault(FindingProperties.Holder) is { } id
+        && DocumentationCommentId.GetFirstSymbolForDeclarationId(id, compilation) is { Locations: [{ SourceTree: { } file } declared, ..] }
+        && compilation.ContainsSyntaxTree(file)
+            ? IdAt(declared, compilation)
+            : null;
 
     private static ISymbol? DeclaredBy(SyntaxNode node, SemanticModel model) =>
         node switch

@@ -23,6 +23,12 @@ internal sealed record Finding(
     /// <summary>A pragma, an attribute or the baseline hides it.</summary>
     public bool IsSuppressed { get; init; }
 
+    /// <summary>The documentation ID at which a suppression of MT1010 accepts the field that keeps the bytes. Null if no field does.</summary>
+    public string? Holder { get; init; }
+
+    /// <summary>The other projects that the bytes pass. A check without them does not find it.</summary>
+    public IReadOnlyList<(string Path, string Framework)> FoundThrough { get; init; } = [];
+
     public bool IsWarningOrError => Severity >= DiagnosticSeverity.Warning;
 
     /// <summary>An undecided copy that the project has not turned into a warning or an error.</summary>
@@ -57,6 +63,7 @@ internal sealed record Finding(
         )
         {
             IsSuppressed = diagnostic.IsSuppressed,
+            Holder = EnclosingMember.IdOfHolder(diagnostic, compilation),
         };
 
     /// <summary>Each finding once, the most severe first. It stays suppressed only if it is suppressed everywhere.</summary>

@@ -22,12 +22,20 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         if (solution.Sdk.Substitution is { } substitution)
             _notes.Add(substitution);
 
+        Dictionary<SolutionProject, List<LoadedProject>> compiled = [];
+        foreach (var project in solution.Projects)
+        {
+            terminal.ShowProgress($"Compiling {project.Name}", compiled.Count, solution.Projects.Count);
+            compiled[project] = await project.CompileAsync(settings).Select(ApplyBaseline).ToListAsync();
+        }
+
+        var holders = new SolutionHolders(compiled.Values.SelectMany(targets => targets).Where(loaded => !IsForTests && !ProjectSettings.IsExempt(loaded.Options)));
         var setup = new SetupNotes(solution.File.Folder);
         List<ProjectResult> projects = [];
         foreach (var project in solution.Projects)
         {
             projects.Add(
-                await CheckAsync(project, setup, name =>
+                await CheckAsync(project, compiled[project], holders, setup, name =>
                     terminal.ShowProgress($"Checking {name}", projects.Count, solution.Projects.Count)
                 )
             );
@@ -39,12 +47,12 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
     }
 
-    private async Task<ProjectResult> CheckAsync(SolutionProject project, SetupNotes setup, Action<string> onStart)
+    private async Task<ProjectResult> CheckAsync(SolutionProject project, List<LoadedProject> compiled, SolutionHolders holders, SetupNotes setup, Action<string> onStart)
     {
         List<TargetResult> targets = [];
         List<(string Framework, ProjectProblem Problem)> problems = [];
         var (frameworks, isExempt) = (0, false);
-        await foreach (var loaded in project.CompileAsync(settings))
+        foreach (var loaded in compiled)
         {
             if (!IsForTests && ProjectSettings.IsExempt(loaded.Options))
             {
@@ -57,7 +65,7 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
             try
             {
                 setup.Add(loaded);
-                targets.Add(await TargetResult.CheckAsync(ApplyBaseline(loaded)));
+                targets.Add(holders.AddTo(await TargetResult.CheckAsync(loaded), loaded));
                 problems.AddRange(targets[^1].Problems.Select(problem => (loaded.Framework, problem)));
 
                 // MSBuild's messages may explain compiler errors. After a failed restore they only repeat it.

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Reporting;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -28,7 +29,7 @@ internal static class AnalyzerRules
 
     /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
     public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
-    [.. s_all.Where(rule => rule is not FlowRule)];
+    [.. s_all.Where(rule => rule is not (FlowRule or MT1010UncountedHolder))];
 
     public static bool IsFault(Diagnostic finding) => finding.Id != Undecided.Id;
 

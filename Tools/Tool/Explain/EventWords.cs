@@ -132,6 +132,7 @@ internal static class EventWords
             ViolationKind.ReleasedUnreported => "is released, although it was not reported",
             ViolationKind.UsedAfterRelease => "is used after its release",
             ViolationKind.HeldAcrossSuspension => "is not reported before the method is suspended",
+            ViolationKind.LentOutOfSight => "is lent to callers that may be out of sight",
             ViolationKind.BorrowKept => "is kept uncounted",
             ViolationKind.WrongTrace => "is released from another trace than it was reported to",
             ViolationKind.Resized => "has another size than was reported",

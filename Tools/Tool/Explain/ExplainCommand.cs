@@ -6,7 +6,7 @@ namespace MemTrace.Tool.Explain;
 /// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 internal static class ExplainCommand
 {
-    public const string Description = "Explains why a method has a finding, or why it has none.";
+    public const string Description = "Explains why a method or a holder has a finding, or why it has none.";
     private const int MaxSuggestions = 20;
 
     /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
@@ -37,15 +37,17 @@ internal static class ExplainCommand
         var others = new List<IMethodSymbol>();
 
         // A member is explained for the first target framework that has it.
-        var explained = new HashSet<(string Project, string File, int Position)>();
+        var explained = new Dictionary<(string Project, string File, int Position), SyntaxNode>();
+        List<LoadedProject> projects = [];
         await foreach (var project in LoadAsync(path, settings, options))
         {
+            projects.Add(project);
             var before = explained.Count;
             foreach (var (declaration, method) in NamedMembers.In(project.Compilation))
             {
                 if (!NamedMembers.Matches(method, name))
                     others.Add(method);
-                else if (explained.Add((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart)))
+                else if (explained.TryAdd((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart), declaration))
                     Explanation.Write(project, declaration, method, isBrief, output);
             }
 
@@ -53,7 +55,8 @@ internal static class ExplainCommand
                 AnalysisCost.Write(project, output);
         }
 
-        if (explained.Count == 0)
+        var hasHolders = HolderSection.Write(projects, name, [.. explained.Values], output);
+        if (explained.Count == 0 && !hasHolders)
             throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
     }
 

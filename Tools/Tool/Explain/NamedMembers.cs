@@ -19,9 +19,10 @@ internal static class NamedMembers
 
     /// <summary>Whether the name is that of the member, with any number of the types and namespaces around it.</summary>
     public static bool Matches(IMethodSymbol method, string name) =>
-        new[] { NameOf(method), method.Name }.Any(own =>
-            $".{FullNameOf(method.ContainingType)}.{own}".EndsWith($".{name}", StringComparison.Ordinal)
-        );
+        Matches(method, NameOf(method), name) || Matches(method, method.Name, name);
+
+    public static bool Matches(ISymbol member, string ownName, string name) =>
+        $".{FullNameOf(member.ContainingType)}.{ownName}".EndsWith($".{name}", StringComparison.Ordinal);
 
     /// <summary>The name in the source. A constructor has that of its type, and an accessor that of its property.</summary>
     public static string NameOf(IMethodSymbol method) =>

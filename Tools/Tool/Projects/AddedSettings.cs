@@ -17,7 +17,7 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
     public AnalyzerOptions AddTo(AnalyzerOptions own) =>
         new(
             own.AdditionalFiles.AddRange(_annotations),
-            checksPools ? new PoolsProvider(own.AnalyzerConfigOptionsProvider) : own.AnalyzerConfigOptionsProvider
+            new Provider(own.AnalyzerConfigOptionsProvider, checksPools)
         );
 
     private static AdditionalText Read(string path)
@@ -38,23 +38,24 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
         public override SourceText GetText(CancellationToken cancellationToken = default) => text;
     }
 
-    private sealed class PoolsProvider(AnalyzerConfigOptionsProvider own) : AnalyzerConfigOptionsProvider
+    private sealed class Provider(AnalyzerConfigOptionsProvider own, bool checksPools) : AnalyzerConfigOptionsProvider
     {
-        public override AnalyzerConfigOptions GlobalOptions { get; } = new PoolsOptions(own.GlobalOptions);
+        public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(own.GlobalOptions, checksPools);
 
         public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => own.GetOptions(tree);
 
         public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => own.GetOptions(textFile);
     }
 
-    private sealed class PoolsOptions(AnalyzerConfigOptions own) : AnalyzerConfigOptions
+    private sealed class Properties(AnalyzerConfigOptions own, bool checksPools) : AnalyzerConfigOptions
     {
         public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value)
         {
-            if (!KeyComparer.Equals(key, BuildProperties.Pools))
-                return own.TryGetValue(key, out value);
-            value = bool.TrueString;
-            return true;
+            // The tool follows references once for the whole solution, and not in each executable.
+            value = KeyComparer.Equals(key, BuildProperties.FollowReferences) ? bool.FalseString
+                : KeyComparer.Equals(key, BuildProperties.Pools) && checksPools ? bool.TrueString
+                : null;
+            return value is not null || own.TryGetValue(key, out value);
         }
     }
 }

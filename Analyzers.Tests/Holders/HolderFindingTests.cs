@@ -1,0 +1,70 @@
+using System.Globalization;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Holders;
+
+public sealed class HolderFindingTests
+{
+    [Fact]
+    public async Task Message_NamesTheHolderTheCacheAndTheStore()
+    {
+        var finding = Assert.Single(await CheckAsync("""
+            private readonly Queue<byte[]> _queue = []; // MT1010
+            public void Read() => Keep(cache.Get(1).Data.ToArray());
+            public void ReadAgain() => Keep(cache.Get(2).Data.ToArray());
+            private void Keep(byte[] copy) => _queue.Enqueue(copy);
+            """));
+
+        Assert.StartsWith(
+            "'Reader._queue' keeps a copy of bytes from 'ICache.Get' (stored by '_queue.Enqueue(copy)' at App.cs:15), and nothing counts them. Add their size",
+            finding.GetMessage(CultureInfo.InvariantCulture));
+        Assert.Equal(
+            ["cache.Get(1)", "cache.Get(1).Data.ToArray()", "Keep(cache.Get(1).Data.ToArray())", "_queue.Enqueue(copy)"],
+            finding.AdditionalLocations.Select(step => step.SourceTree!.GetText().ToString(step.SourceSpan)));
+    }
+
+    [Fact]
+    public Task StoreWithAnotherWarning_GetsNoSecondOne() =>
+        CheckAsync("""
+            private readonly Queue<byte[]> _queue = [];
+            public void Read() => _queue.Enqueue(cache.Bytes(1).ToArray()); // MT1007
+            """);
+
+    [Fact]
+    public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
+        CheckAsync("""
+            [SuppressMessage("MemTrace.Reporting", "MT1010")]
+            private readonly Queue<byte[]> _accepted = [];
+            private readonly Queue<byte[]> _other = []; // MT1010
+            public void Read()
+            {
+                _accepted.Enqueue(cache.Bytes(1).ToArray());
+                _accepted.Enqueue(cache.Get(1).Data.ToArray());
+                _other.Enqueue(cache.Get(1).Data.ToArray());
+            }
+            """);
+
+    [Fact]
+    public Task PragmaForMT1007_StillHidesTheCopy() =>
+        CheckAsync("""
+            private readonly Queue<byte[]> _queue = [];
+            private byte[]? _last;
+            public void Read()
+            {
+            #pragma warning disable MT1007
+                byte[] copy = cache.Bytes(1).ToArray();
+            #pragma warning restore MT1007
+                _queue.Enqueue(copy);
+                _last = copy;
+            }
+            """);
+
+    private static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
+    {
+        var source = $"{HolderRun.Cache}public class Reader(ICache cache) {{\n{members}\n}}";
+        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), new([]));
+        ExpectedFindings.AssertMatch(source, findings);
+        return findings;
+    }
+}

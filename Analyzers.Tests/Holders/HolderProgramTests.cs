@@ -1,0 +1,34 @@
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Programs;
+
+namespace MemTrace.Analyzers.Tests.Holders;
+
+/// <summary>In the programs, <c>// uncounted</c> and <c>// undecided</c> give the state of the holder on that line.</summary>
+public sealed class HolderProgramTests
+{
+    private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Holders", "Programs");
+
+    private static readonly Dictionary<string, StoredProgram> Programs = Directory.GetFiles(Folder).SelectMany(path => StoredProgram.Read(path, Folder)).ToDictionary(program => program.Name);
+
+    public static TheoryData<string> Names => [.. Programs.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Program_HasTheHoldersInItsComments(string name)
+    {
+        var program = Programs[name];
+        var expected = (
+            from line in program.PaddedSource.Split('\n').Index()
+            from state in new[] { HolderState.Uncounted, HolderState.Undecided }
+            where line.Item.EndsWith($"// {state}", StringComparison.OrdinalIgnoreCase)
+            select (Line: line.Index, State: state)
+        ).ToList();
+
+        var open = HolderRun.In(HolderRun.Project("App", program.PaddedSource)).Where(holder => holder.State >= HolderState.Undecided);
+
+        Assert.Equal(expected, open.Select(holder => (holder.Location.GetLineSpan().StartLinePosition.Line, holder.State)));
+        if (expected.Exists(holder => holder.State == HolderState.Uncounted))
+            Assert.Contains(await program.AnalyzeAsync(), finding => finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning);
+    }
+}

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Holders;
+
+/// <summary>Runs the holder analysis by itself.</summary>
+internal static class HolderRun
+{
+    public const string Cache = """
+        public sealed record Page(string Key, byte[] Data);
+
+        public interface ICache
+        {
+            [LendsMemory]
+            Page Get(int id);
+
+            [LendsMemory]
+            byte[] Bytes(int id);
+        }
+
+        """;
+
+    public static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public static Compilation Project(string name, string source, params Compilation[] references) =>
+        TestCompilation.Create(source, Path.GetFullPath($"/{name}/{name}.cs")).Compilation.WithAssemblyName(name).AddReferences(references.Select(below => below.ToMetadataReference()));
+
+    public static FlowGraph GraphOf(params Compilation[] projects) =>
+        new(LinkedProjects.OfSolution([.. projects.Select(project => (project, new AnalyzerOptions([])))], Token), (owner, file) => owner.GetSemanticModel(file), Token);
+
+    /// <summary>Fails the test if the code does not compile.</summary>
+    public static ImmutableArray<Holder> In(params Compilation[] projects)
+    {
+        Assert.DoesNotContain(projects.SelectMany(project => project.GetDiagnostics(Token)), problem => problem.Severity == DiagnosticSeverity.Error);
+        return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
+    }
+}

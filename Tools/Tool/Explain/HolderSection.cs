@@ -1,0 +1,36 @@
+using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Explain;
+
+/// <summary>Prints the state of a holder and the reason for it, with the chain of each store.</summary>
+internal static class HolderSection
+{
+    /// <summary>Prints the fields with the name, and the holders whose bytes pass the methods. Returns whether there is one.</summary>
+    public static bool Write(IEnumerable<LoadedProject> projects, string name, IReadOnlyList<SyntaxNode> methods, TextWriter output)
+    {
+        var holders = HolderAnalysis.Run(new(SolutionHolders.Link(projects), (owner, file) => owner.GetSemanticModel(file), default), listsMinor: true);
+        var lines = holders.SelectMany(holder =>
+            Outline.Under(
+                $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
+                holder.Stores.Where(store => IsNamed(holder) || PassesMethod(store)).DistinctBy(store => store.Syntax).SelectMany(Describe))).ToList();
+        output.WriteSection("Holders", lines);
+        return lines.Count > 0;
+
+        bool IsNamed(Holder holder) => holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name);
+
+        bool PassesMethod(Store store) => store.Steps.Any(step => methods.Any(method => method.Contains(step.Syntax)));
+    }
+
+    private static List<string> Describe(Store store) =>
+        Outline.Under(
+            $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.",
+            store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}"));
+
+    private static string WordFor(HolderState state) => state == HolderState.Cache ? "cached" : state.ToString().ToLowerInvariant();
+}
