@@ -89,14 +89,21 @@ public sealed class InstalledTool : IAsyncLifetime
     {
         var assembly = Directory.GetFiles(_user.Home, "MemTrace.Tool.dll", SearchOption.AllDirectories).Single();
         Process? process = null;
-        var result = _user.RunAsync(".", VariablesFor(temporaryFolder), [assembly, .. arguments], started => process = started);
+        var result = _user.RunAsync(".", VariablesFor(temporaryFolder), [assembly, .. arguments], started =>
+            process = started
+        );
         return (process!, result);
     }
 
     private Dictionary<string, string> VariablesFor(string temporaryFolder)
     {
         var path = Directory.CreateDirectory(PathOf(temporaryFolder)).FullName;
-        return new() { ["TMPDIR"] = path, ["TMP"] = path, ["NUGET_SCRATCH"] = PathOf("nuget-locks") };
+        return new()
+        {
+            ["TMPDIR"] = path,
+            ["TMP"] = path,
+            ["NUGET_SCRATCH"] = PathOf("nuget-locks"),
+        };
     }
 
     private async Task PackAsync(string project)
