@@ -19,6 +19,7 @@ internal static partial class MessageWords
             );
 
         // The origin is a member of the cache, which the program may call through other syntax, such as 'foreach'.
+        // A message may also introduce a name of its own.
         string rest = Origin().Replace(message, "");
 
         Assert.All(Quoted().Matches(rest).Select(quoted => quoted.Groups[1].Value), name =>
@@ -32,7 +33,7 @@ internal static partial class MessageWords
 
     private static string Letters(string code) => string.Concat(code.Where(letter => !char.IsWhiteSpace(letter)));
 
-    [GeneratedRegex("from '[^']*'")]
+    [GeneratedRegex("from '[^']*'|'[^']*' stands for")]
     private static partial Regex Origin();
 
     [GeneratedRegex(@"(?<!\w)'(.+?)'(?!\w)")]

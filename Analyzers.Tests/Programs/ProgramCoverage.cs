@@ -60,10 +60,10 @@ internal static class ProgramCoverage
 
     private static void AssertAgreesWithComments(StoredProgram program, ProjectCoverage coverage)
     {
-        var setupRules = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
+        var rulesWithoutPlaces = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id).Append("MT1010");
         var expected = ExpectedFindings
             .In(program.PaddedSource)
-            .Where(comment => !setupRules.Any(comment.StartsWith))
+            .Where(comment => !rulesWithoutPlaces.Any(comment.StartsWith))
             .ToHashSet();
         List<Place> places = [.. coverage.Copies, .. coverage.Counters];
         var listed = places.SelectMany(place => place.Reasons);

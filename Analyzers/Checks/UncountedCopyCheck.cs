@@ -192,7 +192,7 @@ internal sealed class UncountedCopyCheck : Check
         var plain = path.State[copy].Obligation!;
         var origin = plain.Origin with { Source = plain.Origin.Source with { Loan = Loan.Payload } };
         path.Record(
-            path.Violation(ViolationKind.BorrowKept, plain with { Origin = origin }, site) with
+            path.Violation(ViolationKind.BorrowKept, plain with { Origin = origin, Kept = new(site, how) }, site) with
             {
                 Reason = $"it is {how} when nothing counts it any more",
             }

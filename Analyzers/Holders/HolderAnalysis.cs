@@ -52,20 +52,27 @@ internal sealed class HolderAnalysis
         var caches = new Caches(_graph, _sources, _entries);
         while (true)
         {
-            // The reads of a field show whether its content is measured or subtracted.
             var reached = Solve().FindAll(IsLive);
-            foreach (var chain in reached.Where(one => one.Arrival.Field is not null && !one.Fact.IsMinor && (_solver.FollowsSizes || StoreJudge.IsCursor(one)) && !caches.Stores(one.Arrival)))
-                StartAtReads(chain.Arrival);
+            foreach (var arrival in reached.Select(chain => chain.Arrival).Where(NeedsReads))
+                StartAtReads(arrival);
 
             var chains = Solve();
             var judge = new StoreJudge(chains, _graph, new(_solver, _graph), caches);
             var stores = chains.Where(IsLive).Select(chain => (Chain: chain, Verdict: judge.Judge(chain))).ToList();
             var known = _passed.Count;
-            foreach (var (chain, _) in stores.Where(store => store.Chain.Arrival.Field is not null && (store.Verdict.State == HolderState.Counted || StoreJudge.IsCursor(store.Chain))))
-                _passed.GetOrCompute(chain.Arrival.Field!, _ => chain);
+            foreach (var (chain, verdict) in stores)
+            {
+                if (chain.Arrival.Field is { } field && (verdict.State == HolderState.Counted || chain.Arrival.IsCursor))
+                    _passed.GetOrCompute(field, _ => chain);
+            }
+
             if (_passed.Count == known && stores.Count == reached.Count)
                 return new HolderList(_passed).Of(stores);
         }
+
+        // The reads of a field show whether its content is measured or subtracted, and where it goes next.
+        bool NeedsReads(Arrival arrival) =>
+            arrival is { Field: not null, Step.Fact.IsMinor: false } && (_solver.FollowsSizes || arrival.IsCursor) && !caches.Stores(arrival);
     }
 
     private bool IsLive(Chain chain) => chain.Start is not HolderScope read || _passed.ContainsKey(read.Holder);

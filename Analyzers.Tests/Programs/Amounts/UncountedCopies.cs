@@ -328,7 +328,7 @@ namespace SizeOfAResultIsReservedInAdvance.Undecided
     }
 }
 
-namespace ResultAlsoStaysInAField.Undecided
+namespace ResultAlsoStaysInAField.Faulty
 {
     public interface IDisk
     {
@@ -338,7 +338,7 @@ namespace ResultAlsoStaysInAField.Undecided
 
     public sealed class Store(IDisk disk)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
         [TracksMemory]
         public byte[] Read()

@@ -284,7 +284,7 @@ namespace ImplementationStoresACopyOfPayload.Faulty
 
     public sealed class StoreInMemory : IStore
     {
-        private readonly Dictionary<long, byte[]> _rows = new();
+        private readonly Dictionary<long, byte[]> _rows = new(); // MT1010
 
         public void Write(long index, ReadOnlyMemory<byte> data) => _rows[index] = data.ToArray();
     }

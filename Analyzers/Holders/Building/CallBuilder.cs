@@ -184,7 +184,10 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             return;
 
         var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];
-        foreach (var argument in call.Arguments.Skip(method.MethodKind == MethodKind.DelegateInvoke ? 0 : 1))
+
+        // A receiver that is this object, or that is in a field, stays alive without the task.
+        var keepsReceiver = call.Arguments[0]?.Origins().All(origin => origin != writer.This && !origin.In.Exists(edge => edge.Kind == EdgeKind.Load)) == true;
+        foreach (var argument in call.Arguments.Skip(keepsReceiver ? 0 : 1))
         {
             // Task.WhenAll(reads) keeps what those tasks keep. Their results do not exist yet.
             var isTask = argument?.Shape.Layers.Any(layer => layer.Type.IsTask()) == true;

@@ -72,16 +72,20 @@ internal sealed class Dispatch(FlowGraph graph)
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>
     private List<ITypeSymbol>? CreatedTypes(Node receiver)
     {
-        var origins = Traversal.From([receiver], node => node.Allocation == Allocation.New ? [] : AssignedTo(node));
-        var starts = origins.Where(node => node.Allocation == Allocation.New || node.ResultOf is not null || !AssignedTo(node).Any()).ToList();
+        var origins = Traversal.From([receiver], AssignedTo);
+        var starts = origins.Where(node => node.ResultOf is not null || !AssignedTo(node).Any()).ToList();
         var areKnown = starts.Count > 0 && starts.TrueForAll(node => node is { Allocation: Allocation.New, ResultOf: null, Shape.Kind: ShapeKind.Object });
         return areKnown ? starts.ConvertAll(node => node.Shape.Type) : null;
     }
 
     private IEnumerable<Node> AssignedTo(Node node) =>
-        node.In is [{ Kind: EdgeKind.Load, Slot: { Field: IFieldSymbol { IsReadOnly: true } } field }]
-            ? graph.InitialValuesOf(field)
-            : node.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From);
+        node switch
+        {
+            // An array keeps the elements that it is created with. A list may get more.
+            { Allocation: Allocation.New, Shape.Type: IArrayTypeSymbol } => node.In.Select(edge => edge.From),
+            { In: [{ Kind: EdgeKind.Load, Slot: { Field: IFieldSymbol { IsReadOnly: true } } field }] } => graph.InitialValuesOf(field),
+            _ => node.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From),
+        };
 
     /// <summary>A class can implement <c>IHandler&lt;A&gt;</c> and <c>IHandler&lt;B&gt;</c>. A call goes only to the one that fits.</summary>
     private static IEnumerable<IMethodSymbol> ImplementationsIn(ITypeSymbol type, IMethodSymbol method) =>

@@ -118,7 +118,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
     private void StoreInReceiver(Node argument, int port)
     {
-        var isValue = port == call.Arguments.Length - 1 || DeclaredAt(port) is ITypeParameterSymbol;
+        var isValue = port == call.Arguments.Length - 1 || DeclaredAt(port) is ITypeParameterSymbol || argument.Shape.Kind == ShapeKind.Bytes;
         if (Self!.Shape.IsBuffer && !argument.Shape.IsBuffer && isValue && _method.HasTag("inserts"))
         {
             places.StoreElement(argument, Self);
@@ -149,29 +149,32 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
     private void PassToResult(Node data, Node result, bool isReceiver)
     {
-        var buffer = result.Shape.Contents().Select(content => content.Shape).FirstOrDefault(shape => shape.IsBuffer);
+        var buffer = result.Shape.Contents().Select(content => content.Shape).FirstOrDefault(shape => shape.IsBuffer || (shape.IsView && shape.Holds(ShapeKind.Any)));
         var isGetter = isReceiver && _method.MethodKind == MethodKind.PropertyGet;
         var wraps = _method.HasTag("wraps") || _method.HasTag("feeds") || _method.HasTag("opens");
+        var isElement = data.Shape.IsBuffer && data.Shape.Parts.Contains(result.Shape) && _method.OriginalDefinition.ReturnType is ITypeParameterSymbol;
+        var hasOwnStorage = buffer is { IsView: false } and not { IsOutput: true, Kind: ShapeKind.Bytes } && !isGetter && !wraps;
+        var canWrap = buffer is not null || result.Shape.Holds(ShapeKind.Library) || result.Shape.Kind == ShapeKind.Any;
+
+        // The name of a stream, or a header of a message, is not its content.
+        var isLabel = isGetter && _isKnown && buffer?.Kind == ShapeKind.Text && data.Shape.Kind != ShapeKind.Text;
         if (_method.HasTag("parses") || _method.HasTag("extracts"))
         {
             writer.Link(data, result, EdgeKind.Copy, extent: Extent.Parsed);
         }
-        else if (data.Shape.IsBuffer && data.Shape.Parts.Contains(result.Shape) && _method.OriginalDefinition.ReturnType is ITypeParameterSymbol)
+        else if (isElement)
         {
-            writer.Link(data, result); // One element.
+            writer.Link(data, result);
         }
-        else if (buffer is null || buffer.IsView || buffer.IsOutput && buffer.Kind == ShapeKind.Bytes || isGetter || wraps)
-        {
-            // The name of a stream, or a header of a message, is not its content.
-            var isLabel = isGetter && _isKnown && buffer?.Kind == ShapeKind.Text && data.Shape.Kind != ShapeKind.Text;
-            var isDefinite = wraps || (_isKnown ? buffer is not null : isGetter);
-            if (!isLabel && (buffer is not null || result.Shape.Holds(ShapeKind.Library) || result.Shape.Kind == ShapeKind.Any))
-                writer.Link(data, result, _method.HasTag("copies") ? EdgeKind.Copy : EdgeKind.View, extent: extent, isPossible: !isDefinite && !_method.HasTag("copies"));
-        }
-        else
+        else if (hasOwnStorage || (canWrap && _method.HasTag("copies")))
         {
             result.Allocation = Allocation.New;
             writer.Link(data, result, EdgeKind.Copy, extent: extent, isPossible: !_isKnown);
+        }
+        else if (canWrap && !isLabel)
+        {
+            var isDefinite = wraps || (_isKnown ? buffer is not null : isGetter);
+            writer.Link(data, result, EdgeKind.View, extent: extent, isPossible: !isDefinite);
         }
     }
 }

@@ -58,7 +58,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
     {
         if (result is null)
             return;
-        var makesContainer = call.IsConstructor || call.Method.IsStatic || call.Method.HasTag("copies");
+        var makesContainer = call.IsConstructor || call.Method.IsStatic || (_open.MethodKind == MethodKind.Ordinary && (declared is IArrayTypeSymbol || SymbolFacts.Same(declared, _open.ContainingType)));
         var isNew = makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
         var isTakenOut = declared is ITypeParameterSymbol && call.Method.HasTag("removes");
         result.Allocation = isNew ? Allocation.New : isTakenOut ? Allocation.Fixed : Allocation.None;

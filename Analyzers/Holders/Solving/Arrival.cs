@@ -10,6 +10,9 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
 {
     public Slot? Field { get; } = Kind == HolderKind.Field ? Step.Fact.Write!.Holder!.Head : null;
 
+    /// <summary>The field is the current element of an enumerator, which the next element replaces.</summary>
+    public bool IsCursor => Step.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
+
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink is null;
 
     /// <summary>What a read of the field gives.</summary>

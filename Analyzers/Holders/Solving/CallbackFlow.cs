@@ -17,13 +17,25 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
             return;
         }
 
-        foreach (var origin in node.In.SelectMany(OriginsBy).Concat(InsertedInto(node)).Where(MayHaveDelegate))
-            solver.Add(step, origin, step.Fact);
+        foreach (var edge in node.In)
+        {
+            foreach (var origin in OriginsBy(edge).Where(MayHaveDelegate))
+                solver.Add(step, origin, step.Fact, edge);
+        }
+
+        foreach (var inserted in InsertedInto(node).Where(MayHaveDelegate))
+            solver.Add(step, inserted, step.Fact);
         if (node.ResultOf is var (call, output))
             solver.Enter(step, call, callee => callee.Outputs[output]);
         if (Array.IndexOf(node.Function.Inputs, node) is > 0 and var port)
             solver.Leave(step, port);
     }
+
+    /// <summary>Whether a write has left a lambda that was called through a field. What that lambda captures lives as long as the field.</summary>
+    public static bool HasLeftStoredLambda(Step write) =>
+        write.History.SkipWhile(step => step.Node.Lambda is null || step.Node.Function != write.Node.Function)
+            .TakeWhile(step => step.Fact.Write?.Kind == WriteKind.Invoke)
+            .Any(step => step.Edge?.Slot?.Field is not null);
 
     private static bool MayHaveDelegate(Node node) => node.Shape.Contents().Any(content => content.Shape.Kind is ShapeKind.Delegate or ShapeKind.Any);
 

@@ -45,10 +45,10 @@ internal sealed class Solver
     /// <summary>The calls that get some bytes, or their size.</summary>
     public Dictionary<Identity, List<(FlowCall Call, CalleeScope Callee)>> Calls { get; } = [];
 
-    public void Start(Scope scope, Node node, Fact fact)
+    public void Start(Scope scope, Node node, Fact fact, int calls = 0)
     {
         foreach (var adapted in Types.Adapt(fact, node.Shape))
-            Enqueue(new(scope, node, adapted, previous: null) { Calls = (scope as CalleeScope)?.Calls ?? 0 });
+            Enqueue(new(scope, node, adapted, previous: null) { Calls = calls });
     }
 
     /// <summary>Returns whether there was anything to do.</summary>
@@ -92,7 +92,7 @@ internal sealed class Solver
             if (port(function) is not { } start)
                 continue;
             if (!_callees.TryGetValue((start, fact), out var callee))
-                Start(_callees[(start, fact)] = callee = new(function, step.Calls + 1), start, fact);
+                Start(_callees[(start, fact)] = callee = new(function), start, fact, step.Calls + 1);
             callee.Callers.Add((call, step));
             if (fact.Write is null)
                 Calls.ListAt(step.Identity).Add((call, callee));

@@ -29,6 +29,16 @@ internal sealed class Step(Scope scope, Node node, Fact fact, Step? previous)
     /// <summary>The number of calls on the way here from the source. In a callee, that of the nearest caller.</summary>
     public int Calls { get; init; }
 
+    /// <summary>This step and the earlier ones of its scope, latest first.</summary>
+    public IEnumerable<Step> History
+    {
+        get
+        {
+            for (var step = this; step is not null; step = step.Previous)
+                yield return step;
+        }
+    }
+
     public Identity Identity => new(scope, fact.Acquisition);
 }
 
@@ -51,12 +61,9 @@ internal sealed class HolderScope(Slot holder) : Scope
 }
 
 /// <summary>What a function does with one fact at one port. It is computed once, and applied to each caller.</summary>
-internal sealed class CalleeScope(FlowFunction function, int calls) : Scope
+internal sealed class CalleeScope(FlowFunction function) : Scope
 {
     public FlowFunction Function => function;
-
-    /// <summary>The <see cref="Step.Calls"/> of its first step.</summary>
-    public int Calls => calls;
 
     public List<(FlowCall Call, Step Argument)> Callers { get; } = [];
 

@@ -14,9 +14,7 @@ internal sealed class WorkList
 
     private readonly Queue<Step>[] _byCalls = [.. Enumerable.Range(0, MaxCalls + 1).Select(_ => new Queue<Step>())];
     private readonly HashSet<(Node, Scope, Fact)> _seen = [];
-    private readonly Dictionary<Node, List<(AccessPath?, AccessPath?)>> _nestedForms = [];
-
-    public int Count => _seen.Count;
+    private readonly Dictionary<Node, List<AccessPath>> _nestedForms = [];
 
     public Step? Next() => Array.Find(_byCalls, steps => steps.Count > 0)?.Dequeue();
 
@@ -37,14 +35,14 @@ internal sealed class WorkList
 
     private string? ExceededBy(Step step)
     {
-        var (path, place) = (step.Fact.Path, step.Fact.Write?.Place);
+        var path = AccessPath.Concat(step.Fact.Write?.Place, step.Fact.Path);
         return step.Calls > MaxCalls ? $"they pass through more than {MaxCalls} calls"
-            : path?.Length > MaxPathLength || place?.Length > MaxPathLength ? $"they lie more than {MaxPathLength} objects deep"
-            : (path?.Length ?? 0) + (place?.Length ?? 0) > 2 && !Admits(step.Node, (path, place)) ? $"one value has them in more than {MaxNestedForms} nested places"
+            : path?.Length > MaxPathLength ? $"they lie more than {MaxPathLength} objects deep"
+            : path?.Length > 2 && !Admits(step.Node, path) ? $"one value has them in more than {MaxNestedForms} nested places"
             : null;
     }
 
-    private bool Admits(Node node, (AccessPath?, AccessPath?) form)
+    private bool Admits(Node node, AccessPath form)
     {
         var forms = _nestedForms.ListAt(node);
         if (!forms.Contains(form) && forms.Count < MaxNestedForms)

@@ -20,7 +20,8 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         var (node, write) = (step.Node, step.Fact.Write!);
         var owners = write.Place?.Suffixes.TakeWhile(path => path != write.OwnField).Count(path => path.Head.Field is not null);
         var storesDelegate = write.Holder is not null && step.Fact.IsDeferred;
-        if (node.Allocation == Allocation.Static || storesDelegate || (write.OwnField is not null && owners > MaxOwners))
+        var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
+        if (node.Allocation == Allocation.Static || storesDelegate || isLongLived)
         {
             Keep(step);
             return;

@@ -42,6 +42,18 @@ internal sealed class Chain
     /// <summary>The identities since the last copy. They all mean the very bytes that the holder gets.</summary>
     public Identity[] SameBytes { get; }
 
+    /// <summary>The path engine knows each step: one method takes the bytes from their source, copies them at most once, and reads no entry's field.</summary>
+    public bool IsKnownToPaths =>
+        Start is SourceScope
+        && _links.TrueForAll(link => (link.Function == _links[0].Function || link.IsGenerated) && link.Step.Fact.Entry?.Kind != ShapeKind.Object)
+        && _links.Count(link => link.Role == LinkRole.Copy) <= 1;
+
+    /// <summary><c>_writer = _channel.Writer</c>: it passes on the collection in a read-only field, and takes no element out.</summary>
+    public bool SharesCollection =>
+        Start is HolderScope { Holder.Field: IFieldSymbol { IsReadOnly: true } or IPropertySymbol { IsReadOnly: true } }
+        && _links.TakeWhile(link => link.Step.Edge?.Kind is not (EdgeKind.Write or EdgeKind.Wrap or EdgeKind.Capture))
+            .All(link => link.Step is { Node.Shape.Kind: ShapeKind.Container or ShapeKind.Any, Edge: null or { Kind: EdgeKind.Move } });
+
     /// <summary>For each arrival, the shortest chain from each call at which a flow goes down to it.</summary>
     public static IEnumerable<Chain> To(IEnumerable<Arrival> arrivals)
     {
@@ -71,10 +83,7 @@ internal sealed class Chain
 
     private void Append(Step last, FlowCall? next)
     {
-        var steps = new Stack<Step>();
-        for (var step = last; step is not null; step = step.Previous)
-            steps.Push(step);
-        foreach (var step in steps)
+        foreach (var step in last.History.Reverse())
         {
             if (step.CalleeExit is { } exit)
             {

@@ -54,13 +54,14 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     public bool Subtracts(FlowFunction function) =>
         function.SinksOf(SinkKind.Subtract).Any() || HelperCalls(function).Any(call => SinksBehind(call, SinkKind.Subtract).Any());
 
-    /// <summary>False for <c>loaded.Length + 24</c>, which is the size of another buffer. One in a field may have the bytes.</summary>
-    private static bool MayBeAnySize(Node addition)
+    /// <summary>False for <c>loaded.Length + 24</c>, which is the size of another buffer. A buffer in a field may have the bytes.</summary>
+    private bool MayBeAnySize(Node addition)
     {
         var terms = Traversal.From([addition], term => term.Shape.IsBuffer ? [] : term.In.Select(edge => edge.From));
         var buffers = terms.Where(term => term.Shape.IsBuffer).ToList();
-        return buffers.Count == 0
-            || terms.Any(term => term is { Shape.IsBuffer: false, In: [] })
+
+        // A size function that got the bytes, and returned no size of them, measures something else.
+        return terms.Any(term => term is { Shape.IsBuffer: false, In: [] } && !(term.ResultOf is var (call, _) && _explained.Contains(call.Syntax)))
             || buffers.SelectMany(buffer => buffer.Origins()).SelectMany(origin => origin.In).Any(edge => edge.From == edge.Function.Inputs[0]);
     }
 

@@ -43,8 +43,8 @@ internal enum HolderState
     Cache,
     Counted,
 
-    /// <summary>It keeps a tracked object. The path engine decides whether that is reported, and gives the finding.</summary>
-    Tracked,
+    /// <summary>The path engine follows these bytes exactly, so it decides and gives the finding.</summary>
+    LeftToPaths,
     Undecided,
     Uncounted,
 }

@@ -35,6 +35,10 @@ internal static class StatementOrder
     public static bool AlwaysPrecedes(SyntaxNode first, SyntaxNode second) =>
         IsBefore(first, second) && !first.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(second)).Any(IsBranch);
 
+    /// <summary>The number of steps from one node of a syntax tree to another.</summary>
+    public static int Distance(SyntaxNode one, SyntaxNode other) =>
+        one.AncestorsAndSelf().Count(outer => !outer.Contains(other)) + other.AncestorsAndSelf().Count(outer => !outer.Contains(one));
+
     private static bool Skips(SyntaxNode jump, SyntaxNode code) =>
         jump switch
         {

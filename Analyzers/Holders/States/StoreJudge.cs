@@ -1,9 +1,6 @@
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
-using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Holders.States.HolderState;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -11,178 +8,103 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Gives each store its state. A store is uncounted only if no rule finds it harmless, counted or doubtful.</summary>
 internal sealed class StoreJudge
 {
-    private readonly FlowGraph _graph;
+    private readonly ShapeTable _shapes;
     private readonly CountTable _counts;
-    private readonly Caches _caches;
+    private readonly StoreIndex _stores;
     private readonly Removals _removals;
-    private readonly Dictionary<Chain, List<Count>> _countsAlong;
-    private readonly HashSet<Chain> _cached;
-    private readonly ILookup<Identity, Chain> _fieldStores;
+    private readonly CountCoverage _coverage;
 
     public StoreJudge(IReadOnlyList<Chain> chains, FlowGraph graph, CountTable counts, Caches caches)
     {
-        (_graph, _counts, _caches) = (graph, counts, caches);
+        (_shapes, _counts, _stores) = (graph.Shapes, counts, new(chains, caches));
         _removals = new(graph, [.. chains.SelectMany(chain => chain.Writes)]);
-        _countsAlong = chains.ToDictionary(chain => chain, counts.Along);
-        var inFields = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
-        _cached = [.. inFields.Where(chain => caches.Stores(chain.Arrival))];
-        _fieldStores = inFields.SelectMany(chain => chain.Identities, ValueTuple.Create).ToLookup(pair => pair.Item2, pair => pair.Item1);
+        _coverage = new(counts, _stores, _removals);
     }
 
-    public StoreVerdict Judge(Chain chain) =>
-        AsMinor(chain) ?? AsCache(chain) ?? AsCounted(chain) ?? AsTracked(chain) ?? AsUndecided(chain) ?? AsUncounted(chain);
+    public StoreVerdict Judge(Chain chain)
+    {
+        if (WhyMinor(chain) is { } harmless)
+            return new(Minor, harmless);
+        if (chain.Arrival.Reason is { } limit)
+            return new(Undecided, limit);
+        if (_stores.IsCached(chain))
+            return new(Cache, "it is a part of the cache");
+        if (AsCounted(chain) is { } counted)
+            return counted;
 
-    /// <summary>Whether the field is the current element of an enumerator, which the next element replaces.</summary>
-    public static bool IsCursor(Chain chain) =>
-        chain.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign }
-        && chain.Arrival.Field is { } field && IsInEnumerator(field);
+        // The paths know more ways to report a tracked copy. What they can miss is a holder that outlives the count.
+        if (chain.Fact.IsTracked && _counts.Along(chain) is [])
+            return new(LeftToPaths, "they are a tracked copy");
+        if (DoubtAboutFlow(chain) is { } unsure)
+            return unsure;
+        if (DoubtAboutCount(chain) is { } doubt)
+            return chain.IsKnownToPaths || chain.Fact.IsTracked ? doubt with { State = LeftToPaths } : doubt;
+        return AsUncounted(chain);
+    }
 
-    private static bool IsInEnumerator(Slot field) =>
-        field.Field!.ContainingType.SelfAndBases().Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
-
-    /// <summary>The other stores of the same bytes into fields.</summary>
-    private IEnumerable<Chain> SiblingsOf(Chain chain) =>
-        from bytes in chain.SameBytes
-        where bytes.Acquisition is not null
-        from other in _fieldStores[bytes]
-        where other.Arrival.Field != chain.Arrival.Field && other.SameBytes.Contains(bytes)
-        select other;
-
-    private StoreVerdict? AsMinor(Chain chain) =>
+    private string? WhyMinor(Chain chain) =>
         (chain.Arrival.Kind, chain.Fact) switch
         {
-            (_, { IsMinor: true, Extent: Extent.Parsed }) => new(Minor, "it gets only a value that is parsed from them"),
-            (_, { IsMinor: true }) => new(Minor, "it gets only a small piece of them"),
-            (HolderKind.Reply, _) => new(Minor, "a web framework sends them as a reply"),
-            (HolderKind.Await, { IsCopy: false }) => new(Minor, "it only borrows them"),
-            (HolderKind.Await, { Extent: Extent.Fixed }) => new(Minor, "they are in a buffer of a fixed size"),
-            (HolderKind.Await, _) when SiblingsOf(chain).Any() => new(Minor, "a field has the same bytes"),
-            (HolderKind.Task, _) when SiblingsOf(chain).Any(other => other.Links.Any(link => chain.Store.Syntax.Contains(link.Syntax) && link.Step.Fact.Write is not null)) => new(Minor, "it stores them in a field"),
-            _ when IsCursor(chain) => new(Minor, "it is the current element of an enumerator"),
+            (_, { IsMinor: true, Extent: Extent.Parsed }) => "it gets only a value that is parsed from them",
+            (_, { IsMinor: true }) => "it gets only a small piece of them",
+            (HolderKind.Unchecked, _) => null,
+            (HolderKind.Reply, _) => "a web framework sends them as a reply",
+            (HolderKind.Await, { IsCopy: false }) => "it only borrows them",
+            (HolderKind.Await, { Extent: Extent.Fixed }) => "they are in a buffer of a fixed size",
+            (HolderKind.Await, _) when _stores.SiblingsOf(chain).Any() => "a field has the same bytes",
+            (HolderKind.Task, _) when _stores.SiblingsOf(chain).Any(other => chain.Store.Syntax.Contains(other.Store.Syntax)) => "it stores them in a field",
+            _ when chain.Arrival.IsCursor => "it is the current element of an enumerator",
+            _ when chain.SharesCollection && _counts.Along(chain) is [] => "it only refers to a counted collection",
+            _ when _stores.CarriesHolder(chain) => "a field of the object that it keeps is their holder",
             _ => null,
         };
 
-    /// <summary>What a cache inserts into its storage also goes into its other lists.</summary>
-    private StoreVerdict? AsCache(Chain chain) =>
-        _cached.Contains(chain) || (chain.Arrival.Field is { } field && _caches.IsInCache(field) && SiblingsOf(chain).Any(_cached.Contains))
-            ? new(Cache, "it is a part of the cache")
-            : null;
-
     private StoreVerdict? AsCounted(Chain chain)
     {
-        if (chain.Arrival.Kind == HolderKind.Unchecked)
-            return null;
-        if (_countsAlong[chain].Find(count => Covers(count, chain)) is { } addition)
+        if (_coverage.CountOf(chain) is { } addition)
             return new(Counted, "their size is counted", addition.Syntax);
-        if (chain.Arrival.Field is not { } field)
+        if (chain.Arrival.Field is not { Field: { } declared } field)
             return null;
-        if (_graph.Shapes.ProjectOf(field.Field!)!.ContractOf(field.Field!).Owns is not null)
+        if (_shapes.ProjectOf(declared)!.ContractOf(declared).Owns is not null)
             return new(Counted, "it has [OwnsMemory]");
-
-        // _last = copy; _bytes += _last.Length;
-        if (_counts.OfContent(field).FirstOrDefault(count => count.Kind == CountKind.Lasting && !_fieldStores[count.Bytes].Any(other => other.Arrival.Field != field)) is { } measure)
+        if (_coverage.MeasureOf(field) is { } measure)
             return new(Counted, "the size of its content is counted", measure.Syntax);
-
-        // A pinned page is released, and keeps the views of it in the same object valid until then.
-        var beside = SiblingsOf(chain).Select(other => other.Arrival.Field!).Where(other => SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType) && (IsEmptiedWith(field, other) || _graph.Shapes.Of(field.Type!).IsView));
-        if (beside.Prepend(field).SelectMany(_counts.OfContent).FirstOrDefault(count => count.Kind == CountKind.Release) is { } release)
+        if (_coverage.ReleaseOf(chain, field) is { } release)
             return new(Counted, "its content is released", release.Syntax);
-
-        return BringsItsCount(chain, field) ? new(Counted, "they are counted already") : null;
+        return _coverage.BringsItsCount(chain, field) ? new(Counted, "they are counted already") : null;
     }
 
-    /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
-    private bool BringsItsCount(Chain chain, Slot field)
-    {
-        if (chain is not { Start: HolderScope { Holder: var origin }, Fact.IsCopy: false } || IsInEnumerator(origin))
-            return false;
-        var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
-        return origin == field || IsSubtracted(field) || isNeverSubtracted || (IsEmptiedWith(field, origin) && !_countsAlong[chain].Exists(count => count.IsEnd));
-    }
-
-    private bool Covers(Count count, Chain chain) =>
-        chain.Arrival.Kind switch
+    private static StoreVerdict? DoubtAboutFlow(Chain chain) =>
+        chain.Fact switch
         {
-            HolderKind.Await => !count.IsEnd,
-
-            // The task has its own count, or ends the one that it was given.
-            HolderKind.Task when IsInsideTask(count, chain) => true,
-            _ => count.Kind == CountKind.Lasting && OwnerOf(count, chain) is null,
+            { IsPossible: true } => new(Undecided, "it is not known whether they pass one step of the chain", chain.Links.FirstOrDefault(link => link.Step.Fact.IsPossible)?.Syntax),
+            { Content: Content.Unknown } => new(Undecided, "the type of the cached value is not known"),
+            { Extent: Extent.Fixed } => new(Undecided, "they are copied into a buffer whose size does not depend on them"),
+            _ => null,
         };
 
-    private static bool IsInsideTask(Count count, Chain chain) =>
-        chain.Links.Any(link => link.Step.Edge?.Kind == EdgeKind.Capture && link.Syntax.Contains(count.Syntax));
-
-    /// <summary>The other holder that a count is for. The count ends when the bytes leave that one, and this one keeps them.</summary>
-    private Chain? OwnerOf(Count count, Chain chain)
+    private StoreVerdict? DoubtAboutCount(Chain chain)
     {
-        var field = chain.Arrival.Field;
-        var others = _fieldStores[count.Bytes].Where(other => other.Arrival.Field != field);
-        return others.FirstOrDefault(other => IsOnlyOneSubtracted(other) || (_cached.Contains(other) && IsMadeOnTheWay(other) && !IsMadeOnTheWay(chain)));
-
-        bool IsMadeOnTheWay(Chain one) => one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
-
-        bool IsOnlyOneSubtracted(Chain other) =>
-            IsSubtracted(other.Arrival.Field!) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other.Arrival.Field!)));
-    }
-
-    private bool IsSubtracted(Slot field) => _counts.OfContent(field).Any(count => count.IsEnd);
-
-    /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
-    private bool IsEmptiedWith(Slot field, Slot counted) =>
-        _removals.Of(counted).Where(_counts.Subtracts).ToList() is { Count: > 0 } removers && _removals.Of(field).IsSupersetOf(removers);
-
-    private bool IsEmptiedAtSubtraction(Slot field) => _removals.Of(field).Any(_counts.Subtracts);
-
-    /// <summary>The paths know more ways to report a copy. What they can miss is a holder that outlives the count.</summary>
-    private StoreVerdict? AsTracked(Chain chain) =>
-        chain.Fact.IsTracked && chain.Arrival.Kind != HolderKind.Unchecked && _countsAlong[chain] is []
-            ? new(Tracked, "they are a tracked copy, whose report the other rules check")
-            : null;
-
-    private StoreVerdict? AsUndecided(Chain chain)
-    {
-        if (chain.Arrival.Reason is { } limit)
-            return new(Undecided, limit);
-        if (chain.Fact.IsPossible)
-            return new(Undecided, "it is not known whether they pass one step of the chain", chain.Links.FirstOrDefault(link => link.Step.Fact.IsPossible)?.Syntax);
-        if (chain.Fact.Content == Content.Unknown)
-            return new(Undecided, "the type of the cached value is not known");
-        if (chain.Fact.Extent == Extent.Fixed)
-            return new(Undecided, "they are copied into a buffer whose size does not depend on them");
         if (chain.Functions.Select(_counts.UnexplainedAddition).FirstOrDefault(found => found is not null) is { } addition)
             return new(Undecided, "an amount that may be their size is counted", addition);
         if (_removals.FromCarrier(chain) is { } emptying)
             return new(Undecided, "they may be removed from the object that is kept", emptying);
-        if (chain.Arrival.Field is not { } field)
-            return null;
-        if (_removals.After(chain) is { } removal)
+        if (chain.Arrival.Field is not null && _removals.After(chain) is { } removal)
             return new(Undecided, "they may be removed before the call ends", removal);
-        return MayBeEmptiedDuringCount(chain, field) ? new(Undecided, "they may be removed before their count ends") : null;
+        return _coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
     }
 
-    private bool MayBeEmptiedDuringCount(Chain chain, Slot field)
+    /// <summary>Names the count that a reader could take for this holder's.</summary>
+    private StoreVerdict AsUncounted(Chain chain)
     {
-        var counts = _countsAlong[chain];
-        if (counts.Exists(count => count.Kind == CountKind.Scoped) && IsSubtracted(field))
-            return true;
-
-        // _current = _queue.Peek(); the bytes stay counted where they are.
-        var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !counts.Exists(count => count.IsEnd);
-        if ((isPeeked || counts.Exists(count => count.Kind == CountKind.Lasting)) && IsEmptiedAtSubtraction(field))
-            return true;
-
-        // _queue.Enqueue(job); await job.Done; the function that has the count waits for a consumer.
-        var counting = chain.Frames().Where(frame => counts.Exists(count => count.Function == frame.Function && count.Kind != CountKind.Lasting));
-        var waits = counting.Any(frame => frame.Function.SinksOf(SinkKind.Await).Any(wait => StatementOrder.AlwaysFollows(frame.Syntax, wait.Sink!.Syntax)));
-        return waits && _removals.Of(field).Except(chain.Functions).Any();
-    }
-
-    private StoreVerdict AsUncounted(Chain chain) =>
-        _countsAlong[chain].Find(count => count.Kind != CountKind.Lasting || !_cached.Contains(OwnerOf(count, chain)!)) switch
+        foreach (var count in _counts.Along(chain))
         {
-            null => new(Uncounted, "nothing counts them"),
-            { Kind: CountKind.Lasting } taken => new(Uncounted, $"their count is for '{OwnerOf(taken, chain)!.Arrival.Field!.Field!.Name}'", taken.Syntax),
-            var ended => new(Uncounted, "they outlive their count", ended.Syntax),
-        };
+            if (count.Kind != CountKind.Lasting)
+                return new(Uncounted, "they outlive their count", count.Syntax);
+            if (_coverage.OwnerOf(count, chain) is { Arrival.Field.Field: { } owner } other && !_stores.IsCached(other))
+                return new(Uncounted, $"their count is for '{owner.Name}'", count.Syntax);
+        }
+
+        return new(Uncounted, "nothing counts them");
+    }
 }

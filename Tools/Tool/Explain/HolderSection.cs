@@ -32,5 +32,5 @@ internal static class HolderSection
             $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.",
             store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}"));
 
-    private static string WordFor(HolderState state) => state == HolderState.Cache ? "cached" : state.ToString().ToLowerInvariant();
+    private static string WordFor(HolderState state) => state switch { HolderState.Cache => "cached", HolderState.LeftToPaths => "left to the other rules", _ => state.ToString().ToLowerInvariant() };
 }
