@@ -4,6 +4,7 @@ using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Checking;
@@ -57,11 +58,22 @@ internal sealed class Fault
     /// <summary>The code in that type that adds or subtracts a number of bytes.</summary>
     public List<AccountUpdate> Updates => Source.OncePer(Type, () => AccountUpdate.AllIn(this));
 
-    /// <summary>The code in that type that changes what its fields hold.</summary>
-    public List<CollectionChange> Changes => Source.OncePer(Type, () => CollectionChanges.AllIn(this));
+    /// <summary>The code in that type that changes what its fields hold. A holder has its own list, which also has the assignments of entries to it.</summary>
+    public List<CollectionChange> Changes => Source.OncePer(HolderField is null ? Type : Node, () => CollectionChanges.AllIn(this));
+
+    /// <summary>The kind of the holder that the finding names, or null.</summary>
+    public HolderKind? KindOfHolder => Enum.TryParse(Property(FindingProperties.HolderKind), out HolderKind kind) ? kind : null;
+
+    /// <summary>Whether the finding is shown at its holder. MT1007 also names one, but is shown at the store.</summary>
+    public bool IsAtHolder => IsHolderFinding(Diagnostic);
+
+    /// <summary>The holder whose declaration the finding points at, or null.</summary>
+    public ISymbol? HolderField => IsAtHolder && KindOfHolder == HolderKind.Field ? Source.Model.GetDeclaredSymbol(Node, CancellationToken) : null;
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
-    public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText : Property(FindingProperties.Local);
+    public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText
+        : IsAtHolder ? (Value?.Parent?.Parent as VariableDeclaratorSyntax)?.Identifier.ValueText
+        : Property(FindingProperties.Local);
 
     /// <summary>The copy as a title names it. A field is not the copy: it holds one after another.</summary>
     public string CopyName => Local is { } name && !Source.Model.LookupSymbols(Acquisition.SpanStart, name: name).Any(static symbol => symbol is IFieldSymbol or IPropertySymbol)
@@ -116,8 +128,12 @@ internal sealed class Fault
             : null;
     }
 
-    /// <summary>The same finding, seen from a function that the copy is passed to.</summary>
-    public Fault In(ParameterSyntax parameter) => new(Source, Diagnostic, Node, parameter, CancellationToken) { Traces = Traces };
+    /// <summary>Whether a diagnostic is an MT1010, or the MT5001 of a holder.</summary>
+    public static bool IsHolderFinding(Diagnostic diagnostic) =>
+        diagnostic.Id != Descriptors.MT1007BorrowKept.Id && diagnostic.Properties.ContainsKey(FindingProperties.Holder);
+
+    /// <summary>The same finding, seen from a parameter or an expression that the copy reaches later.</summary>
+    public Fault In(SyntaxNode place) => new(Source, Diagnostic, Node, place, CancellationToken) { Traces = Traces };
 
     /// <summary>The same finding with another choice of trace.</summary>
     public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls };

@@ -7,6 +7,7 @@ using MemTrace.Analyzers.Options;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Holding;
 
 namespace MemTrace.CodeFixes;
 
@@ -55,6 +56,7 @@ public abstract class MemTraceFix : CodeFixProvider
         var onlyAttributes = BuildProperties.FixesOnlyAttributes(document.Document.Project.AnalyzerOptions);
         var purity = new Purity(document, cancellationToken);
         return Propose(fault)
+            .Concat(Acceptance.Proposals(fault))
             .Where(proposal => proposal.EditsOnlyAttributes || !onlyAttributes)
             .Select(proposal => proposal with { Edits = Distinct(proposal.Edits).Where(edit => edit.IsPossible && !purity.DropsEffect(edit)) })
             .Where(static proposal => proposal.Edits.Any());
@@ -81,6 +83,8 @@ public abstract class MemTraceFix : CodeFixProvider
     {
         if (key == Ownership.Key)
             return Ownership.Apply(document.Document.Project.Solution, [Fault.TryCreate(document, diagnostic, cancellationToken)!]);
+        if (key == Acceptance.Key)
+            return Acceptance.Apply(Fault.TryCreate(document, diagnostic, cancellationToken)!);
 
         var fixer = new DocumentFixer(
             (source, finding) => ProposalsFor(source, finding, cancellationToken).Where(proposal => proposal.Key == key), mayEditOtherFiles: true, cancellationToken);

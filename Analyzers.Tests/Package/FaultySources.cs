@@ -138,6 +138,26 @@ internal static class FaultySources
                 }
             }
             """,
+        ["MT1010"] = """
+            using MemTrace;
+
+            public sealed record StoredPage(long Version, byte[] Data);
+
+            public interface IStoredPages
+            {
+                [LendsMemory]
+                StoredPage Get(int id);
+            }
+
+            public sealed class QueuesPages(IStoredPages cache)
+            {
+                private readonly Queue<byte[]> _queue = new();
+
+                public void Add(int id) => _queue.Enqueue(cache.Get(id).Data.ToArray());
+
+                public void Drop() => _queue.Dequeue();
+            }
+            """,
         ["MT2001"] = """
             using MemTrace;
 

@@ -16,6 +16,7 @@ public sealed class FixActionTests
     [InlineData("MT1004", "Remove the duplicate report of 'batch'")]
     [InlineData("MT1005", "Report 'batch' instead of a number", "Report 'batch' right after it is created")]
     [InlineData("MT1006", "Report 'batch' before the 'await' or 'yield'")]
+    [InlineData("MT1010", "Count the bytes in '_queue' with a new field", "Accept this holder")]
     [InlineData(
         "MT2001",
         "Release 'batch' with 'using'",

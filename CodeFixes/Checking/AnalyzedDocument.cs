@@ -97,7 +97,7 @@ internal sealed class AnalyzedDocument
         if (_findings.IsDefault)
         {
             var reported = await FindingsAsync(Model, Document.Project.AnalyzerOptions, cancellationToken).ConfigureAwait(false);
-            var findings = reported.Where(static finding => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id).Concat(Undecided(cancellationToken));
+            var findings = reported.Where(static finding => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id).Concat(Undecided(cancellationToken)).Concat(UndecidedHolders(cancellationToken));
             _findings = [.. findings.OrderBy(static finding => finding.Location.SourceSpan.Start)];
         }
 
@@ -131,6 +131,11 @@ internal sealed class AnalyzedDocument
             .Where(finding => finding.Location.SourceTree == Model.SyntaxTree)
             .Select(static finding => FindingDiagnostic.Create(Descriptors.MT5001CouldNotBeChecked, finding));
     }
+
+    private IEnumerable<Diagnostic> UndecidedHolders(CancellationToken cancellationToken) =>
+        SharedAnalysis.Of(Model.Compilation, Document.Project.AnalyzerOptions).Holders(cancellationToken)
+            .In(file => file == Model.SyntaxTree, cancellationToken)
+            .Where(static finding => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id);
 
     private static async Task<AnalyzedDocument?> OfAsync(Document document, MemoryContracts? fallback, CancellationToken cancellationToken)
     {

@@ -97,7 +97,7 @@ internal sealed class DocumentFixer(
                 [.. batch.Select(site => site.Finding!)]
             );
             var leaks = findings.Added.ToLookup(added => SiteThatReleases(batch, changes, added));
-            var harms = leaks[null].Where(added => !IsAdvice(added) && IsHarm(batch, changes, added));
+            var harms = leaks[null].Where(added => !IsAdvice(added) && !IsOtherHolder(batch, added) && IsHarm(batch, changes, added));
             if (
                 RejectCauses(
                     batch,
@@ -194,6 +194,10 @@ internal sealed class DocumentFixer(
         || added.Id == Descriptors.MT2002NotReleasedOnException.Id
         || added.Properties.ContainsKey(FindingProperties.IdleCounter)
         || added.Properties.ContainsKey(FindingProperties.LateUse);
+
+    /// <summary>A flow ends at its first uncounted holder, and a warning hides the holders of its bytes. So a good fix can reveal one.</summary>
+    private static bool IsOtherHolder(List<FixSite> batch, Diagnostic added) =>
+        Fault.IsHolderFinding(added) && !batch.Exists(site => site.IsAboutSameHolder(added));
 
     /// <summary>A new attribute gives obligations to callers and overrides. Their findings do not count against the edit.</summary>
     private static bool IsHarm(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>

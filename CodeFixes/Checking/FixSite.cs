@@ -57,6 +57,10 @@ internal sealed class FixSite
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
     public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old);
 
+    public bool IsAboutSameHolder(Diagnostic other) =>
+        Finding!.Properties.TryGetValue(FindingProperties.Holder, out var holder)
+        && other.Properties.Contains(FindingProperties.Holder, holder);
+
     /// <summary>An MT5001 without an acquisition is about every copy of its member.</summary>
     private bool LeavesCopyUnchecked(Diagnostic old) =>
         old.Id == Descriptors.MT5001CouldNotBeChecked.Id
@@ -70,10 +74,11 @@ internal sealed class FixSite
     /// <summary>
     /// A copy gets one finding for a rule, however many paths break it. If a warning about its reports stays after an edit of
     /// its reports, the check cannot see whether that edit broke more paths. The same holds for its releases. A second
-    /// report or release can hide any other fault of its path.
+    /// report or release can hide any other fault of its path. The finding of a holder hides none.
     /// </summary>
     private bool MayHideHarm(Diagnostic old) =>
         Candidate is { IsStep: false, Proposal.EditsOnlyAttributes: false }
+        && !Fault.IsHolderFinding(old)
         && old.DefaultSeverity == DiagnosticSeverity.Warning
         && (old.Descriptor.Category == Finding!.Descriptor.Category || IsRepeat(old))
         && (IsAboutSameCopy(old) || IsRepeatOfSameVariable(old));

@@ -178,7 +178,7 @@ internal static class CollectionChanges
         // The default value of an immutable array has no length.
         return
             FieldOf(fault, assignment.Left) is { } store
-            && PlainSizes.Has(store.HeldType())
+            && (PlainSizes.Has(store.HeldType()) || HoldsOneEntry(fault, store))
             && store.HeldType().Name != "ImmutableArray"
             ? new(form, assignment, store, assignment.Left, store.HeldType())
             {
@@ -186,6 +186,10 @@ internal static class CollectionChanges
             }
             : null;
     }
+
+    /// <summary>A struct is left out, because the buffers of its default value are null.</summary>
+    private static bool HoldsOneEntry(Fault fault, ISymbol store) =>
+        SymbolFacts.Same(store, fault.HolderField) && store.HeldType() is { IsReferenceType: true } type && !IsCollection(type);
 
     /// <summary>Whether an empty collection takes the place of another. A field without an initializer may have had none.</summary>
     private static bool IsSwap(Fault fault, ISymbol store, AssignmentExpressionSyntax assignment) =>

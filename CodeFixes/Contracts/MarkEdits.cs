@@ -19,15 +19,20 @@ internal static class MarkEdits
     public static SourceEdit Add(this SourceEdit edit, SyntaxNode declaration, string attribute, string target = "")
     {
         var here = edit.At(declaration);
-        var source = here.Source;
-        if (!source.Model.Compilation.Assembly.HasMemoryAttributes())
-            return edit;
+        if (here.Source.Model.Compilation.Assembly.HasMemoryAttributes())
+            here.AddFrom(MemoryAttributeNames.Namespace, declaration, attribute, target);
+        return edit;
+    }
+
+    /// <summary>The same for an attribute of any namespace, and a declaration in the edit's own file.</summary>
+    public static SourceEdit AddFrom(this SourceEdit edit, string @namespace, SyntaxNode declaration, string attribute, string target = "")
+    {
+        var source = edit.Source;
         var layout = source.Layout;
         var start = AnchorOf(declaration).SpanStart;
         var isOnLine = declaration is ParameterSyntax or AnonymousFunctionExpressionSyntax || !layout.IsFirstOnLine(start);
-        here.Insert(start, "[" + target + attribute + "]" + (isOnLine ? " " : layout.EndOfLine + layout.IndentAt(start)));
-        here.Import(source, start, attribute.Substring(0, attribute.IndexOf('(') is var end and >= 0 ? end : attribute.Length));
-        return edit;
+        edit.Insert(start, "[" + target + attribute + "]" + (isOnLine ? " " : layout.EndOfLine + layout.IndentAt(start)));
+        return edit.Import(source, start, attribute.Substring(0, attribute.IndexOf('(') is var end and >= 0 ? end : attribute.Length), @namespace);
     }
 
     /// <summary>Declares a private field with an attribute, below another field.</summary>
@@ -38,6 +43,17 @@ internal static class MarkEdits
         var isFollowedAtOnce = !above.GetLastToken().GetNextToken().IsKind(SyntaxKind.CloseBraceToken) && !SourceLayout.EndsLine(above.GetLastToken().GetNextToken().LeadingTrivia);
         return edit.Insert(Comments.End(above), $"{layout.EndOfLine}{newLine}[{Text(kind, portion)}]{newLine}private {typeAndName};{(isFollowedAtOnce ? layout.EndOfLine : string.Empty)}")
             .Import(edit.Source, above.SpanStart, MemoryAttributeNames.ShortName(kind));
+    }
+
+    /// <summary>The same below the last field of a class, or else as its first member.</summary>
+    public static SourceEdit AddField(this SourceEdit edit, ClassDeclarationSyntax type, MemoryAttributeKind kind, MemoryPortion portion, string typeAndName)
+    {
+        if (type.Members.OfType<FieldDeclarationSyntax>().LastOrDefault() is { } last)
+            return edit.AddField(last, kind, portion, typeAndName);
+        var first = type.Members[0];
+        var (indent, end) = (edit.Source.Layout.IndentAt(first.SpanStart), edit.Source.Layout.EndOfLine);
+        return edit.Insert(first.FullSpan.Start, $"{indent}[{Text(kind, portion)}]{end}{indent}private {typeAndName};{end}{end}")
+            .Import(edit.Source, first.SpanStart, MemoryAttributeNames.ShortName(kind));
     }
 
     /// <summary>The title of an action that adds an attribute to declarations.</summary>
@@ -76,19 +92,18 @@ internal static class MarkEdits
         return edit.DropComments(list).Replace(Microsoft.CodeAnalysis.Text.TextSpan.FromBounds(list.SpanStart, list.GetLastToken().GetNextToken().SpanStart), string.Empty);
     }
 
-    /// <summary>Adds <c>using MemTrace;</c> where the attribute cannot be named without it.</summary>
-    public static SourceEdit Import(this SourceEdit edit, AnalyzedDocument source, int position, string name)
+    /// <summary>Adds a <c>using</c> directive where the attribute cannot be named without it.</summary>
+    public static SourceEdit Import(this SourceEdit edit, AnalyzedDocument source, int position, string name, string @namespace = MemoryAttributeNames.Namespace)
     {
         if (!source.Model.LookupNamespacesAndTypes(position, name: name + MemoryAttributeNames.Suffix).IsEmpty || source.Root is not CompilationUnitSyntax unit)
             return edit;
         var layout = source.Layout;
-        var directive = "using " + MemoryAttributeNames.Namespace + ";" + layout.EndOfLine;
+        var directive = "using " + @namespace + ";" + layout.EndOfLine;
         // A directive under `#if` would be missing for other target frameworks.
         var depth = ConditionDepth(unit, unit.Members[0].SpanStart);
         var usings = unit.Usings.Where(other => ConditionDepth(unit, other.SpanStart) <= depth).ToArray();
-        var next = usings.FirstOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None) && other.GlobalKeyword.IsKind(SyntaxKind.None)
-            && other.Name?.ToString() is { } text && text != "System" && !text.StartsWith("System.", StringComparison.Ordinal)
-            && string.CompareOrdinal(text, MemoryAttributeNames.Namespace) > 0);
+        var next = usings.FirstOrDefault(other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None) && other.GlobalKeyword.IsKind(SyntaxKind.None)
+            && other.Name?.ToString() is { } text && string.CompareOrdinal(SystemFirst(text), SystemFirst(@namespace)) > 0);
         if (next is not null)
             return edit.InsertOnce(next.SpanStart, directive);
         if (usings.LastOrDefault(static other => other.Alias is null && other.StaticKeyword.IsKind(SyntaxKind.None)) is { } last)
@@ -98,6 +113,8 @@ internal static class MarkEdits
         var first = unit.AttributeLists.Select(static list => list.SpanStart).Concat(documentation.Select(static trivia => trivia.FullSpan.Start)).Append(unit.Members[0].SpanStart).First();
         return edit.InsertOnce(first, directive + layout.EndOfLine);
     }
+
+    private static string SystemFirst(string name) => name.Split('.')[0] == nameof(System) ? " " + name : name;
 
     private static int ConditionDepth(CompilationUnitSyntax unit, int position) => unit.DescendantTrivia().TakeWhile(trivia => trivia.SpanStart < position)
         .Sum(static trivia => trivia.Kind() switch { SyntaxKind.IfDirectiveTrivia => 1, SyntaxKind.EndIfDirectiveTrivia => -1, _ => 0 });

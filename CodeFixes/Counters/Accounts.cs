@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -60,6 +61,10 @@ internal static class Accounts
             }
             : counter;
     }
+
+    /// <summary>A new field would take part in the equality of a record or a struct.</summary>
+    public static bool CanDeclareCounter(Fault fault, INamedTypeSymbol owner) =>
+        owner is { IsValueType: false, IsRecord: false } && fault.Source.Model.Compilation.Assembly.HasMemoryAttributes();
 
     /// <summary>The account with the lock that all its updates take, unless the place has that lock already.</summary>
     public static Account LockedAt(Fault fault, Account account, SyntaxNode place)

@@ -1,4 +1,6 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Verdicts;
+using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
@@ -15,7 +17,23 @@ internal static class ScopedCount
     public const string Key = "MemTrace.Payload.Report";
 
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        TraceChoice.Proposals(fault, Key, " while it is in scope", Edits);
+        TraceChoice.Proposals(fault, Key, " while it is in scope", chosen => Edits(chosen, newCounter: null));
+
+    /// <summary>The same for a class that has no counter or trace yet.</summary>
+    public static IEnumerable<FixProposal> WithNewCounter(Fault fault)
+    {
+        if (
+            fault.Type is not ClassDeclarationSyntax type
+            || fault.Source.Model.GetDeclaredSymbol(Bodies.Member(fault.Acquisition), fault.CancellationToken) is not { } member
+            || !Accounts.CanDeclareCounter(fault, member.ContainingType)
+        )
+            return [];
+        var name = NewNames.For("_inFlightBytes", fault.Acquisition);
+        var declaration = $"{(member.IsStatic ? "static " : "")}long {name}";
+        var edits = Edits(fault, Accounts.Counter(fault, name, isField: true))
+            .Select(edit => edit.AddField(type, MemoryAttributeKind.Counts, MemoryPortion.All, declaration));
+        return [new($"Count {fault.CopyName} with a new field", Key, edits)];
+    }
 
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
     public static IEnumerable<SourceEdit> Releases(Fault fault)
@@ -59,7 +77,7 @@ internal static class ScopedCount
                 || LocalUses.IsReadOnly(fault, symbol.Name)
             );
 
-    private static IEnumerable<SourceEdit> Edits(Fault fault)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, Account? newCounter)
     {
         var updates = new CopyUpdates(fault);
 
@@ -74,16 +92,16 @@ internal static class ScopedCount
         return CopyPlaces
             .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
-            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates))
+            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newCounter))
             .OfType<SourceEdit>()
             .Concat(GatheredCount.Edits(fault));
     }
 
-    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates)
+    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newCounter)
     {
         if (
             CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount
-            || AccountFor(fault, place, updates) is not { } account
+            || (newCounter ?? AccountFor(fault, place, updates)) is not { } account
         )
             return null;
         var scope = CopyScope.From(fault, place);

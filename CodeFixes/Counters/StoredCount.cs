@@ -14,9 +14,11 @@ internal static class StoredCount
 {
     public const string Key = "MemTrace.Stored.Count";
 
-    public static IEnumerable<FixProposal> Proposals(Fault fault)
+    public static IEnumerable<FixProposal> Proposals(Fault fault) => Proposals(fault, StoredCopy.AllOf(fault));
+
+    public static IEnumerable<FixProposal> Proposals(Fault fault, List<StoredCopy> insertions)
     {
-        if (StoredCopy.AllOf(fault) is not [var stored, ..] all || StoredCopy.FieldsOf(fault, all) is not { } fields)
+        if (insertions is not [var stored, ..] || StoredCopy.FieldsOf(fault, insertions) is not { } fields)
             return [];
         var store = stored.Change.Store;
         var accounts = Accounts.For(fault, stored.Type, store);
@@ -102,14 +104,10 @@ internal static class StoredCount
     private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored, List<ISymbol> fields)
     {
         var store = stored.Change.Store;
-
-        // A new field would take part in the equality of a record or a struct.
         if (
             !PlainSizes.Has(stored.Type)
-            || !fault.Source.Model.Compilation.Assembly.HasMemoryAttributes()
+            || !Accounts.CanDeclareCounter(fault, store.ContainingType)
             || fault.NodeAt(store.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is not { } declaration
-            || store.ContainingType.IsValueType
-            || store.ContainingType.IsRecord
         )
             return [];
         var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);

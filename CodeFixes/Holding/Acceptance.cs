@@ -1,0 +1,77 @@
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
+
+namespace MemTrace.CodeFixes.Holding;
+
+/// <summary>Suppresses MT1010 at the holder that a finding names. Only a person can give the reason, so Fix All never does this.</summary>
+/// <remarks><see cref="DocumentFixer"/> does not check this edit, because it changes no behavior.</remarks>
+internal static class Acceptance
+{
+    public const string Key = "MemTrace.Holder.Accept";
+
+    private const string Namespace = "System.Diagnostics.CodeAnalysis";
+    private const string Name = "SuppressMessage";
+
+    private static DiagnosticDescriptor Rule => Descriptors.MT1010UncountedHolder;
+
+    /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
+    private static string Attribute => $"""{Name}("{Rule.Category}", "{Rule.Id}:{Rule.Title}", Justification = "<Pending>")""";
+
+    public static IEnumerable<FixProposal> Proposals(Fault fault)
+    {
+        if (EditFor(fault) is { } edit)
+            yield return new("Accept this holder", Key, [edit], FixReach.Member) { NeedsReview = true };
+    }
+
+    public static Solution Apply(Fault fault) => SourceEdit.Apply(fault.Source.Document.Project.Solution, [EditFor(fault)!]);
+
+    /// <summary>An edit of the holder's file, which need not be the finding's.</summary>
+    private static SourceEdit? EditFor(Fault fault)
+    {
+        if (fault.KindOfHolder is null or HolderKind.Unchecked || HolderOf(fault) is not { } holder || fault.Source.Beside(holder.SyntaxTree) is not { } file)
+            return null;
+        var edit = new SourceEdit(file);
+        return holder.AncestorsAndSelf().FirstOrDefault(outer => outer is ParameterSyntax or MemberDeclarationSyntax) switch
+        {
+            // Top-level code takes no attribute, and one on a type would accept all of its holders.
+            null or GlobalStatementSyntax or BaseTypeDeclarationSyntax => null,
+            BaseFieldDeclarationSyntax fields => AddToOneField(edit, fields, holder),
+            var declaration => edit.AddFrom(Namespace, declaration, Attribute),
+        };
+    }
+
+    private static SyntaxNode? HolderOf(Fault fault)
+    {
+        if (fault.IsAtHolder)
+            return fault.Node;
+        var symbol = DocumentationCommentId.GetFirstSymbolForDeclarationId(fault.Property(FindingProperties.Holder) ?? "", fault.Source.Model.Compilation);
+        return symbol?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken);
+    }
+
+    /// <summary>An attribute applies to each field of <c>T a, b;</c>. So the declaration is split around the holder, in its order.</summary>
+    private static SourceEdit AddToOneField(SourceEdit edit, BaseFieldDeclarationSyntax fields, SyntaxNode holder)
+    {
+        var (source, variables) = (edit.Source, fields.Declaration.Variables);
+        var index = variables.IndexOf(variable => variable.Contains(holder));
+        var newLine = source.Layout.EndOfLine + source.Layout.IndentAt(fields.SpanStart);
+        var head = source.Text.ToString(TextSpan.FromBounds(fields.SpanStart, fields.Declaration.Type.Span.End));
+        if (index + 1 < variables.Count)
+            SplitBefore(index + 1, head);
+        return index == 0
+            ? edit.AddFrom(Namespace, fields, Attribute)
+            : SplitBefore(index, $"[{Attribute}]{newLine}{head}").Import(source, fields.SpanStart, Name, Namespace);
+
+        SourceEdit SplitBefore(int next, string start)
+        {
+            var comma = variables.GetSeparator(next - 1).Span;
+            var comments = source.Text.ToString(TextSpan.FromBounds(comma.End, variables[next].SpanStart)).TrimEnd();
+            return edit.Replace(TextSpan.FromBounds(comma.Start, variables[next].SpanStart), $";{comments}{newLine}{start} ");
+        }
+    }
+}
