@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using MemTrace.Coverage;
-using MemTrace.Projects;
+using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -71,7 +71,7 @@ internal sealed record TargetResult(
             project.Framework,
             coverage is not null,
             Finding.Merge(findings),
-            [.. places.Select(place => Copy.Of(place, compilation)).OfType<Copy>()],
+            [.. places.Select(place => Copy.Of(place, compilation, coverage!.Counters.Contains(place))).OfType<Copy>()],
             problems
         );
     }
