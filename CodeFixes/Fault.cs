@@ -59,7 +59,7 @@ internal sealed class Fault
     public List<AccountUpdate> Updates => Source.OncePer(Type, () => AccountUpdate.AllIn(this));
 
     /// <summary>The code in that type that changes what its fields hold. A holder has its own list, which also has the assignments of entries to it.</summary>
-    public List<CollectionChange> Changes => Source.OncePer(HolderField is null ? Type : Node, () => CollectionChanges.AllIn(this));
+    public List<CollectionChange> Changes => Source.OncePer(KindOfHolder == HolderKind.Field ? Node : Type, () => CollectionChanges.AllIn(this));
 
     /// <summary>The kind of the holder that the finding names, or null.</summary>
     public HolderKind? KindOfHolder => Enum.TryParse(Property(FindingProperties.HolderKind), out HolderKind kind) ? kind : null;
@@ -67,8 +67,8 @@ internal sealed class Fault
     /// <summary>Whether the finding is shown at its holder. MT1007 also names one, but is shown at the store.</summary>
     public bool IsAtHolder => IsHolderFinding(Diagnostic);
 
-    /// <summary>The holder whose declaration the finding points at, or null.</summary>
-    public ISymbol? HolderField => IsAtHolder && KindOfHolder == HolderKind.Field ? Source.Model.GetDeclaredSymbol(Node, CancellationToken) : null;
+    /// <summary>The holder that the finding names, or the member that has it. Null if it names none.</summary>
+    public ISymbol? Holder => field ??= Property(FindingProperties.Holder) is { } id ? DocumentationCommentId.GetFirstSymbolForDeclarationId(id, Source.Model.Compilation) : null;
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
     public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText

@@ -79,7 +79,9 @@ public sealed class MT1010Tests
         Diagnostic finding = Assert.Single(await workspace.FindingsAsync(), one => !IsOther(one));
         Assert.Equal(rule, finding.Id);
 
-        await workspace.ApplyAsync(Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == Acceptance.Key));
+        await workspace.ApplyAsync(
+            Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == Acceptance.Key)
+        );
 
         Assert.True(IsOther(Assert.Single(await workspace.FindingsAsync())));
         Assert.Empty(await workspace.ProblemsAsync());
@@ -113,7 +115,9 @@ public sealed class MT1010Tests
         Assert.False(await workspace.ApplyAllAsync("MT1010", key, FixAllScope.Document));
 
         Diagnostic finding = Assert.Single(await workspace.FindingsAsync());
-        await workspace.ApplyAsync(Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == key));
+        await workspace.ApplyAsync(
+            Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == key)
+        );
         Assert.Empty(await workspace.FindingsAsync());
     }
 }

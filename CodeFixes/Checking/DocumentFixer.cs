@@ -97,7 +97,8 @@ internal sealed class DocumentFixer(
                 [.. batch.Select(site => site.Finding!)]
             );
             var leaks = findings.Added.ToLookup(added => SiteThatReleases(batch, changes, added));
-            var harms = leaks[null].Where(added => !IsAdvice(added) && !IsOtherHolder(batch, added) && IsHarm(batch, changes, added));
+            var harms = leaks[null]
+                .Where(added => !IsAdvice(added) && !IsOtherHolder(batch, added) && IsHarm(batch, changes, added));
             if (
                 RejectCauses(
                     batch,

@@ -189,7 +189,9 @@ internal static class CollectionChanges
 
     /// <summary>A struct is left out, because the buffers of its default value are null.</summary>
     private static bool HoldsOneEntry(Fault fault, ISymbol store) =>
-        SymbolFacts.Same(store, fault.HolderField) && store.HeldType() is { IsReferenceType: true } type && !IsCollection(type);
+        SymbolFacts.Same(store, fault.Holder)
+        && store.HeldType() is { IsReferenceType: true } type
+        && !IsCollection(type);
 
     /// <summary>Whether an empty collection takes the place of another. A field without an initializer may have had none.</summary>
     private static bool IsSwap(Fault fault, ISymbol store, AssignmentExpressionSyntax assignment) =>

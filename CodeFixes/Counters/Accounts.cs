@@ -64,7 +64,8 @@ internal static class Accounts
 
     /// <summary>A new field would take part in the equality of a record or a struct.</summary>
     public static bool CanDeclareCounter(Fault fault, INamedTypeSymbol owner) =>
-        owner is { IsValueType: false, IsRecord: false } && fault.Source.Model.Compilation.Assembly.HasMemoryAttributes();
+        owner is { IsValueType: false, IsRecord: false }
+        && fault.Source.Model.Compilation.Assembly.HasMemoryAttributes();
 
     /// <summary>The account with the lock that all its updates take, unless the place has that lock already.</summary>
     public static Account LockedAt(Fault fault, Account account, SyntaxNode place)

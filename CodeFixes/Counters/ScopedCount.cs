@@ -24,7 +24,8 @@ internal static class ScopedCount
     {
         if (
             fault.Type is not ClassDeclarationSyntax type
-            || fault.Source.Model.GetDeclaredSymbol(Bodies.Member(fault.Acquisition), fault.CancellationToken) is not { } member
+            || fault.Source.Model.GetDeclaredSymbol(Bodies.Member(fault.Acquisition), fault.CancellationToken)
+                is not { } member
             || !Accounts.CanDeclareCounter(fault, member.ContainingType)
         )
             return [];

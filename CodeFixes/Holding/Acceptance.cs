@@ -21,7 +21,8 @@ internal static class Acceptance
     private static DiagnosticDescriptor Rule => Descriptors.MT1010UncountedHolder;
 
     /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
-    private static string Attribute => $"""{Name}("{Rule.Category}", "{Rule.Id}:{Rule.Title}", Justification = "<Pending>")""";
+    private static string Attribute =>
+        $"""{Name}("{Rule.Category}", "{Rule.Id}:{Rule.Title}", Justification = "<Pending>")""";
 
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
@@ -29,15 +30,22 @@ internal static class Acceptance
             yield return new("Accept this holder", Key, [edit], FixReach.Member) { NeedsReview = true };
     }
 
-    public static Solution Apply(Fault fault) => SourceEdit.Apply(fault.Source.Document.Project.Solution, [EditFor(fault)!]);
+    public static Solution Apply(Fault fault) =>
+        SourceEdit.Apply(fault.Source.Document.Project.Solution, [EditFor(fault)!]);
 
     /// <summary>An edit of the holder's file, which need not be the finding's.</summary>
     private static SourceEdit? EditFor(Fault fault)
     {
-        if (fault.KindOfHolder is null or HolderKind.Unchecked || HolderOf(fault) is not { } holder || fault.Source.Beside(holder.SyntaxTree) is not { } file)
+        if (
+            fault.KindOfHolder is null or HolderKind.Unchecked
+            || HolderOf(fault) is not { } holder
+            || fault.Source.Beside(holder.SyntaxTree) is not { } file
+        )
             return null;
         var edit = new SourceEdit(file);
-        return holder.AncestorsAndSelf().FirstOrDefault(outer => outer is ParameterSyntax or MemberDeclarationSyntax) switch
+        return holder
+            .AncestorsAndSelf()
+            .FirstOrDefault(outer => outer is ParameterSyntax or MemberDeclarationSyntax) switch
         {
             // Top-level code takes no attribute, and one on a type would accept all of its holders.
             null or GlobalStatementSyntax or BaseTypeDeclarationSyntax => null,
@@ -46,13 +54,10 @@ internal static class Acceptance
         };
     }
 
-    private static SyntaxNode? HolderOf(Fault fault)
-    {
-        if (fault.IsAtHolder)
-            return fault.Node;
-        var symbol = DocumentationCommentId.GetFirstSymbolForDeclarationId(fault.Property(FindingProperties.Holder) ?? "", fault.Source.Model.Compilation);
-        return symbol?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken);
-    }
+    private static SyntaxNode? HolderOf(Fault fault) =>
+        fault.IsAtHolder
+            ? fault.Node
+            : fault.Holder?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken);
 
     /// <summary>An attribute applies to each field of <c>T a, b;</c>. So the declaration is split around the holder, in its order.</summary>
     private static SourceEdit AddToOneField(SourceEdit edit, BaseFieldDeclarationSyntax fields, SyntaxNode holder)
@@ -71,7 +76,10 @@ internal static class Acceptance
         {
             var comma = variables.GetSeparator(next - 1).Span;
             var comments = source.Text.ToString(TextSpan.FromBounds(comma.End, variables[next].SpanStart)).TrimEnd();
-            return edit.Replace(TextSpan.FromBounds(comma.Start, variables[next].SpanStart), $";{comments}{newLine}{start} ");
+            return edit.Replace(
+                TextSpan.FromBounds(comma.Start, variables[next].SpanStart),
+                $";{comments}{newLine}{start} "
+            );
         }
     }
 }

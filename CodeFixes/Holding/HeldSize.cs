@@ -20,7 +20,12 @@ internal sealed record HeldSize(string Text, ITypeSymbol Buffer, bool CanChange)
 
     /// <summary>Null if the holder's class can read no size.</summary>
     public static HeldSize? Of(Fault fault, ITypeSymbol element, bool isNeverNull) =>
-        Of(fault, ElementSize.Value, isNeverNull ? element.WithNullableAnnotation(NullableAnnotation.NotAnnotated) : element, MaximumDepth);
+        Of(
+            fault,
+            ElementSize.Value,
+            isNeverNull ? element.WithNullableAnnotation(NullableAnnotation.NotAnnotated) : element,
+            MaximumDepth
+        );
 
     private static HeldSize? Of(Fault fault, string value, ITypeSymbol type, int depth)
     {
@@ -33,7 +38,11 @@ internal sealed record HeldSize(string Text, ITypeSymbol Buffer, bool CanChange)
         if (depth == 0 || isWrapper || PartsOf(fault, value, type, depth) is not [var first, ..] parts)
             return null;
         var sum = string.Join(" + ", parts.Select(part => Expressions.AsOperand(part.Text)));
-        return new(mayBeNull ? $"{value} is null ? 0 : {sum}" : sum, first.Buffer, parts.Exists(part => part.CanChange));
+        return new(
+            mayBeNull ? $"{value} is null ? 0 : {sum}" : sum,
+            first.Buffer,
+            parts.Exists(part => part.CanChange)
+        );
     }
 
     private static List<HeldSize> PartsOf(Fault fault, string value, ITypeSymbol type, int depth)
@@ -44,7 +53,10 @@ internal sealed record HeldSize(string Text, ITypeSymbol Buffer, bool CanChange)
             where size is not null
             let storage = StorageOf(member)
             let isFixed = storage is not null && (storage.IsReadOnly || type.IsValueType)
-            group size with { CanChange = size.CanChange || !isFixed } by (size.IsString, IsComputed: storage is null);
+            group size with
+            {
+                CanChange = size.CanChange || !isFixed,
+            } by (size.IsString, IsComputed: storage is null);
 
         // Beside a buffer, a string is only a key or a name, and a computed property is only a view.
         return [.. parts.OrderBy(kind => kind.Key).Take(1).SelectMany(kind => kind)];
@@ -54,12 +66,16 @@ internal sealed record HeldSize(string Text, ITypeSymbol Buffer, bool CanChange)
     private static IEnumerable<ISymbol> MembersOf(Fault fault, ITypeSymbol type) =>
         type is INamedTypeSymbol { IsTupleType: true } tuple
             ? tuple.TupleElements
-            : fault.Source.Model.LookupSymbols(fault.Node.SpanStart, type)
+            : fault
+                .Source.Model.LookupSymbols(fault.Node.SpanStart, type)
                 .Where(member => member is IFieldSymbol or IPropertySymbol { IsIndexer: false, IsWriteOnly: false })
                 .Where(member => !member.IsStatic && !SymbolFacts.Same(member.HeldType(), type))
                 .OrderBy(member => member.Name, StringComparer.Ordinal);
 
     private static IFieldSymbol? StorageOf(ISymbol member) =>
         member as IFieldSymbol
-        ?? member.ContainingType.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(backing => SymbolFacts.Same(backing.AssociatedSymbol, member));
+        ?? member
+            .ContainingType.GetMembers()
+            .OfType<IFieldSymbol>()
+            .FirstOrDefault(backing => SymbolFacts.Same(backing.AssociatedSymbol, member));
 }

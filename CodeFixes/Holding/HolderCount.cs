@@ -13,7 +13,7 @@ internal static class HolderCount
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
         fault switch
         {
-            { HolderField: { } holder } => InField(fault, holder),
+            { KindOfHolder: HolderKind.Field, Holder: { } holder } => InField(fault, holder),
             { KindOfHolder: HolderKind.Await } => AcrossAwait(fault),
             _ => [],
         };
@@ -21,10 +21,12 @@ internal static class HolderCount
     private static IEnumerable<FixProposal> InField(Fault fault, ISymbol holder)
     {
         var insertions = fault.ChangesOf(holder).Where(change => change.Inserts).ToList();
+        var store = fault.IsAtHolder ? fault.NodeAt(fault.Path[^1].Location) : fault.Node;
         if (
-            fault.NodeAt(fault.Path[^1].Location) is not { } store
+            store is null
             || insertions.Find(change => change.Node.Span.OverlapsWith(store.Span)) is not { } insertion
-            || HeldSize.Of(fault, insertion.ValueType, insertions.TrueForAll(one => IsNeverNull(fault, one))) is not { } size
+            || HeldSize.Of(fault, insertion.ValueType, insertions.TrueForAll(one => IsNeverNull(fault, one)))
+                is not { } size
         )
             return [];
         return StoredCount
@@ -36,9 +38,11 @@ internal static class HolderCount
     private static bool IsNeverNull(Fault fault, CollectionChange insertion)
     {
         var value = Expressions.ValueOf(fault, insertion.Value!) ?? insertion.Value!;
-        var isNew = value is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
+        var isNew =
+            value is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
             || (value is InvocationExpressionSyntax && fault.SymbolOf(value)?.Name == nameof(Enumerable.ToArray));
-        var isCheckedByCompiler = fault.Source.Model.GetNullableContext(value.SpanStart).WarningsEnabled()
+        var isCheckedByCompiler =
+            fault.Source.Model.GetNullableContext(value.SpanStart).WarningsEnabled()
             && fault.TypeOf(value)?.NullableAnnotation == NullableAnnotation.NotAnnotated;
         return !insertion.IsBulk && (isNew || isCheckedByCompiler);
     }
@@ -46,11 +50,18 @@ internal static class HolderCount
     private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
     {
         // The last step is the 'await'. The step before it in the same function makes or gets the copy.
-        var acquisition = fault.Path.Take(fault.Path.Length - 1)
+        var acquisition = fault
+            .Path.Take(fault.Path.Length - 1)
             .Select(step => fault.NodeAt(step.Location))
             .LastOrDefault(step => step is not null && Bodies.Around(step) == Bodies.Around(fault.Node));
-        if (acquisition is null || fault.In(acquisition) is not { Value: { } value } copy || fault.TypeOf(value) is not { } type)
+        if (
+            acquisition is null
+            || fault.In(acquisition) is not { Value: { } value } copy
+            || fault.TypeOf(value) is not { } type
+        )
             return [];
-        return Accounts.For(copy, type, store: null).Count > 0 ? ScopedCount.Proposals(copy) : ScopedCount.WithNewCounter(copy);
+        return Accounts.For(copy, type, store: null).Count > 0
+            ? ScopedCount.Proposals(copy)
+            : ScopedCount.WithNewCounter(copy);
     }
 }

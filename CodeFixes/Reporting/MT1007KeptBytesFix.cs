@@ -1,9 +1,11 @@
 using System.Composition;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Borrows;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -23,6 +25,7 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
                 .. copies,
             ],
             SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
+            SubjectKind.Borrow when IsEntryObjectInField(fault) => HolderCount.Proposals(fault),
             SubjectKind.Borrow => EntryCopy.Proposals(fault),
             SubjectKind.Payload when StoredCount.Proposals(fault).ToList() is [_, ..] counts => counts,
             SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) =>
@@ -32,6 +35,12 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
             SubjectKind.Payload => ScopedCount.Proposals(fault),
             _ => [],
         };
+
+    private static bool IsEntryObjectInField(Fault fault) =>
+        fault.KindOfHolder == HolderKind.Field
+        && (fault.Value ?? (fault.Acquisition as ArgumentSyntax)?.Expression) is { } borrow
+        && fault.TypeOf(borrow) is { IsReferenceType: true } type
+        && !PlainSizes.Has(type);
 
     private static bool IsReturned(Fault fault, SyntaxNode value) =>
         value is MemberDeclarationSyntax or YieldStatementSyntax
