@@ -24,8 +24,8 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
                 .. EntryCopy.Proposals(fault),
                 .. copies,
             ],
-            SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
             SubjectKind.Borrow when IsEntryObjectInField(fault) => HolderCount.Proposals(fault),
+            SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
             SubjectKind.Borrow => EntryCopy.Proposals(fault),
             SubjectKind.Payload when StoredCount.Proposals(fault).ToList() is [_, ..] counts => counts,
             SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) =>
