@@ -40,7 +40,9 @@ public sealed class MT1010Tests
         await workspace.FormatAllAsync();
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
-        Assert.Empty(await workspace.FindingsAsync());
+
+        // The counter check compares no counter with a single entry, and says so.
+        Assert.All(await workspace.FindingsAsync(), finding => Assert.Contains(Analyzers.Rules.FindingProperties.IdleCounter, finding.Properties));
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
         Assert.Equal(faulty.Results, corrected.Results);

@@ -83,7 +83,7 @@ internal sealed class Dispatch(FlowGraph graph)
         {
             // An array keeps the elements that it is created with. A list may get more.
             { Allocation: Allocation.New, Shape.Type: IArrayTypeSymbol } => node.In.Select(edge => edge.From),
-            { In: [{ Kind: EdgeKind.Load, Slot: { Field: IFieldSymbol { IsReadOnly: true } } field }] } => graph.InitialValuesOf(field),
+            { In: [{ Kind: EdgeKind.Load, Slot: { IsReadOnly: true } field }] } => graph.UsesOf(field, EdgeKind.Write).Select(write => write.From),
             _ => node.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From),
         };
 

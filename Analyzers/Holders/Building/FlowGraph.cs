@@ -54,7 +54,7 @@ internal sealed class FlowGraph
 
     public void Register(Edge fieldAccess)
     {
-        fieldAccess.Function.FieldAccesses.Add(fieldAccess);
+        fieldAccess.Function.FieldAccesses.ListAt(fieldAccess.Slot!).Add(fieldAccess);
         _fieldEdges.ListAt(fieldAccess.Slot!).Add(fieldAccess);
     }
 
@@ -80,19 +80,14 @@ internal sealed class FlowGraph
             return [.. names.SelectMany(CallsOf).Distinct().Where(call => Dispatch.TargetsOf(call).Any(target => SymbolFacts.Same(target, method)))];
         });
 
-    /// <summary>All loads of a field, or all writes.</summary>
+    /// <summary>All loads of a field, or all writes. Only constructors write a read-only field.</summary>
     public List<Edge> UsesOf(Slot field, EdgeKind kind)
     {
-        BuildUsers(field.Field!);
+        if (kind == EdgeKind.Write && field.IsReadOnly)
+            field.Field!.ContainingType.Constructors.Where(Shapes.HasSource).ToList().ForEach(constructor => FunctionOf(constructor));
+        else
+            BuildUsers(field.Field!);
         return _fieldEdges.ListAt(field).FindAll(edge => edge.Kind == kind);
-    }
-
-    /// <summary>The values of a read-only field. Only the constructors need to be built for that.</summary>
-    public List<Node> InitialValuesOf(Slot field)
-    {
-        foreach (var constructor in field.Field!.ContainingType.Constructors.Where(Shapes.HasSource))
-            FunctionOf(constructor);
-        return [.. _fieldEdges.ListAt(field).Where(edge => edge.Kind == EdgeKind.Write).Select(edge => edge.From)];
     }
 
     private void BuildUsers(ISymbol member)

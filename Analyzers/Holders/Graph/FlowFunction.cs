@@ -17,7 +17,7 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
 
     public List<FlowCall> Calls { get; } = [];
 
-    public List<Edge> FieldAccesses { get; } = [];
+    public Dictionary<Slot, List<Edge>> FieldAccesses { get; } = [];
 
     public List<Node> Sinks { get; } = [];
 

@@ -34,7 +34,7 @@ internal sealed class Chain
 
     public Fact Fact => Arrival.Step.Fact;
 
-    public IEnumerable<FlowFunction> Functions => _links.Select(link => link.Function).Distinct();
+    public IEnumerable<FlowFunction> Functions => Frames.Select(frame => frame.Function);
 
     /// <summary>The edges that write the payload into an object.</summary>
     public IEnumerable<Edge> Writes => _links.Where(link => link is { Role: LinkRole.Move, Step.Edge.Kind: EdgeKind.Write }).Select(link => link.Step.Edge!);
@@ -50,7 +50,7 @@ internal sealed class Chain
 
     /// <summary><c>_writer = _channel.Writer</c>: it passes on the collection in a read-only field, and takes no element out.</summary>
     public bool SharesCollection =>
-        Start is HolderScope { Holder.Field: IFieldSymbol { IsReadOnly: true } or IPropertySymbol { IsReadOnly: true } }
+        Start is HolderScope { Holder.IsReadOnly: true }
         && _links.TakeWhile(link => link.Step.Edge?.Kind is not (EdgeKind.Write or EdgeKind.Wrap or EdgeKind.Capture))
             .All(link => link.Step is { Node.Shape.Kind: ShapeKind.Container or ShapeKind.Any, Edge: null or { Kind: EdgeKind.Move } });
 
@@ -79,7 +79,7 @@ internal sealed class Chain
     }
 
     /// <summary>The last code that moves the payload in each function. At the store, that is the statement which is running there.</summary>
-    public IEnumerable<Link> Frames() => _links.Where(link => link.Role != LinkRole.Origin).GroupBy(link => link.Function, (_, links) => links.Last());
+    public Link[] Frames => field ??= [.. _links.Where(link => link.Role != LinkRole.Origin).GroupBy(link => link.Function, (_, links) => links.Last())];
 
     private void Append(Step last, FlowCall? next)
     {

@@ -20,7 +20,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     public Count? ReleaseOf(Chain chain, Slot field)
     {
         var pins =
-            from sibling in stores.SiblingsOf(chain)
+            from sibling in counts.HasReleases ? stores.SiblingsOf(chain) : []
             let other = sibling.Arrival.Field!
             where SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType)
             where IsSpanOrMemory(field.Type!) || IsEmptiedWith(field, other)
@@ -60,7 +60,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         var along = counts.Along(chain);
 
         // _queue.Enqueue(job); await job.Done; the function that has the count waits for a consumer.
-        var waits = chain.Frames().Any(frame =>
+        var waits = chain.Frames.Any(frame =>
             along.Exists(count => count.Function == frame.Function && count.Kind != CountKind.Lasting)
             && frame.Function.SinksOf(SinkKind.Await).Any(wait => StatementOrder.AlwaysFollows(frame.Syntax, wait.Sink!.Syntax)));
         if (chain.Arrival.Field is not { } field)
@@ -76,7 +76,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     /// <summary>Of the lasting counts of the same bytes, the one that is nearest to the chain.</summary>
     private Count NearestCount(Chain chain, Count like)
     {
-        var place = chain.Frames().FirstOrDefault(frame => frame.Function == like.Function)?.Syntax ?? like.Syntax;
+        var place = chain.Frames.FirstOrDefault(frame => frame.Function == like.Function)?.Syntax ?? like.Syntax;
         return counts.Along(chain).Where(count => count.Kind == CountKind.Lasting && count.Bytes == like.Bytes)
             .OrderBy(count => StatementOrder.Distance(count.Syntax, place))
             .FirstOrDefault() ?? like;

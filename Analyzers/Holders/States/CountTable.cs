@@ -19,11 +19,13 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         .. solver.Calls.Values.SelectMany(calls => calls).Select(use => use.Call.Syntax),
     ];
 
+    public bool HasReleases { get; } = solver.Counts.Values.SelectMany(steps => steps).Any(step => KindOf(step) == CountKind.Release);
+
     /// <summary>The counts of the bytes on a chain, and of the bytes that they were copied from.</summary>
     public List<Count> Along(Chain chain)
     {
         var counts = new List<Count>();
-        foreach (var bytes in chain.Identities)
+        foreach (var bytes in solver.FollowsSizes ? chain.Identities : [])
         {
             // using var copy = CountedCopy(); the caller ends the count that its helper has begun.
             var own = Of(bytes);

@@ -14,6 +14,7 @@ internal sealed class Removals(FlowGraph graph, HashSet<Edge> stores)
     private const int MaxDepth = 3;
 
     private readonly Dictionary<Slot, HashSet<FlowFunction>> _removers = [];
+    private readonly Dictionary<(SyntaxNode, Slot), SyntaxNode?> _after = [];
     private readonly Dictionary<ISymbol, NameIndex> _names = new(SymbolEqualityComparer.Default);
 
     /// <summary>The functions that remove from a field.</summary>
@@ -22,34 +23,35 @@ internal sealed class Removals(FlowGraph graph, HashSet<Edge> stores)
             [.. graph.UsesOf(field, EdgeKind.Write).Concat(graph.UsesOf(field, EdgeKind.Load)).Where(access => RemovalsBy(access).Any()).Select(access => access.Function)]);
 
     /// <summary>Code that always runs after the store, before the flow's first function returns, and that empties the field.</summary>
-    public SyntaxNode? After(Chain chain)
-    {
-        var (field, searched) = (chain.Arrival.Field!, new HashSet<FlowFunction>());
-        return chain.Frames().SelectMany(frame => Search(frame.Function, code => StatementOrder.AlwaysFollows(frame.Syntax, code), MaxDepth)).FirstOrDefault();
-
-        IEnumerable<SyntaxNode> Search(FlowFunction function, Func<SyntaxNode, bool> runs, int depth) =>
-            In(function, field).Where(runs).Concat(
-                from call in depth > 0 ? function.Calls : []
-                where graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) && runs(call.Syntax)
-                from callee in graph.Dispatch.TargetsOf(call).Where(target => MayUse(target, field.Field!)).Select(graph.FunctionOf).Where(searched.Add)
-                where Search(callee, StatementOrder.IsUnconditional, depth - 1).Any()
-                select call.Syntax);
-    }
+    public SyntaxNode? After(Chain chain) =>
+        chain.Frames.Select(frame => After(frame, chain.Arrival.Field!)).FirstOrDefault(removal => removal is not null);
 
     /// <summary>Code on the way that empties the object which carries the payload: <c>job.Body = null; _done.Add(job);</c>.</summary>
     public SyntaxNode? FromCarrier(Chain chain) =>
         (
             from slot in chain.Fact.Path?.Slots ?? []
             where slot.Field is not null
-            from frame in chain.Frames()
+            from frame in chain.Frames
             from removal in In(frame.Function, slot)
             where StatementOrder.AlwaysPrecedes(removal, frame.Syntax)
             where !chain.Links.Any(link => link.Step.Edge is { Kind: EdgeKind.Write } && link.Syntax != frame.Syntax && StatementOrder.IsBefore(removal, link.Syntax))
             select removal
         ).FirstOrDefault();
 
+    private SyntaxNode? After(Link frame, Slot field) =>
+        _after.GetOrCompute((frame.Syntax, field), _ => Search(frame.Function, field, code => StatementOrder.AlwaysFollows(frame.Syntax, code), MaxDepth).FirstOrDefault());
+
+    /// <summary>The removals in a function that run, and its calls into the field's class that always remove.</summary>
+    private IEnumerable<SyntaxNode> Search(FlowFunction function, Slot field, Func<SyntaxNode, bool> runs, int depth) =>
+        In(function, field).Where(runs).Concat(
+            from call in depth > 0 ? function.Calls : []
+            where graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) && runs(call.Syntax)
+            from callee in graph.Dispatch.TargetsOf(call).Where(target => MayUse(target, field.Field!))
+            where Search(graph.FunctionOf(callee), field, StatementOrder.IsUnconditional, depth - 1).Any()
+            select call.Syntax);
+
     private IEnumerable<SyntaxNode> In(FlowFunction function, Slot field) =>
-        function.FieldAccesses.Where(access => access.Slot == field).SelectMany(RemovalsBy);
+        function.FieldAccesses.TryGetValue(field, out var accesses) ? accesses.SelectMany(RemovalsBy) : [];
 
     private IEnumerable<SyntaxNode> RemovalsBy(Edge access) =>
         access.Kind == EdgeKind.Write
