@@ -56,7 +56,7 @@ public sealed class CgroupTests : IDisposable
 
     [Theory]
     [InlineData("0", 1000)]
-    [InlineData("1", 100)]
+    [InlineData("1", 55)]
     public void Version1Group_HasItsParentsLimit_OnlyWithAHierarchy(string useHierarchy, long limit)
     {
         Write("fs/memory.usage_in_bytes", "50");
@@ -67,6 +67,30 @@ public sealed class CgroupTests : IDisposable
         Write("fs/app/memory.use_hierarchy", "1");
 
         Assert.Equal(new MemoryUsage(5, limit), new CgroupMemoryUsage(PathOf("fs/app")).Read());
+    }
+
+    [Theory]
+    [InlineData("max", "max", 990, 710)]
+    [InlineData("650", "max", 990, 650)]
+    [InlineData("max", "900", 990, 610)]
+    [InlineData("max", "max", 500, 1000)]
+    [InlineData("max", "100", 990, 0)]
+    public void Limit_IsWhatMemoryHighAndOtherGroupsLeave(
+        string ownHigh,
+        string parentHigh,
+        int parentUsage,
+        long limit
+    )
+    {
+        Write("fs/memory.max", "1000");
+        Write("fs/memory.high", parentHigh);
+        Write("fs/memory.current", $"{parentUsage}");
+        Write("fs/memory.stat", "inactive_file 100");
+        Write("fs/app/memory.high", ownHigh);
+        Write("fs/app/memory.current", "600");
+        var source = new CgroupMemoryUsage(PathOf("fs/app"));
+
+        Assert.Equal((new MemoryUsage(600, limit), 1000), (source.Read(), source.ReadHardLimit()));
     }
 
     [Fact]

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using MemTrace.Tests.Eviction;
 using MemTrace.Tests.Proofs;
 using static MemTrace.Tests.Support.CacheScenario;
 
@@ -7,6 +9,8 @@ namespace MemTrace.Tests.Pressure;
 [Collection(AloneCollection.Name)]
 public sealed class GarbageCollectionTests
 {
+    private const int JobBytes = 64 << 20;
+
     private readonly Source _source = new();
 
     [Fact]
@@ -77,6 +81,70 @@ public sealed class GarbageCollectionTests
             pressure.Check();
 
         Assert.InRange(GC.CollectionCount(GC.MaxGeneration) - before, 1, 10);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void FullHeap_IsEvictedOnlyIfItIsAlive(bool isAlive)
+    {
+        var cache = new UserCache(new MemoryTrace("store"), 1000);
+        long heap = GC.GetTotalMemory(forceFullCollection: true);
+        var options = new MemoryPressureOptions
+        {
+            LimitBytes = heap + JobBytes / 2,
+            HighMark = 0.99,
+            NearHighMark = 0.99,
+        };
+        var pressure = new MemoryPressure(new GarbageCollectorMemoryUsage(), options);
+        pressure.Register(cache);
+        List<byte[]> job = [];
+        RunJob(job, keepsResult: isAlive);
+
+        pressure.Check();
+
+        Assert.Equal(isAlive ? 0 : 1000, cache.EvictableBytes);
+        GC.KeepAlive(job);
+    }
+
+    [Fact]
+    public void Garbage_IsReturnedToTheOperatingSystem_BeforeAnEviction()
+    {
+        GC.Collect();
+        RunJob([], keepsResult: false);
+        var usage = new MemoryMeasure(MemoryMeasureKind.Process, JobBytes, JobBytes);
+        var check = new GarbageCheck(() => usage, new(), clock: () => 0);
+        long before = GC.GetGCMemoryInfo(GCKind.FullBlocking).Index;
+
+        Assert.False(check.IsOnlyGarbage(ref usage, cachedBytes: 1));
+
+        Assert.NotEqual(before, GC.GetGCMemoryInfo(GCKind.FullBlocking).Index);
+    }
+
+    [Fact]
+    public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveIt()
+    {
+        MemoryMeasure full = new(MemoryMeasureKind.Heap, 1 << 20, 1 << 20);
+        var check = new GarbageCheck(() => new(MemoryMeasureKind.Heap, 0, 1 << 20), new(), clock: () => 0);
+        GC.Collect();
+        Assert.True(IsOnlyGarbage(full, cachedBytes: 1));
+        GC.Collect();
+        byte[] growth = new byte[1 << 20];
+
+        Assert.True(IsOnlyGarbage(full, cachedBytes: 1));
+        Assert.False(IsOnlyGarbage(full, cachedBytes: GC.GetTotalMemory(false) - growth.Length / 2));
+        GC.KeepAlive(growth);
+
+        bool IsOnlyGarbage(MemoryMeasure usage, long cachedBytes) => check.IsOnlyGarbage(ref usage, cachedBytes);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void RunJob(List<byte[]> results, bool keepsResult)
+    {
+        results.Add(new byte[JobBytes]);
+        GC.Collect();
+        if (!keepsResult)
+            results.Clear();
     }
 
     private sealed class Source : IMemoryUsageSource

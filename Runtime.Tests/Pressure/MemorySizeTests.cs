@@ -2,8 +2,6 @@ namespace MemTrace.Tests.Pressure;
 
 public sealed class MemorySizeTests
 {
-    private static readonly TraceMemoryUsage s_container = new(new MemoryTrace("container"), 1000);
-
     [Theory]
     [InlineData("0", 0)]
     [InlineData("1048576", 1 << 20)]
@@ -23,7 +21,7 @@ public sealed class MemorySizeTests
     [InlineData("25%", 250)]
     [InlineData("12.5 %", 125)]
     [InlineData("9223372036854775807", long.MaxValue)]
-    public void Amount_IsRead(string text, long bytes) => Assert.Equal(bytes, MemorySize.Parse(text, s_container));
+    public void Amount_IsRead(string text, long bytes) => Assert.Equal(bytes, MemorySize.Parse(text, () => 1000));
 
     [Theory]
     [InlineData("")]
@@ -48,10 +46,13 @@ public sealed class MemorySizeTests
     {
         long half = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2;
 
-        Assert.Equal(half, MemorySize.Parse("50%", new ProcessMemoryUsage()));
+        Assert.Equal(half, MemorySize.Parse("50%", () => long.MaxValue));
         Assert.Equal(
             half,
-            MemorySize.Parse("50%", new CgroupMemoryUsage(Path.Combine(AppContext.BaseDirectory, "no-group")))
+            MemorySize.Parse(
+                "50%",
+                new CgroupMemoryUsage(Path.Combine(AppContext.BaseDirectory, "no-group")).ReadHardLimit
+            )
         );
     }
 }

@@ -14,6 +14,10 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
     // Version 1 writes "no limit" as the largest number of whole pages, and pages have up to 64 KiB.
     private const long NoLimit = long.MaxValue & ~0xFFFFL;
 
+    private string UsageFile => isVersion1 ? Usage1 : Usage2;
+
+    private string HardLimitFile => isVersion1 ? "memory.limit_in_bytes" : "memory.max";
+
     /// <summary>The files of the group, or of the nearest group above it that counts memory. Null if there are none.</summary>
     public static CgroupFiles? In(string directory)
     {
@@ -25,29 +29,54 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
         return counting is [] ? null : new CgroupFiles(counting, isVersion1: !Has(counting[0], Usage2));
     }
 
+    /// <summary>The group's usage, and how far that can rise before the kernel throttles or ends a process.</summary>
     public MemoryUsage Read()
     {
-        long used = ReadNumber(Path.Combine(groups[0], isVersion1 ? Usage1 : Usage2));
-        string limitFile = isVersion1 ? "memory.limit_in_bytes" : "memory.max";
-        long limit = groups.Min(group =>
-            Has(group, limitFile) ? ReadNumber(Path.Combine(group, limitFile)) : long.MaxValue
-        );
-
-        string statistics = Path.Combine(groups[0], "memory.stat");
-        foreach (string line in File.Exists(statistics) ? File.ReadLines(statistics) : [])
+        long used = ReadUsage(groups[0]);
+        long limit = ReadHierarchicalLimit();
+        foreach (string group in groups)
         {
-            if (line.Split(' ', 2) is not [string name, string value])
+            long groupLimit = Math.Min(ReadLimit(group, HardLimitFile), ReadLimit(group, "memory.high"));
+            if (groupLimit == long.MaxValue)
                 continue;
 
-            if (name == (isVersion1 ? "total_inactive_file" : "inactive_file"))
-                used -= Parse(value, statistics);
-            // This includes the limits of groups that a container cannot see.
-            else if (name == "hierarchical_memory_limit")
-                limit = Math.Min(limit, Parse(value, statistics));
+            // A limit applies to the sum of all groups below it, so what the others use is not available.
+            long usedByOthers = group != groups[0] && Has(group, UsageFile) ? ReadUsage(group) - used : 0;
+            limit = Math.Min(limit, groupLimit - Math.Clamp(usedByOthers, 0, groupLimit));
         }
 
+        return new MemoryUsage(used, limit);
+    }
+
+    /// <summary>The lowest limit at which the kernel ends a process. It does not depend on any usage.</summary>
+    public long ReadHardLimit() =>
+        Math.Min(ReadHierarchicalLimit(), groups.Min(group => ReadLimit(group, HardLimitFile)));
+
+    // This includes the limits of groups that a container cannot see.
+    private long ReadHierarchicalLimit() => ReadStatistic(groups[0], "hierarchical_memory_limit") ?? long.MaxValue;
+
+    private long ReadUsage(string group)
+    {
+        long used = ReadNumber(Path.Combine(group, UsageFile));
+        long reclaimable = ReadStatistic(group, isVersion1 ? "total_inactive_file" : "inactive_file") ?? 0;
+
         // The files are not read at one moment, so the difference can be negative.
-        return new MemoryUsage(Math.Max(0, used), limit);
+        return Math.Max(0, used - reclaimable);
+    }
+
+    private static long ReadLimit(string group, string file) =>
+        Has(group, file) ? ReadNumber(Path.Combine(group, file)) : long.MaxValue;
+
+    private static long? ReadStatistic(string group, string wanted)
+    {
+        string path = Path.Combine(group, "memory.stat");
+        foreach (string line in File.Exists(path) ? File.ReadLines(path) : [])
+        {
+            if (line.Split(' ', 2) is [string name, string value] && name == wanted)
+                return Parse(value, path);
+        }
+
+        return null;
     }
 
     private static bool Has(string group, string file) => File.Exists(Path.Combine(group, file));

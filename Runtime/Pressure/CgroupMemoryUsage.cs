@@ -2,7 +2,8 @@ namespace MemTrace;
 
 /// <summary>
 /// The memory of a Linux control group, version 1 or 2, read as the .NET runtime reads it. Usage leaves out the inactive page cache, which
-/// the kernel reclaims before it ends a process. The limit is the lowest of the group and the groups above it.
+/// the kernel reclaims before it ends a process. The limit is the lowest of the group and the groups above it, each less what
+/// other groups use of it. <c>memory.high</c> is a limit too, because the kernel throttles the group above it.
 /// </summary>
 public sealed class CgroupMemoryUsage : IMemoryUsageSource
 {
@@ -38,6 +39,9 @@ public sealed class CgroupMemoryUsage : IMemoryUsageSource
     /// <exception cref="FileNotFoundException">There are no such files: the process is in no group that counts its memory.</exception>
     /// <exception cref="FormatException">A file holds no number.</exception>
     public MemoryUsage Read() => (_files ??= FindFiles()).Read();
+
+    /// <inheritdoc cref="CgroupFiles.ReadHardLimit"/>
+    internal long ReadHardLimit() => (_files ??= FindFiles()).ReadHardLimit();
 
     private CgroupFiles FindFiles() =>
         (_processDirectory is not null && CgroupLocation.Find(_processDirectory) is { } own ? CgroupFiles.In(own) : null)

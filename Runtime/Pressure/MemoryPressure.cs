@@ -17,8 +17,9 @@ public sealed class MemoryPressure
     private readonly PressureEvents _events;
     private readonly RegisteredCaches _caches;
 
-    // Invariant: only the running check uses this.
+    // Invariant: only the running check uses these.
     private readonly UncollectedBytes _uncollected;
+    private readonly GarbageCheck _garbage;
 
     // Not a lock, because a check calls user code.
     private bool _isChecking;
@@ -45,6 +46,7 @@ public sealed class MemoryPressure
         _events = new PressureEvents(options);
         _caches = new RegisteredCaches(_events);
         _uncollected = new UncollectedBytes(source, options.RequestsCollections);
+        _garbage = new GarbageCheck(() => Read().Deciding, options, () => Environment.TickCount64);
     }
 
     /// <summary>The level that the last check found.</summary>
@@ -111,6 +113,7 @@ public sealed class MemoryPressure
     /// that is left. What the source throws comes through. If a callback or an <see cref="IEvictable"/> has thrown since the last check,
     /// the check is completed first, and then the first exception comes through. That of a cache is inside an
     /// <see cref="InvalidOperationException"/> that names it. During another check, it returns the last level at once.
+    /// Before it evicts for the heap, the process or the container, it may wait up to two seconds for a garbage collection.
     /// </summary>
     public MemoryPressureLevel Check()
     {
@@ -211,11 +214,18 @@ public sealed class MemoryPressure
         if (usage.UsedBytes < high)
         {
             _uncollected.NoteRelief();
+            _garbage.NoteRelief();
             return reading;
         }
 
         var doubtful = _uncollected.AwaitCollection(usage.UsedBytes - high);
-        if (usage.UsedBytes - doubtful >= high) Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes), node: null);
+        if (usage.UsedBytes - doubtful >= high)
+        {
+            // Evicted bytes that are in doubt already have a collection under way.
+            if (doubtful == 0 && _garbage.IsOnlyGarbage(ref usage, _uncollected.CachedBytes)) return Read();
+            Evict(usage.UsedBytes - doubtful - Mark(_options.LowMark, usage.LimitBytes), node: null);
+        }
+
         reading = Read();
         var excess = reading.Deciding.UsedBytes - Mark(_options.HighMark, reading.Deciding.LimitBytes);
         if (excess >= 0) _uncollected.RequestCollection(excess);

@@ -13,9 +13,9 @@ public static class MemorySize
     /// </remarks>
     /// <exception cref="ArgumentNullException"><paramref name="text"/> is null.</exception>
     /// <exception cref="FormatException">The text has another form, is above 100%, or is too large.</exception>
-    public static long Parse(string text) => Parse(text, new CgroupMemoryUsage());
+    public static long Parse(string text) => Parse(text, new CgroupMemoryUsage().ReadHardLimit);
 
-    internal static long Parse(string text, IMemoryUsageSource container)
+    internal static long Parse(string text, Func<long> readContainerLimit)
     {
         ArgumentNullException.ThrowIfNull(text);
         string trimmed = text.Trim();
@@ -32,7 +32,7 @@ public static class MemorySize
         if (unit == "%" && number > 100)
             throw new FormatException($"'{text}' is more than 100%.");
 
-        decimal unitBytes = BytesOf(unit) ?? AvailableBytes(container) / 100m;
+        decimal unitBytes = BytesOf(unit) ?? AvailableBytes(readContainerLimit) / 100m;
         if (number > long.MaxValue / Math.Max(1, unitBytes))
             throw new FormatException($"'{text}' is more than {long.MaxValue} bytes.");
         return (long)(number * unitBytes);
@@ -54,12 +54,12 @@ public static class MemorySize
             _ => null,
         };
 
-    private static long AvailableBytes(IMemoryUsageSource container)
+    private static long AvailableBytes(Func<long> readContainerLimit)
     {
         try
         {
             // The collector's figure would not do here, because it is only 75% of a container's limit by default.
-            if (container.Read().LimitBytes is var limit and not long.MaxValue)
+            if (readContainerLimit() is var limit and not long.MaxValue)
                 return limit;
         }
         catch (FileNotFoundException)

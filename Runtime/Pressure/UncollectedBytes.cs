@@ -18,8 +18,8 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
     private long _evictedAfter;
     private long _requestedAfter = -1;
 
-    // What the caches held at the last check, less what was evicted since.
-    private long _cachedBytes;
+    /// <summary>What the caches held at the last check, less what was evicted since.</summary>
+    public long CachedBytes { get; private set; }
 
     /// <summary>The bytes that were evicted since the last collection of any kind.</summary>
     public long Certain
@@ -42,7 +42,7 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
 
         Update();
         _certain += evictedBytes;
-        _cachedBytes -= evictedBytes;
+        CachedBytes -= evictedBytes;
         _schedule.NoteDropped(evictedBytes);
         _evictedAfter = GC.CollectionCount(0);
     }
@@ -50,8 +50,8 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
     /// <summary>Tells what the caches hold now. What their owners have dropped is garbage too.</summary>
     public void NoteCached(long bytes)
     {
-        _schedule.NoteDropped(Math.Max(0, _cachedBytes - bytes));
-        _cachedBytes = bytes;
+        _schedule.NoteDropped(Math.Max(0, CachedBytes - bytes));
+        CachedBytes = bytes;
     }
 
     /// <inheritdoc cref="CollectionSchedule.NoteRelief"/>

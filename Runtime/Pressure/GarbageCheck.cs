@@ -1,0 +1,81 @@
+namespace MemTrace;
+
+/// <summary>Finds out whether high usage is only garbage, before caches are evicted for it. Not thread-safe.</summary>
+/// <remarks>
+/// Only a full collection can tell. It runs in the background while the check waits. If it has ended the pressure, the
+/// checks until the next one is due take new bytes for garbage too, unless the caches or a later collection account for them.
+/// </remarks>
+/// <param name="readUsage">Reads the measure that decides.</param>
+/// <param name="options">The marks.</param>
+/// <param name="clock">The time in milliseconds.</param>
+internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressureOptions options, Func<long> clock)
+{
+    private const int MaxWaitMilliseconds = 2000;
+    private const int PollMilliseconds = 5;
+
+    private readonly CollectionSchedule _schedule = new();
+
+    // The live bytes outside of the caches. Null unless the last requested collection has ended the pressure.
+    private long? _otherLiveBytes;
+
+    private static long HeapBytes => GC.GetTotalMemory(forceFullCollection: false);
+
+    private static long SurvivingBytes =>
+        new[] { GCKind.Background, GCKind.FullBlocking }
+            .Select(GC.GetGCMemoryInfo)
+            .MaxBy(info => info.Index)
+            .PromotedBytes;
+
+    /// <inheritdoc cref="CollectionSchedule.NoteRelief"/>
+    public void NoteRelief() => _schedule.NoteRelief();
+
+    /// <summary>Whether usage without garbage is below the near-high mark. If it collects, it reads the usage anew.</summary>
+    /// <remarks>With the high mark, a heap that stays just below it would be collected over and over.</remarks>
+    public bool IsOnlyGarbage(ref MemoryMeasure usage, long cachedBytes)
+    {
+        bool showsGarbage =
+            usage.Kind is MemoryMeasureKind.Heap or MemoryMeasureKind.Process or MemoryMeasureKind.Container;
+        if (!showsGarbage || !options.RequestsCollections || cachedBytes <= 0)
+            return false;
+
+        long heap = HeapBytes;
+        bool mayHaveMuchGarbage = heap - cachedBytes > (options.HighMark - options.NearHighMark) * usage.LimitBytes;
+        if (!mayHaveMuchGarbage)
+            return false;
+
+        if (!_schedule.TryRequest(clock(), heap, ExcessOf(usage)))
+            return _otherLiveBytes is { } other
+                && heap - Math.Max(other + cachedBytes, SurvivingBytes) > ExcessOf(usage);
+
+        Collect(usage, heap);
+        usage = readUsage();
+        bool isRelieved = ExcessOf(usage) < 0;
+        _otherLiveBytes = isRelieved ? SurvivingBytes - cachedBytes : null;
+        if (isRelieved)
+            NoteRelief();
+        return isRelieved;
+    }
+
+    private long ExcessOf(MemoryMeasure usage) => usage.UsedBytes - (long)(options.NearHighMark * usage.LimitBytes);
+
+    private void Collect(MemoryMeasure usage, long heapBefore)
+    {
+        long requestedAfter = GC.CollectionCount(0);
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
+
+        // Writers go on meanwhile. They may use half of the room above the high mark before the eviction must begin.
+        double maxHeap = heapBefore + (1 - options.HighMark) / 2 * usage.LimitBytes;
+        long deadline = clock() + MaxWaitMilliseconds;
+        while (UncollectedBytes.LastFullCollection <= requestedAfter && HeapBytes <= maxHeap && clock() < deadline)
+            Thread.Sleep(PollMilliseconds);
+
+        // The operating system counts freed memory until the collector returns it, which only a blocking collection does at once.
+        MemoryMeasure after = readUsage();
+        if (
+            after.Kind != MemoryMeasureKind.Heap
+            && ExcessOf(after) is >= 0 and long excess
+            && heapBefore - HeapBytes > excess
+        )
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+    }
+}
