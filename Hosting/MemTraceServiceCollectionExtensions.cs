@@ -47,7 +47,7 @@ public static class MemTraceServiceCollectionExtensions
     /// <summary>
     /// Counts the application's <see cref="IMemoryCache"/> in the trace, keeps it within the trace's limits, and compacts it
     /// under pressure. It calls <see cref="AddMemTrace"/>, and may come before or after <c>AddMemoryCache</c>.
-    /// If a later registration replaces the cache, the start of the host throws.
+    /// Call it after <c>AddHybridCache</c>. If a later registration replaces the cache, the start of the host throws.
     /// </summary>
     /// <param name="services">The host's services.</param>
     /// <param name="configure">Names the cache's node, and gives sizes to your own types.</param>
@@ -69,7 +69,9 @@ public static class MemTraceServiceCollectionExtensions
         }
 
         services.AddMemTrace().RemoveAll<IMemoryCache>().AddSingleton<IMemoryCache, TracedMemoryCache>();
-        services.TryAddSingleton<MemoryCacheLedger>();
+        services.TryAddSingleton(_ => new MemoryCacheRegistration(services));
+        services.TryAddSingleton(_ => CachePlatform.Detect());
+        HybridCacheSetup.Adapt(services);
         services.AddHostedService<MemoryCacheStartCheck>();
         services
             .AddOptions<TracedMemoryCacheOptions>()

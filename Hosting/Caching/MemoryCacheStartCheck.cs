@@ -4,16 +4,22 @@ using Microsoft.Extensions.Hosting;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Stops the start of a host in which a later registration has replaced the traced cache.</summary>
-internal sealed class MemoryCacheStartCheck(IServiceScopeFactory scopes, MemoryCacheLedger ledger) : IHostedService
+/// <summary>Checks what was registered after the traced cache. It stops the start of a host in which that cache is replaced.</summary>
+internal sealed class MemoryCacheStartCheck(
+    IServiceScopeFactory scopes,
+    MemoryCacheRegistration registration,
+    GuardedLogger logger
+) : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
         using IServiceScope scope = scopes.CreateScope();
         IMemoryCache? cache = scope.ServiceProvider.GetService<IMemoryCache>();
+        if (HybridCacheSetup.HasUnwantedSecondLevel(registration.Services, scope.ServiceProvider))
+            logger.HybridCacheHasSecondLevel();
 
         // A test of the type would reject a decorator, which creates the traced cache and uses it.
-        if (ledger.HasCache)
+        if (registration.Cache is not null)
             return Task.CompletedTask;
 
         throw new InvalidOperationException(

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Primitives;
 namespace MemTrace.Hosting;
 
 /// <summary>An entry that is being set. Its value reaches the real entry at the end, once it has been measured.</summary>
-internal sealed class PendingEntry(ICacheEntry entry, TracedMemoryCache cache) : ICacheEntry
+internal sealed class PendingEntry(ICacheEntry entry, TracedEntry traced, EntryWriter writer) : ICacheEntry
 {
     private bool _hasValue;
     private bool _isDisposed;
@@ -47,7 +47,7 @@ internal sealed class PendingEntry(ICacheEntry entry, TracedMemoryCache cache) :
         set => entry.Size = value;
     }
 
-    public IList<IChangeToken> ExpirationTokens => entry.ExpirationTokens;
+    public IList<IChangeToken> ExpirationTokens => _isDisposed ? writer.Access.TokensOf(entry) : entry.ExpirationTokens;
 
     public IList<PostEvictionCallbackRegistration> PostEvictionCallbacks => entry.PostEvictionCallbacks;
 
@@ -61,7 +61,7 @@ internal sealed class PendingEntry(ICacheEntry entry, TracedMemoryCache cache) :
         using (entry)
         {
             if (_hasValue)
-                cache.Commit(entry, Value);
+                writer.Commit(entry, traced, Value);
         }
     }
 }

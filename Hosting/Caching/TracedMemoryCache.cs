@@ -5,97 +5,84 @@ using Microsoft.Extensions.Options;
 namespace MemTrace.Hosting;
 
 /// <summary>The real <see cref="MemoryCache"/>, with its entries charged to the trace. Thread-safe.</summary>
-/// <remarks>It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>.</remarks>
+/// <remarks>
+/// It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>. Only writes are
+/// intercepted. Reads run the code of the real cache alone.
+/// </remarks>
 internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 {
+    // To ask the trace for room costs as much as several writes. So a small eviction goes on for the next writers, up to
+    // so many entries and this part of the cache.
+    private const int BatchEntries = 64;
+    private const int CacheToBatchRatio = 64;
+
+    // A cache without writes must count its late results too.
+    private const int WritesPerCheck = 4096;
+
     private readonly MemoryCacheOptions _options;
-    private readonly MemoryCacheLedger _ledger;
     private readonly MemoryPressure _pressure;
+    private readonly IEntryAccess _access;
+    private readonly EntryWriter _writer;
 
     public TracedMemoryCache(
         IOptions<MemoryCacheOptions> options,
+        IOptions<TracedMemoryCacheOptions> tracing,
         ILoggerFactory loggers,
-        MemoryCacheLedger ledger,
-        MemoryPressure pressure
+        MemoryTrace root,
+        MemoryPressure pressure,
+        MemoryCacheRegistration registration,
+        CachePlatform platform
     )
         : base(options, loggers)
     {
-        (_options, _ledger, _pressure) = (options.Value, ledger, pressure);
-        ledger.HasCache = true;
+        (_options, _pressure) = (options.Value, pressure);
+        var logger = new GuardedLogger(loggers);
+        _access = platform.HasKnownInternals
+            ? new DirectEntryAccess(this, _options.TrackLinkedCacheEntries)
+            : new PublicEntryAccess(this);
+        if (!platform.HasKnownInternals)
+            logger.MemoryCacheVersionUnknown(typeof(MemoryCache).Assembly.GetName().Version);
+
+        Trace = root.Child(tracing.Value.Name);
+        Ledger = new MemoryCacheLedger(Trace, _access);
+        var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
+        var sizer = new EntrySizer(shapes, Trace, _access, logger);
+        _writer = new EntryWriter(Ledger, _access, sizer, new RemeasureQueue(shapes), tracing.Value.SizeOf);
+        registration.Cache = this;
         pressure.Register(this);
     }
 
-    public MemoryTrace Trace => _ledger.Trace;
+    public MemoryTrace Trace { get; }
 
-    public long EvictableBytes => _ledger.EvictableBytes + _ledger.PinnedExpiries.MeasureExpired(Now);
+    public MemoryCacheLedger Ledger { get; }
+
+    public long EvictableBytes => Ledger.MeasureEvictable(Now);
 
     private long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
 
-    ICacheEntry IMemoryCache.CreateEntry(object key) => new PendingEntry(CreateEntry(key), this);
+    ICacheEntry IMemoryCache.CreateEntry(object key) => _writer.Wrap(CreateEntry(key));
 
-    // The real cache does not tell when an entry was last used.
-    bool IMemoryCache.TryGetValue(object key, out object? value)
-    {
-        if (!TryGetValue(key, out value))
-            return false;
-
-        _ledger.Find(key)?.LastUsedAt = Now;
-        return true;
-    }
-
-    void IMemoryCache.Remove(object key)
-    {
-        List<TracedEntry>? removed = _ledger.Find(key)?.Committed();
-        Remove(key);
-        removed?.ForEach(entry => entry.Release());
-    }
+    /// <summary>Counts the results of tasks and lazy values that have come since they were set.</summary>
+    public void CountLateResults() => _writer.CatchUp(WritesPerCheck);
 
     public long Evict(long bytes)
     {
-        (long before, long sweptAt) = (Trace.TotalBytes, Now);
-        RemoveExpired();
-        ReleaseMissing();
-        _ledger.PinnedExpiries.RenewSurvivors(sweptAt);
-
-        // The difference includes what other threads have evicted and report themselves, so no more is claimed than needed.
-        long swept = Math.Clamp(before - Trace.TotalBytes, 0, bytes);
-        if (swept == bytes)
-            return swept;
-
-        long evicted = KeyEviction.Evict(_ledger, bytes - swept);
-        RemoveExpired();
-        return swept + evicted;
-    }
-
-    /// <summary>Sets an entry. One without room is removed at once, so the old value is gone and its callbacks run.</summary>
-    public void Commit(ICacheEntry entry, object? value)
-    {
-        TracedEntry traced = _ledger.BeginWrite(entry, value);
-        KeyCharge charge = traced.Charge;
-        try
+        long now = Now;
+        long batchBytes = Ledger.MeasureEvictable(now) / CacheToBatchRatio;
+        long freed = Ledger.TakeSpare();
+        Trace.Subtract(freed);
+        for (int entries = 0; freed < bytes || entries < BatchEntries; entries++)
         {
-            List<TracedEntry> replaced = charge.Committed();
-            bool hasRoom = charge.TryGrowFor(traced);
-            traced.AttachCallbacks();
+            if (Ledger.TakeVictim(now, maxBytes: freed < bytes ? long.MaxValue : batchBytes - freed) is not { } victim)
+                break;
 
-            // A linked entry inherits the tokens of all entries that it reads, and would keep their values alive.
-            if (!_options.TrackLinkedCacheEntries)
-                entry.ExpirationTokens.Add(new RemovalToken(traced));
-            entry.Value = value;
-            entry.Dispose();
+            // Each entry's room is released at once, so that other writers can use it during a long eviction.
+            freed += victim.Bytes;
+            Trace.Subtract(victim.Bytes);
+            _access.Remove(victim.Entry, victim.Reason);
+        }
 
-            charge.LastUsedAt = Now;
-            replaced.ForEach(old => old.Release());
-            if (hasRoom)
-                charge.NoteCommitted(traced);
-            else
-                Refuse(traced);
-        }
-        catch
-        {
-            traced.Release();
-            throw;
-        }
+        return freed;
     }
 
     protected override void Dispose(bool disposing)
@@ -103,30 +90,9 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         if (disposing)
         {
             _pressure.Unregister(this);
-            _ledger.Committed().ForEach(entry => entry.Release());
+            Ledger.Close();
         }
 
         base.Dispose(disposing);
-    }
-
-    private void Refuse(TracedEntry entry)
-    {
-        entry.NoteRefused();
-        Remove(entry.Charge.Key);
-        entry.Release();
-    }
-
-    private void RemoveExpired() => Compact(0);
-
-    // An entry without a RemovalToken reports its removal late. One that is set during Clear may never report it.
-    private void ReleaseMissing()
-    {
-        if (Count >= _ledger.Entries)
-            return;
-
-        List<TracedEntry> committed = _ledger.Committed();
-        HashSet<object> kept = [.. Keys];
-        foreach (TracedEntry entry in committed.Where(entry => !kept.Contains(entry.Charge.Key)))
-            entry.Release();
     }
 }

@@ -7,8 +7,8 @@ public sealed class TracedMemoryCacheOptions
     public string Name { get; set; } = "memory-cache";
 
     /// <summary>
-    /// Gets an entry's key and value, and returns its size in bytes. With null, arrays, memories and strings count with their
-    /// length, and other entries have no size. It is called from any thread. If it throws or returns a negative number,
+    /// Gets an entry's key and value, and returns the value's size in bytes. With null, the value is measured or estimated.
+    /// The key and the entry's overhead are added. It is called from any thread. If it throws or returns a negative number,
     /// setting the entry throws, and the cache is unchanged.
     /// </summary>
     public Func<object, object?, long?>? SizeOf { get; set; }

@@ -133,4 +133,44 @@ internal static partial class Log
         int lineNumber,
         long buffers
     );
+
+    [LoggerMessage(
+        13,
+        LogLevel.Warning,
+        "The size of a cached '{Type}' cannot be estimated in full, so the cache can exceed its limit. "
+            + "It has too many objects, or the application is compiled ahead of time. Return its size from TracedMemoryCacheOptions.SizeOf."
+    )]
+    public static partial void SizeUnknown(this ILogger logger, Type type);
+
+    [LoggerMessage(
+        14,
+        LogLevel.Information,
+        "Many cache entries refer to one '{Type}' of about {Bytes} bytes. It is taken to belong to the application, "
+            + "and new entries do not count it. If only the cache keeps it, count it in TracedMemoryCacheOptions.SizeOf."
+    )]
+    public static partial void SharedObjectNotCounted(this ILogger logger, Type type, long bytes);
+
+    [LoggerMessage(
+        15,
+        LogLevel.Warning,
+        "HybridCache uses the cache of AddDistributedMemoryCache as a second level, because IMemoryCache is traced. "
+            + "It keeps each value twice, and can serve it after its local expiry. Call AddTracedMemoryCache after AddHybridCache."
+    )]
+    public static partial void HybridCacheHasSecondLevel(this ILogger logger);
+
+    [LoggerMessage(
+        16,
+        LogLevel.Warning,
+        "MemTrace does not know version {Version} of MemoryCache. The limit holds, but writes are slower, "
+            + "and eviction ignores reads and gives the reason Removed. Update MemTrace.Hosting."
+    )]
+    public static partial void MemoryCacheVersionUnknown(this ILogger logger, Version? version);
+
+    [LoggerMessage(
+        17,
+        LogLevel.Warning,
+        "A cached '{Type}' reaches about {Bytes} bytes, which is more than the limit. "
+            + "If the application keeps most of them anyway, return the value's own size from TracedMemoryCacheOptions.SizeOf."
+    )]
+    public static partial void ValueTooLarge(this ILogger logger, Type type, long bytes);
 }

@@ -18,7 +18,8 @@ internal sealed class MonitorService(
     MemoryHistory history,
     GuardedLogger logger,
     IMeterFactory meters,
-    IOptions<MemTraceOptions> options
+    IOptions<MemTraceOptions> options,
+    MemoryCacheRegistration? memoryCache = null
 ) : IHostedService, IDisposable
 {
     private readonly List<PeriodicTimer> _timers = [];
@@ -52,6 +53,8 @@ internal sealed class MonitorService(
         _ = RepeatAsync(stalls.LogChanges, options.Value.CheckInterval);
         _ = RepeatAsync(history.Record, options.Value.SampleInterval);
         _ = RepeatAsync(leaks.LogChanges, options.Value.LeakAge);
+        if (memoryCache is not null)
+            _ = RepeatAsync(() => memoryCache.Cache?.CountLateResults(), options.Value.CheckInterval);
     }
 
     private async Task RepeatAsync(Action action, TimeSpan interval)

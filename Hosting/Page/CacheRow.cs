@@ -1,7 +1,7 @@
 namespace MemTrace.Hosting;
 
 /// <summary>A <see cref="CacheStatus"/> for the page. Only the traced memory cache has numbers of entries.</summary>
-internal sealed class CacheRow(CacheStatus cache, MemoryCacheLedger? memoryCache)
+internal sealed class CacheRow(CacheStatus cache, (long Entries, long UnsizedEntries, long EstimatedBytes)? memoryCache)
 {
     public string[] Path => cache.Node.PathFromRoot();
 
@@ -26,4 +26,6 @@ internal sealed class CacheRow(CacheStatus cache, MemoryCacheLedger? memoryCache
     public long? Entries => memoryCache?.Entries;
 
     public long? UnsizedEntries => memoryCache?.UnsizedEntries;
+
+    public long? EstimatedBytes => memoryCache?.EstimatedBytes;
 }

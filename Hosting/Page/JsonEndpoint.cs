@@ -7,7 +7,7 @@ internal sealed class JsonEndpoint(
     PressureMonitor monitor,
     StallMonitor stalls,
     MemoryHistory history,
-    MemoryCacheLedger? memoryCache = null
+    MemoryCacheRegistration? memoryCache = null
 )
 {
     private const int MaxStalls = 10;
@@ -66,5 +66,6 @@ internal sealed class JsonEndpoint(
     private static StallRow RowOf(Stall stall) =>
         new(stall.Node.PathFromRoot(), stall.Age.TotalSeconds, stall.WaitingRequests, stall.FailedRequests);
 
-    private CacheRow RowOf(CacheStatus cache) => new(cache, cache.Node == memoryCache?.Trace ? memoryCache : null);
+    private CacheRow RowOf(CacheStatus cache) =>
+        new(cache, cache.Node == memoryCache?.Cache?.Trace ? memoryCache.Cache.Ledger.ReadCounts() : null);
 }

@@ -16,7 +16,8 @@
  * @typedef {{ path: string[], ageSeconds: number, waitingRequests: number, failedRequests: number }} Stall
  * @typedef {{ path: string[], isRegistered: boolean, bytes: number, evictableBytes: number, unpersistedBytes: number,
  *   sharedBytes: number, evictionsForRequests: number, evictionsForPressure: number, evictedBytes: number,
- *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null }} CacheRow
+ *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null,
+ *   estimatedBytes: number | null }} CacheRow
  * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
@@ -304,6 +305,7 @@ function cacheItem(cache, node) {
         `${size(cache.evictableBytes)} evictable`,
         cache.unpersistedBytes && `${size(cache.unpersistedBytes)} not persisted`,
         cache.sharedBytes && `${size(cache.sharedBytes)} held by copies`,
+        cache.estimatedBytes && `${size(cache.estimatedBytes)} estimated`,
         cache.entries && count(cache.entries, "entry", "entries"),
         cache.unsizedEntries && `${cache.unsizedEntries.toLocaleString("en")} without a size`,
     );

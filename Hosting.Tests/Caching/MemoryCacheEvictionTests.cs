@@ -10,7 +10,9 @@ public sealed class MemoryCacheEvictionTests : HostTest
     private readonly Clock _clock = new();
 
     public MemoryCacheEvictionTests() =>
-        Builder.Services.AddMemoryCache(options => options.Clock = _clock).AddTracedMemoryCache();
+        Builder
+            .Services.AddMemoryCache(options => options.Clock = _clock)
+            .AddTracedMemoryCache(WholeCost.IsArrayLength);
 
     private MemoryCache Cache => (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
 
@@ -43,14 +45,14 @@ public sealed class MemoryCacheEvictionTests : HostTest
     }
 
     [Theory]
-    [InlineData(0, 100, 108)]
-    [InlineData(100, 0, 8)]
+    [InlineData(0, 20, 27)]
+    [InlineData(20, 0, 8)]
     public async Task MixedSizes_AreEvictedByBytes(int olderSmall, int newerSmall, int kept)
     {
         await StartAsync(Settings);
-        Fill("older", olderSmall, 10);
+        Fill("older", olderSmall, 400);
         Fill("large", 10, 9000);
-        Fill("newer", newerSmall, 10);
+        Fill("newer", newerSmall, 400);
 
         using MemoryReservation room = await Root.ReserveAsync(25_000, Token);
 
@@ -100,10 +102,10 @@ public sealed class MemoryCacheEvictionTests : HostTest
         _ = Root.ReserveAsync(60_000, Token).AsTask();
 
         Cache.Set("refreshed", "b");
-        Cache.Set("unsized", new object());
+        Cache.Set("pinned", "p", new MemoryCacheEntryOptions { Priority = CacheItemPriority.NeverRemove });
         Cache.Set("new", "c");
 
-        Assert.Equal(["refreshed", "unsized"], Cache.Keys.Order());
+        Assert.Equal(["pinned", "refreshed"], Cache.Keys.Order());
     }
 
     [Theory]
@@ -143,6 +145,37 @@ public sealed class MemoryCacheEvictionTests : HostTest
 
         Assert.False(Root.TryAdd(50_000));
         Assert.Equal((1, 0), (Cache.Count, ((IEvictable)Cache).EvictableBytes));
+    }
+
+    [Fact]
+    public async Task IfAllEntriesWereRead_TheLeastRecentIsEvicted()
+    {
+        await StartAsync(Settings);
+        Fill("key", 3, 30_000);
+        foreach (string key in (string[])["key1", "key0", "key2"])
+        {
+            Cache.Get(key);
+            _clock.Advance(1);
+        }
+
+        Cache.Set("new", new byte[30_000]);
+
+        Assert.Equal(["key0", "key2", "new"], Cache.Keys.Order());
+    }
+
+    [Fact]
+    public async Task ExpiredEntries_AreEvictedBeforeOlderOnes()
+    {
+        await StartAsync("TraceLimit=1MB CheckInterval=01:00:00");
+        int[] lifetimes = [.. Enumerable.Range(1, 1000)];
+        new Random(1).Shuffle(lifetimes);
+        foreach (int lifetime in lifetimes)
+            Cache.Set(lifetime, new byte[1000], TimeSpan.FromMilliseconds(lifetime));
+        _clock.Advance(0.9);
+
+        using MemoryReservation room = await Root.ReserveAsync(900_000, Token);
+
+        Assert.Equal(Enumerable.Range(901, 100), Cache.Keys.Cast<int>().Order());
     }
 
     private void Fill(string prefix, int count, int bytes)

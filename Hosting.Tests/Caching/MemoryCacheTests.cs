@@ -9,7 +9,8 @@ public sealed class MemoryCacheTests : HostTest
 {
     private const string NoChecks = "CheckInterval=01:00:00";
 
-    public MemoryCacheTests() => Builder.Services.AddMemoryCache().AddTracedMemoryCache().AddMemoryCache();
+    public MemoryCacheTests() =>
+        Builder.Services.AddMemoryCache().AddTracedMemoryCache(WholeCost.IsArrayLength).AddMemoryCache();
 
     private IMemoryCache Cache => App.Services.GetRequiredService<IMemoryCache>();
 
@@ -20,7 +21,7 @@ public sealed class MemoryCacheTests : HostTest
         {
             app.MapMemTrace();
             app.MapGet("/{key:int}", (int key, IMemoryCache cache) =>
-                cache.GetOrCreate(key, _ => new byte[40 * key])!.Length
+                cache.GetOrCreate(key, _ => new byte[400 + 40 * key])!.Length
             );
         });
 
@@ -30,7 +31,7 @@ public sealed class MemoryCacheTests : HostTest
                 .Select(async client =>
                 {
                     foreach (int key in new Random(client).GetItems([.. Enumerable.Range(1, 1000)], 100))
-                        Assert.Equal($"{40 * key}", await Http.GetStringAsync($"/{key}", Token));
+                        Assert.Equal($"{400 + 40 * key}", await Http.GetStringAsync($"/{key}", Token));
                 })
         );
 
@@ -49,7 +50,7 @@ public sealed class MemoryCacheTests : HostTest
 
         Parallel.For(0, 10_000, new() { MaxDegreeOfParallelism = 4 }, number =>
         {
-            Cache.Set(number % 7, new byte[number % 1000]);
+            Cache.Set(number % 7, new byte[400 + number % 1000]);
             Cache.Remove(number % 31);
         });
         await UntilAsync(() => Root.TotalBytes == CachedArrayBytes());
@@ -58,31 +59,31 @@ public sealed class MemoryCacheTests : HostTest
     }
 
     [Fact]
-    public async Task Entries_CountWithTheirLength_OrTheCallbacksSize_OrAsUnsized()
+    public async Task Page_SaysWhichBytesAreEstimates()
     {
-        Builder.Services.AddTracedMemoryCache(options => options.SizeOf = (_, value) => (value as Version)?.Major);
         await StartAsync();
-        (object? Value, long Bytes)[] entries =
-        [
-            (new byte[10], 10),
-            (new Guid[2], 32),
-            ("abc", 6),
-            (new byte[10].AsMemory(3), 7),
-            ("abcd".AsMemory(), 8),
-            (new ArraySegment<byte>(new byte[5]), 5),
-            (new Version(77, 0), 77),
-            (null, 0),
-            (new object[3], 0),
-        ];
+        Cache.Set("declared", new byte[1000]);
+        Cache.Set("estimated", new List<string> { "text" });
 
-        foreach ((object? value, long bytes) in entries)
-        {
-            Cache.Set("key", value);
-            await UntilAsync(() => Root.TotalBytes == bytes);
-        }
+        JsonNode row = (await ReportAsync())["caches"]![0]!;
 
-        await UntilAsync(async () => (int?)(await ReportAsync())["caches"]?[0]?["entries"] == 1);
-        Assert.Equal(1, (int?)(await ReportAsync())["caches"]?[0]?["unsizedEntries"]);
+        Assert.Equal(
+            (2, 0, Root.TotalBytes - 1000),
+            ((int)row["entries"]!, (int)row["unsizedEntries"]!, (long)row["estimatedBytes"]!)
+        );
+    }
+
+    [Fact]
+    public async Task ResultThatComesAfterTheLastWrite_IsCounted()
+    {
+        await StartAsync("CheckInterval=00:00:00.01");
+        var result = new TaskCompletionSource<byte[]>();
+        _ = Cache.Set("key", result.Task);
+        Assert.InRange(Root.TotalBytes, 1, 1000);
+
+        result.SetResult(new byte[50_000]);
+
+        await UntilAsync(() => Root.TotalBytes > 50_000);
     }
 
     [Fact]
@@ -111,7 +112,7 @@ public sealed class MemoryCacheTests : HostTest
         Cache.Set("key", new byte[100]);
         Cache.Set("pinned", new byte[900], With(CacheItemPriority.NeverRemove));
 
-        Cache.Set("key", new byte[200]);
+        Cache.Set("key", new byte[600]);
 
         Assert.Equal(["other", "pinned"], ((MemoryCache)Cache).Keys.Order());
         Assert.Equal(1, Root.GetStatistics().RefusedRequests);
@@ -125,10 +126,10 @@ public sealed class MemoryCacheTests : HostTest
         using var expiry = new CancellationTokenSource();
         Cache.Set("token", new byte[1], new CancellationChangeToken(expiry.Token));
         Cache.Set("past", new byte[10], DateTimeOffset.UnixEpoch);
-        Cache.Set("cleared", new byte[100], TimeSpan.FromHours(1));
+        Cache.Set("cleared", new byte[500], TimeSpan.FromHours(1));
 
         await expiry.CancelAsync();
-        await UntilAsync(() => root.TotalBytes == 100);
+        await UntilAsync(() => root.TotalBytes == 500);
         ((MemoryCache)Cache).Clear();
         await UntilAsync(() => root.TotalBytes == 0);
         Cache.Set("disposed", new byte[1000]);

@@ -1,0 +1,67 @@
+using Microsoft.Extensions.Caching.Memory;
+
+namespace MemTrace.Hosting;
+
+/// <summary>All charged entries: the expired ones first, then by priority and use. Not thread-safe.</summary>
+internal sealed class EvictionOrder(IEntryAccess access)
+{
+    private const int MaxRenewalsPerVictim = 64;
+
+    private readonly EvictionQueue _low = new(access);
+    private readonly EvictionQueue _normal = new(access);
+    private readonly EvictionQueue _high = new(access);
+    private readonly EvictionQueue _pinned = new(access);
+    private readonly ExpiryHeap _expiries = new(access);
+    private readonly ExpiryHeap _pinnedExpiries = new(access);
+
+    /// <inheritdoc cref="ExpiryHeap.EnsureRoom"/>
+    public void EnsureRoom()
+    {
+        _expiries.EnsureRoom();
+        _pinnedExpiries.EnsureRoom();
+    }
+
+    public void Add(TracedEntry entry)
+    {
+        QueueOf(entry).Add(entry);
+        HeapOf(entry).Add(entry);
+    }
+
+    public void Remove(TracedEntry entry)
+    {
+        QueueOf(entry).Discard(entry);
+        HeapOf(entry).Remove(entry);
+    }
+
+    /// <summary>Makes a pinned entry evictable.</summary>
+    public void Unpin(TracedEntry entry)
+    {
+        EnsureRoom();
+        _pinned.Remove(entry);
+        _pinnedExpiries.Remove(entry);
+        entry.Priority = CacheItemPriority.Low;
+        Add(entry);
+    }
+
+    public TracedEntry? ChooseAny() => ChooseEvictable() ?? _pinned.ChooseVictim();
+
+    public TracedEntry? FindExpiredPinned(long now) => _pinnedExpiries.FindExpired(now, int.MaxValue);
+
+    public (TracedEntry? Victim, EvictionReason Reason) ChooseVictim(long now) =>
+        _expiries.FindExpired(now, MaxRenewalsPerVictim) is { } expired
+            ? (expired, EvictionReason.Expired)
+            : (ChooseEvictable(), EvictionReason.Capacity);
+
+    private TracedEntry? ChooseEvictable() => _low.ChooseVictim() ?? _normal.ChooseVictim() ?? _high.ChooseVictim();
+
+    private ExpiryHeap HeapOf(TracedEntry entry) => entry.IsPinned ? _pinnedExpiries : _expiries;
+
+    private EvictionQueue QueueOf(TracedEntry entry) =>
+        entry.Priority switch
+        {
+            CacheItemPriority.Low => _low,
+            CacheItemPriority.High => _high,
+            CacheItemPriority.NeverRemove => _pinned,
+            _ => _normal,
+        };
+}

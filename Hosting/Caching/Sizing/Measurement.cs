@@ -1,0 +1,11 @@
+namespace MemTrace.Hosting;
+
+/// <summary>The cost of an entry, and what else was learned on the way.</summary>
+/// <param name="Cost">What to charge.</param>
+/// <param name="Unfinished">A task or <see cref="Lazy{T}"/> in the value whose result is missing from the cost.</param>
+/// <param name="Overcharged">Other entries, with the bytes that they count as their own and that have turned out to be shared.</param>
+internal readonly record struct Measurement(
+    EntryCost Cost,
+    object? Unfinished = null,
+    Dictionary<TracedEntry, long>? Overcharged = null
+);

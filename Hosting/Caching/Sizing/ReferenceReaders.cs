@@ -1,0 +1,91 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace MemTrace.Hosting;
+
+/// <summary>Passes the references in an object, or in the array element at an index, to <see cref="ObjectWalk.Visit"/>.</summary>
+internal delegate void ReferenceReader(object owner, nint index, ObjectWalk walk);
+
+/// <summary>Compiles a <see cref="ReferenceReader"/> for a type.</summary>
+/// <remarks><see cref="FieldInfo.GetValue"/> would box every struct, and can run the user's static constructors.</remarks>
+[RequiresDynamicCode("Emits IL.")]
+internal static class ReferenceReaders
+{
+    public static ReferenceReader Compile(Type type)
+    {
+        var method = new DynamicMethod(
+            $"Read{type.Name}",
+            returnType: null,
+            [typeof(object), typeof(nint), typeof(ObjectWalk)],
+            typeof(ObjectWalk).Module,
+            skipVisibility: true
+        );
+        ILGenerator il = method.GetILGenerator();
+        il.Emit(OpCodes.Ldarg_0);
+        if (type.GetElementType() is { } element)
+        {
+            EmitElementAddress(il, element);
+            EmitVariable(il, element);
+        }
+        else
+        {
+            il.Emit(type.IsValueType ? OpCodes.Unbox : OpCodes.Castclass, type);
+            EmitFields(il, type);
+        }
+
+        il.Emit(OpCodes.Ret);
+        return method.CreateDelegate<ReferenceReader>();
+    }
+
+    // Replaces the array on the stack with the address of the element. Unlike ldelema, it works for any rank.
+    private static void EmitElementAddress(ILGenerator il, Type element)
+    {
+        il.Emit(OpCodes.Castclass, typeof(Array));
+        il.Emit(
+            OpCodes.Call,
+            typeof(MemoryMarshal).GetMethod(nameof(MemoryMarshal.GetArrayDataReference), [typeof(Array)])!
+        );
+        il.Emit(OpCodes.Ldarg_1);
+        il.Emit(OpCodes.Ldc_I4, HeapLayout.OfField(element));
+        il.Emit(OpCodes.Mul);
+        il.Emit(OpCodes.Add);
+    }
+
+    // Takes an object, or the address of a struct, from the stack.
+    private static void EmitFields(ILGenerator il, Type type)
+    {
+        int repeats = type.IsValueType ? type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1 : 1;
+        foreach (FieldInfo field in HeapLayout.FieldsOf(type).Where(field => HeapLayout.HasReferences(field.FieldType)))
+        {
+            for (int index = 0; index < repeats; index++)
+            {
+                il.Emit(OpCodes.Dup);
+                il.Emit(OpCodes.Ldflda, field);
+                il.Emit(OpCodes.Ldc_I4, index * HeapLayout.OfField(field.FieldType));
+                il.Emit(OpCodes.Add);
+                EmitVariable(il, field.FieldType);
+            }
+        }
+
+        il.Emit(OpCodes.Pop);
+    }
+
+    // Takes the address of a field or an element from the stack.
+    private static void EmitVariable(ILGenerator il, Type type)
+    {
+        if (type.IsValueType)
+        {
+            EmitFields(il, type);
+            return;
+        }
+
+        il.Emit(OpCodes.Ldind_Ref);
+        il.Emit(OpCodes.Ldarg_2);
+        il.Emit(OpCodes.Call, new Action<object?, ObjectWalk>(Visit).Method);
+    }
+
+    private static void Visit(object? value, ObjectWalk walk) => walk.Visit(value);
+}
