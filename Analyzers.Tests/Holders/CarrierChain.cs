@@ -11,8 +11,14 @@ internal sealed class CarrierChain
     /// <summary>In the templates, <c>TYPE</c> is the type that a stage gets, <c>#</c> its number, and <c>@</c> a value of the type that it passes on.</summary>
     private static readonly Carrier[] Carriers =
     [
-        new("NEXT(new Box#(1, value));", "Box#", "@.Item") { SharedType = "public sealed record Box#(int Id, TYPE Item);" },
-        new("NEXT(new Cell#<TYPE> { Item = value });", "Cell#<TYPE>", "@.Item!") { SharedType = "public struct Cell#<T> { public T Item; }" },
+        new("NEXT(new Box#(1, value));", "Box#", "@.Item")
+        {
+            SharedType = "public sealed record Box#(int Id, TYPE Item);",
+        },
+        new("NEXT(new Cell#<TYPE> { Item = value });", "Cell#<TYPE>", "@.Item!")
+        {
+            SharedType = "public struct Cell#<T> { public T Item; }",
+        },
         new("NEXT((\"key\", value));", "(string, TYPE)", "@.Item2"),
         new("var list = new List<TYPE>(); list.Add(value); NEXT(list);", "List<TYPE>", "@[0]"),
         new("NEXT(new Dictionary<int, TYPE> { [1] = value });", "Dictionary<int, TYPE>", "@[1]"),
@@ -20,15 +26,25 @@ internal sealed class CarrierChain
         new("Action later = () => NEXT(value); later();"),
         new("Func<TYPE> read = () => value; NEXT(read());"),
         new("foreach (var one in new[] { value }.Select(item => item)) NEXT(one);"),
-        new("Sink!.Take(value);") { Members = "public static ISink? Sink; public interface ISink { void Take(TYPE value); } class Relay : ISink { public void Take(TYPE value) => NEXT(value); }" },
-        new("Sent?.Invoke(value);") { Members = "public static event Action<TYPE>? Sent; public static void Listen() => Sent += NEXT;" },
+        new("Sink!.Take(value);")
+        {
+            Members =
+                "public static ISink? Sink; public interface ISink { void Take(TYPE value); } class Relay : ISink { public void Take(TYPE value) => NEXT(value); }",
+        },
+        new("Sent?.Invoke(value);")
+        {
+            Members = "public static event Action<TYPE>? Sent; public static void Listen() => Sent += NEXT;",
+        },
         new("NEXT(BYTES.ToArray());", "byte[]") { Copies = true },
         new("NEXT(System.Text.Encoding.UTF8.GetBytes(Convert.ToBase64String(BYTES)));", "byte[]") { Copies = true },
         new("NEXT(value);") { EndsProject = true },
     ];
 
     /// <summary>The source of each project, from the top one down.</summary>
-    private readonly List<string> _projects = ["public class Start(ICache cache) { public void Run() => Stage0.Run(cache.Get(1)); }\n"];
+    private readonly List<string> _projects =
+    [
+        "public class Start(ICache cache) { public void Run() => Stage0.Run(cache.Get(1)); }\n",
+    ];
 
     public CarrierChain(int seed, bool isCounted)
     {
@@ -37,7 +53,10 @@ internal sealed class CarrierChain
         for (var stage = 0; stage < length; stage++)
         {
             var carrier = Carriers[random.Next(Carriers.Length)];
-            _projects[^1] += Fill($"public static class Stage# {{ public static void Run(TYPE value) {{ {carrier.Body} }} {carrier.Members} }}\n", stage);
+            _projects[^1] += Fill(
+                $"public static class Stage# {{ public static void Run(TYPE value) {{ {carrier.Body} }} {carrier.Members} }}\n",
+                stage
+            );
             shared += Fill(carrier.SharedType, stage);
             (type, bytes) = (Fill(carrier.Type, stage), carrier.Copies ? "@" : bytes.Replace("@", carrier.Unwrap));
             if (carrier.EndsProject)
@@ -45,22 +64,34 @@ internal sealed class CarrierChain
         }
 
         var count = isCounted ? "Total += BYTES.Length;" : "";
-        _projects[^1] += shared + Fill(
-            $$"""
-            public static class Stage#
-            {
-                private static readonly Queue<TYPE> Kept = new();
-                [CountsMemory] public static long Total;
-                public static void Run(TYPE value) { Kept.Enqueue(value); {{count}} }
-            }
-            """, length);
+        _projects[^1] +=
+            shared
+            + Fill(
+                $$"""
+                public static class Stage#
+                {
+                    private static readonly Queue<TYPE> Kept = new();
+                    [CountsMemory] public static long Total;
+                    public static void Run(TYPE value) { Kept.Enqueue(value); {{count}} }
+                }
+                """,
+                length
+            );
 
         string Fill(string template, int stage) =>
-            template.Replace("#", $"{stage}").Replace("NEXT", $"Stage{stage + 1}.Run").Replace("TYPE", type).Replace("BYTES", bytes.Replace("@", "value"));
+            template
+                .Replace("#", $"{stage}")
+                .Replace("NEXT", $"Stage{stage + 1}.Run")
+                .Replace("TYPE", type)
+                .Replace("BYTES", bytes.Replace("@", "value"));
     }
 
     public Compilation[] Compile() =>
-        Enumerable.Reverse(_projects).Aggregate<string, Compilation[]>([], (below, source) => [.. below, HolderRun.Project($"Layer{below.Length}", source, below)]);
+        Enumerable
+            .Reverse(_projects)
+            .Aggregate<string, Compilation[]>([], (below, source) =>
+                [.. below, HolderRun.Project($"Layer{below.Length}", source, below)]
+            );
 
     public override string ToString() => string.Join("\n// The next project\n", _projects);
 

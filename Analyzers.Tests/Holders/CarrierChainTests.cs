@@ -13,8 +13,14 @@ public sealed class CarrierChainTests
         {
             var chain = new CarrierChain(seed, isCounted);
 
-            var found = string.Join(", ", HolderRun.In(chain.Compile()).Select(holder => $"{holder.Symbol.Name} {holder.State}"));
+            var found = string.Join(
+                ", ",
+                HolderRun.In(chain.Compile()).Select(holder => $"{holder.Symbol.Name} {holder.State}")
+            );
 
-            Assert.True(found == $"Kept {(isCounted ? HolderState.Counted : HolderState.Uncounted)}", $"Found [{found}] in\n{chain}");
+            Assert.True(
+                found == $"Kept {(isCounted ? HolderState.Counted : HolderState.Uncounted)}",
+                $"Found [{found}] in\n{chain}"
+            );
         });
 }

@@ -9,31 +9,45 @@ public sealed class HolderFindingTests
     [Fact]
     public async Task Message_NamesTheHolderTheCacheAndTheStore()
     {
-        var finding = Assert.Single(await CheckAsync("""
-            private readonly Queue<byte[]> _queue = []; // MT1010
-            public void Read() => Keep(cache.Get(1).Data.ToArray());
-            public void ReadAgain() => Keep(cache.Get(2).Data.ToArray());
-            private void Keep(byte[] copy) => _queue.Enqueue(copy);
-            """));
+        var finding = Assert.Single(
+            await CheckAsync(
+                """
+                private readonly Queue<byte[]> _queue = []; // MT1010
+                public void Read() => Keep(cache.Get(1).Data.ToArray());
+                public void ReadAgain() => Keep(cache.Get(2).Data.ToArray());
+                private void Keep(byte[] copy) => _queue.Enqueue(copy);
+                """
+            )
+        );
 
         Assert.StartsWith(
             "'Reader._queue' keeps a copy of bytes from 'ICache.Get' (stored by '_queue.Enqueue(copy)' at App.cs:15), and nothing counts them. Add their size",
-            finding.GetMessage(CultureInfo.InvariantCulture));
+            finding.GetMessage(CultureInfo.InvariantCulture)
+        );
         Assert.Equal(
-            ["cache.Get(1)", "cache.Get(1).Data.ToArray()", "Keep(cache.Get(1).Data.ToArray())", "_queue.Enqueue(copy)"],
-            finding.AdditionalLocations.Select(step => step.SourceTree!.GetText().ToString(step.SourceSpan)));
+            [
+                "cache.Get(1)",
+                "cache.Get(1).Data.ToArray()",
+                "Keep(cache.Get(1).Data.ToArray())",
+                "_queue.Enqueue(copy)",
+            ],
+            finding.AdditionalLocations.Select(step => step.SourceTree!.GetText().ToString(step.SourceSpan))
+        );
     }
 
     [Fact]
     public Task StoreWithAnotherWarning_GetsNoSecondOne() =>
-        CheckAsync("""
+        CheckAsync(
+            """
             private readonly Queue<byte[]> _queue = [];
             public void Read() => _queue.Enqueue(cache.Bytes(1).ToArray()); // MT1007
-            """);
+            """
+        );
 
     [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
-        CheckAsync("""
+        CheckAsync(
+            """
             [SuppressMessage("MemTrace.Reporting", "MT1010")]
             private readonly Queue<byte[]> _accepted = [];
             private readonly Queue<byte[]> _other = []; // MT1010
@@ -43,11 +57,13 @@ public sealed class HolderFindingTests
                 _accepted.Enqueue(cache.Get(1).Data.ToArray());
                 _other.Enqueue(cache.Get(1).Data.ToArray());
             }
-            """);
+            """
+        );
 
     [Fact]
     public Task PragmaForMT1007_StillHidesTheCopy() =>
-        CheckAsync("""
+        CheckAsync(
+            """
             private readonly Queue<byte[]> _queue = [];
             private byte[]? _last;
             public void Read()
@@ -58,7 +74,8 @@ public sealed class HolderFindingTests
                 _queue.Enqueue(copy);
                 _last = copy;
             }
-            """);
+            """
+        );
 
     private static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
     {

@@ -9,7 +9,10 @@ public sealed class HolderProgramTests
 {
     private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Holders", "Programs");
 
-    private static readonly Dictionary<string, StoredProgram> Programs = Directory.GetFiles(Folder).SelectMany(path => StoredProgram.Read(path, Folder)).ToDictionary(program => program.Name);
+    private static readonly Dictionary<string, StoredProgram> Programs = Directory
+        .GetFiles(Folder)
+        .SelectMany(path => StoredProgram.Read(path, Folder))
+        .ToDictionary(program => program.Name);
 
     public static TheoryData<string> Names => [.. Programs.Keys];
 
@@ -25,10 +28,17 @@ public sealed class HolderProgramTests
             select (Line: line.Index, State: state)
         ).ToList();
 
-        var open = HolderRun.In(HolderRun.Project("App", program.PaddedSource)).Where(holder => holder.State >= HolderState.Undecided);
+        var open = HolderRun
+            .In(HolderRun.Project("App", program.PaddedSource))
+            .Where(holder => holder.State >= HolderState.Undecided);
 
-        Assert.Equal(expected, open.Select(holder => (holder.Location.GetLineSpan().StartLinePosition.Line, holder.State)));
+        Assert.Equal(
+            expected,
+            open.Select(holder => (holder.Location.GetLineSpan().StartLinePosition.Line, holder.State))
+        );
         if (expected.Exists(holder => holder.State == HolderState.Uncounted))
-            Assert.Contains(await program.AnalyzeAsync(), finding => finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning);
+            Assert.Contains(await program.AnalyzeAsync(), finding =>
+                finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning
+            );
     }
 }

@@ -29,15 +29,24 @@ internal static class HolderRun
     public static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public static Compilation Project(string name, string source, params Compilation[] references) =>
-        TestCompilation.Create(source, Path.GetFullPath($"/{name}/{name}.cs")).Compilation.WithAssemblyName(name).AddReferences(references.Select(below => below.ToMetadataReference()));
+        TestCompilation
+            .Create(source, Path.GetFullPath($"/{name}/{name}.cs"))
+            .Compilation.WithAssemblyName(name)
+            .AddReferences(references.Select(below => below.ToMetadataReference()));
 
     public static FlowGraph GraphOf(params Compilation[] projects) =>
-        new(LinkedProjects.OfSolution([.. projects.Select(project => (project, new AnalyzerOptions([])))], Token), (owner, file) => owner.GetSemanticModel(file), Token);
+        new(
+            LinkedProjects.OfSolution([.. projects.Select(project => (project, new AnalyzerOptions([])))], Token),
+            (owner, file) => owner.GetSemanticModel(file),
+            Token
+        );
 
     /// <summary>Fails the test if the code does not compile.</summary>
     public static ImmutableArray<Holder> In(params Compilation[] projects)
     {
-        Assert.DoesNotContain(projects.SelectMany(project => project.GetDiagnostics(Token)), problem => problem.Severity == DiagnosticSeverity.Error);
+        Assert.DoesNotContain(projects.SelectMany(project => project.GetDiagnostics(Token)), problem =>
+            problem.Severity == DiagnosticSeverity.Error
+        );
         return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
     }
 }

@@ -60,7 +60,9 @@ internal static class ProgramCoverage
 
     private static void AssertAgreesWithComments(StoredProgram program, ProjectCoverage coverage)
     {
-        var rulesWithoutPlaces = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id).Append("MT1010");
+        var rulesWithoutPlaces = AnalyzerRules
+            .SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id)
+            .Append("MT1010");
         var expected = ExpectedFindings
             .In(program.PaddedSource)
             .Where(comment => !rulesWithoutPlaces.Any(comment.StartsWith))

@@ -42,7 +42,9 @@ public sealed class MT1010Tests
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
         // The counter check compares no counter with a single entry, and says so.
-        Assert.All(await workspace.FindingsAsync(), finding => Assert.Contains(Analyzers.Rules.FindingProperties.IdleCounter, finding.Properties));
+        Assert.All(await workspace.FindingsAsync(), finding =>
+            Assert.Contains(Analyzers.Rules.FindingProperties.IdleCounter, finding.Properties)
+        );
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
         Assert.Equal(faulty.Results, corrected.Results);

@@ -11,19 +11,21 @@ namespace MemTrace.Analyzers.Tests.Tools;
 
 public sealed class SolutionHolderTests : IDisposable
 {
-    private const string Reader = HolderRun.Cache + """
-        public class Reader(ICache cache)
-        {
-            private readonly Queue<byte[]> _old = [];
-            private readonly Queue<byte[]> _new = [];
-            public void Read()
+    private const string Reader =
+        HolderRun.Cache
+        + """
+            public class Reader(ICache cache)
             {
-                _old.Enqueue(cache.Bytes(1).ToArray());
-                // More
+                private readonly Queue<byte[]> _old = [];
+                private readonly Queue<byte[]> _new = [];
+                public void Read()
+                {
+                    _old.Enqueue(cache.Bytes(1).ToArray());
+                    // More
+                }
+                public void ReadEntry() => _old.Enqueue(cache.Bytes(3));
             }
-            public void ReadEntry() => _old.Enqueue(cache.Bytes(3));
-        }
-        """;
+            """;
 
     private readonly TemporaryFolder _folder = new();
 
@@ -69,7 +71,12 @@ public sealed class SolutionHolderTests : IDisposable
     {
         var withoutBaseline = Load("App", Reader);
         string[] members = ["M:Reader.Read", "M:Reader.ReadEntry"];
-        File.WriteAllLines(BaselineOf("App"), members.Select(member => BaselineFile.AttributeFor(Descriptors.MT1007BorrowKept, member) + " // App.csproj (net10.0)"));
+        File.WriteAllLines(
+            BaselineOf("App"),
+            members.Select(member =>
+                BaselineFile.AttributeFor(Descriptors.MT1007BorrowKept, member) + " // App.csproj (net10.0)"
+            )
+        );
 
         Assert.Empty((await CheckAsync(Load("App", Reader))).Shown(listsUndecided: true));
         Baseline.Write(await CheckAsync(withoutBaseline));
@@ -87,7 +94,8 @@ public sealed class SolutionHolderTests : IDisposable
                   Feature.cs:1: they are passed to 'ISink.Take'
                   Adapter.cs:1: they are stored in '_last'
             """,
-            CheckedSources.TextOf(output => HolderSection.Write(Siblings(), "Sink._last", [], output)).TrimEnd());
+            CheckedSources.TextOf(output => HolderSection.Write(Siblings(), "Sink._last", [], output)).TrimEnd()
+        );
 
     private LoadedProject[] Siblings(string sent = "cache.Get(1).Data")
     {
@@ -95,8 +103,16 @@ public sealed class SolutionHolderTests : IDisposable
         return
         [
             core,
-            Load("Feature", $"public class Feature(ICache cache, ISink sink) {{ public void Send() => sink.Take({sent}); }}", core),
-            Load("Adapter", "public class Sink : ISink { byte[]? _last; public void Take(byte[] data) => _last = data; }", core),
+            Load(
+                "Feature",
+                $"public class Feature(ICache cache, ISink sink) {{ public void Send() => sink.Take({sent}); }}",
+                core
+            ),
+            Load(
+                "Adapter",
+                "public class Sink : ISink { byte[]? _last; public void Take(byte[] data) => _last = data; }",
+                core
+            ),
         ];
     }
 
@@ -108,7 +124,9 @@ public sealed class SolutionHolderTests : IDisposable
         File.WriteAllText(path, "");
         var compilation = HolderRun.Project(name, source, [.. references.Select(project => project.Compilation)]);
         if (File.Exists(BaselineOf(name)))
-            compilation = compilation.AddSyntaxTrees(TestCompilation.Create(File.ReadAllText(BaselineOf(name)), BaselineOf(name)).Tree);
+            compilation = compilation.AddSyntaxTrees(
+                TestCompilation.Create(File.ReadAllText(BaselineOf(name)), BaselineOf(name)).Tree
+            );
         return new(name, path, compilation, new([])) { Framework = "net10.0" };
     }
 

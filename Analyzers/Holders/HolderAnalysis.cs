@@ -38,13 +38,19 @@ internal sealed class HolderAnalysis
     {
         _graph = graph;
         var canCount = graph.Projects.Projects.Any(project =>
-            project.Contracts is { } contracts && (contracts.HasReports || contracts.Members.Any(member => contracts.For(member).Releases && graph.Shapes.HasSource(member))));
+            project.Contracts is { } contracts
+            && (
+                contracts.HasReports
+                || contracts.Members.Any(member => contracts.For(member).Releases && graph.Shapes.HasSource(member))
+            )
+        );
         _solver = new(graph) { FollowsSizes = canCount, FollowsMinor = listsMinor };
     }
 
     /// <param name="graph">The projects.</param>
     /// <param name="listsMinor">Whether small pieces and parsed values are followed too. They give no finding.</param>
-    public static ImmutableArray<Holder> Run(FlowGraph graph, bool listsMinor = false) => new HolderAnalysis(graph, listsMinor).Run();
+    public static ImmutableArray<Holder> Run(FlowGraph graph, bool listsMinor = false) =>
+        new HolderAnalysis(graph, listsMinor).Run();
 
     private ImmutableArray<Holder> Run()
     {
@@ -62,7 +68,10 @@ internal sealed class HolderAnalysis
             var known = _passed.Count;
             foreach (var (chain, verdict) in stores)
             {
-                if (chain.Arrival.Field is { } field && (verdict.State == HolderState.Counted || chain.Arrival.IsCursor))
+                if (
+                    chain.Arrival.Field is { } field
+                    && (verdict.State == HolderState.Counted || chain.Arrival.IsCursor)
+                )
                     _passed.GetOrCompute(field, _ => chain);
             }
 
@@ -72,12 +81,15 @@ internal sealed class HolderAnalysis
 
         // The reads of a field show whether its content is measured or subtracted, and where it goes next.
         bool NeedsReads(Arrival arrival) =>
-            arrival is { Field: not null, Step.Fact.IsMinor: false } && (_solver.FollowsSizes || arrival.IsCursor) && !caches.Stores(arrival);
+            arrival is { Field: not null, Step.Fact.IsMinor: false }
+            && (_solver.FollowsSizes || arrival.IsCursor)
+            && !caches.Stores(arrival);
     }
 
     private bool IsLive(Chain chain) => chain.Start is not HolderScope read || _passed.ContainsKey(read.Holder);
 
-    private List<Chain> Solve() => _solver.Run() ? _chains = [.. Chain.To(_solver.Arrivals.Where(ExistsInTime))] : _chains;
+    private List<Chain> Solve() =>
+        _solver.Run() ? _chains = [.. Chain.To(_solver.Arrivals.Where(ExistsInTime))] : _chains;
 
     /// <summary>
     /// The graph has no order, so a buffer seems full from its creation on. It is not at an <c>await</c> that fills it, nor at an earlier
@@ -85,9 +97,18 @@ internal sealed class HolderAnalysis
     /// </summary>
     private static bool ExistsInTime(Arrival arrival)
     {
-        if (arrival is not { Kind: HolderKind.Await, Step: { Node.Sink.Syntax: var wait, Fact.Acquisition.Syntax: var acquisition } })
+        if (
+            arrival
+            is not {
+                Kind: HolderKind.Await,
+                Step: { Node.Sink.Syntax: var wait, Fact.Acquisition.Syntax: var acquisition }
+            }
+        )
             return true;
-        var isArgument = acquisition.Ancestors().TakeWhile(outer => outer != wait).Any(outer => outer is ArgumentSyntax);
+        var isArgument = acquisition
+            .Ancestors()
+            .TakeWhile(outer => outer != wait)
+            .Any(outer => outer is ArgumentSyntax);
         return wait.Contains(acquisition) ? isArgument : StatementOrder.IsBefore(acquisition, wait);
     }
 
@@ -122,7 +143,15 @@ internal sealed class HolderAnalysis
 
             // Nothing says which strings of a tracked object are its bulk data.
             var isObject = fact.IsCopy && result.Shape.Contents().Any(content => !IsSystem(content.Shape.Type));
-            _solver.Start(scope, result, fact with { IsTracked = isObject && IsKnownToPaths(scope.Source, result.Function.Project), IsPossible = isObject && !_graph.Shapes.Has(result.Shape, ShapeKind.Bytes) });
+            _solver.Start(
+                scope,
+                result,
+                fact with
+                {
+                    IsTracked = isObject && IsKnownToPaths(scope.Source, result.Function.Project),
+                    IsPossible = isObject && !_graph.Shapes.Has(result.Shape, ShapeKind.Bytes),
+                }
+            );
         }
     }
 

@@ -1,474 +1,475 @@
 // The array grows by each payload.
 namespace ArrayGrowsToFit.Faulty
 {
-public sealed record Entry<T>(long Version, T Data);
+    public sealed record Entry<T>(long Version, T Data);
 
-public interface ICache<T>
-{
-    [LendsMemory]
-    Entry<T> Get(string key);
-}
-
-public sealed class Assembler(ICache<byte[]> cache)
-{
-    private byte[] _buffer = []; // uncounted
-
-    public void Append(string key)
+    public interface ICache<T>
     {
-        Entry<byte[]> entry = cache.Get(key);
-        int offset = _buffer.Length;
-        Array.Resize(ref _buffer, offset + entry.Data.Length);
-        Buffer.BlockCopy(entry.Data, 0, _buffer, offset, entry.Data.Length);
+        [LendsMemory]
+        Entry<T> Get(string key);
     }
-}
+
+    public sealed class Assembler(ICache<byte[]> cache)
+    {
+        private byte[] _buffer = []; // uncounted
+
+        public void Append(string key)
+        {
+            Entry<byte[]> entry = cache.Get(key);
+            int offset = _buffer.Length;
+            Array.Resize(ref _buffer, offset + entry.Data.Length);
+            Buffer.BlockCopy(entry.Data, 0, _buffer, offset, entry.Data.Length);
+        }
+    }
 }
 
 // The builder keeps the encoded payload.
 namespace Base64GoesToStringBuilder.Faulty
 {
-using System.Text;
+    using System.Text;
 
-public sealed record Entry<T>(long Version, T Data);
+    public sealed record Entry<T>(long Version, T Data);
 
-public interface ICache<T>
-{
-    [LendsMemory]
-    Entry<T> Get(string key);
-}
+    public interface ICache<T>
+    {
+        [LendsMemory]
+        Entry<T> Get(string key);
+    }
 
-public sealed class Dump(ICache<byte[]> cache)
-{
-    private readonly StringBuilder _text = new(); // uncounted
+    public sealed class Dump(ICache<byte[]> cache)
+    {
+        private readonly StringBuilder _text = new(); // uncounted
 
-    public void Append(string key) => _text.Append(key).Append('=').AppendLine(Convert.ToBase64String(cache.Get(key).Data));
-}
+        public void Append(string key) =>
+            _text.Append(key).Append('=').AppendLine(Convert.ToBase64String(cache.Get(key).Data));
+    }
 }
 
 // The compressed copy has no count.
 namespace CompressedCopyIsKept.Faulty
 {
-using System.IO.Compression;
+    using System.IO.Compression;
 
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Archive(ICache cache)
-{
-    private readonly Dictionary<string, byte[]> _packed = []; // uncounted
-
-    public void Pack(string key) => _packed[key] = Compress(cache.Get(key).Data);
-
-    private static byte[] Compress(byte[] data)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        using var buffer = new MemoryStream();
-        using (var zip = new GZipStream(buffer, CompressionLevel.Fastest))
-        {
-            zip.Write(data);
-        }
-        return buffer.ToArray();
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
-}
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Archive(ICache cache)
+    {
+        private readonly Dictionary<string, byte[]> _packed = []; // uncounted
+
+        public void Pack(string key) => _packed[key] = Compress(cache.Get(key).Data);
+
+        private static byte[] Compress(byte[] data)
+        {
+            using var buffer = new MemoryStream();
+            using (var zip = new GZipStream(buffer, CompressionLevel.Fastest))
+            {
+                zip.Write(data);
+            }
+            return buffer.ToArray();
+        }
+    }
 }
 
 // Each string is counted by its length.
 namespace DecodedTextIsCounted.Correct
 {
-using System.Text;
+    using System.Text;
 
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Texts(ICache cache)
-{
-    private readonly Queue<string> _texts = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Add(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        string text = Encoding.UTF8.GetString(cache.Get(key).Data);
-        _texts.Enqueue(text);
-        _bytes += 2L * text.Length;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Drop() => _bytes -= 2L * _texts.Dequeue().Length;
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Texts(ICache cache)
+    {
+        private readonly Queue<string> _texts = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(string key)
+        {
+            string text = Encoding.UTF8.GetString(cache.Get(key).Data);
+            _texts.Enqueue(text);
+            _bytes += 2L * text.Length;
+        }
+
+        public void Drop() => _bytes -= 2L * _texts.Dequeue().Length;
+    }
 }
 
 // The size of the scratch does not depend on payload.
 namespace FixedScratchIsReused.Correct
 {
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Sender(ICache cache)
-{
-    private readonly byte[] _scratch = new byte[4096];
-
-    public void Send(string key, Stream output)
+    public interface ICache
     {
-        Entry entry = cache.Get(key);
-        int length = Math.Min(entry.Data.Length, _scratch.Length);
-        entry.Data.Span[..length].CopyTo(_scratch);
-        output.Write(_scratch, 0, length);
+        [LendsMemory]
+        Entry Get(string key);
     }
-}
+
+    public sealed class Sender(ICache cache)
+    {
+        private readonly byte[] _scratch = new byte[4096];
+
+        public void Send(string key, Stream output)
+        {
+            Entry entry = cache.Get(key);
+            int length = Math.Min(entry.Data.Length, _scratch.Length);
+            entry.Data.Span[..length].CopyTo(_scratch);
+            output.Write(_scratch, 0, length);
+        }
+    }
 }
 
 // The list is empty when the call ends.
 namespace GatherListIsClearedInFinally.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Gatherer(ICache cache)
-{
-    private readonly List<byte[]> _parts = []; // undecided
-
-    public void Send(string[] keys, Stream output)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        try
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
+    }
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Gatherer(ICache cache)
+    {
+        private readonly List<byte[]> _parts = []; // undecided
+
+        public void Send(string[] keys, Stream output)
         {
-            foreach (string key in keys)
+            try
             {
-                _parts.Add(cache.Get(key).Data);
+                foreach (string key in keys)
+                {
+                    _parts.Add(cache.Get(key).Data);
+                }
+                foreach (byte[] part in _parts)
+                {
+                    output.Write(part);
+                }
             }
-            foreach (byte[] part in _parts)
+            finally
             {
-                output.Write(part);
+                _parts.Clear();
             }
-        }
-        finally
-        {
-            _parts.Clear();
         }
     }
-}
 }
 
 // The helper copies payload to the stored writer.
 namespace HelperFramesIntoBufferWriter.Faulty
 {
-using System.Buffers;
+    using System.Buffers;
 
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Framer(ICache cache)
-{
-    private readonly ArrayBufferWriter<byte> _frames = new(); // uncounted
-
-    public void Append(string key) => Frame(_frames, cache.Get(key));
-
-    private static void Frame(IBufferWriter<byte> writer, Entry entry)
+    public interface ICache
     {
-        writer.Write(BitConverter.GetBytes(entry.Data.Length));
-        writer.Write(entry.Data.Span);
+        [LendsMemory]
+        Entry Get(string key);
     }
-}
+
+    public sealed class Framer(ICache cache)
+    {
+        private readonly ArrayBufferWriter<byte> _frames = new(); // uncounted
+
+        public void Append(string key) => Frame(_frames, cache.Get(key));
+
+        private static void Frame(IBufferWriter<byte> writer, Entry entry)
+        {
+            writer.Write(BitConverter.GetBytes(entry.Data.Length));
+            writer.Write(entry.Data.Span);
+        }
+    }
 }
 
 // Only the compressed length is kept.
 namespace LocalCompressionGivesNumber.Correct
 {
-using System.IO.Compression;
+    using System.IO.Compression;
 
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Estimator(ICache cache)
-{
-    private readonly Dictionary<string, long> _sizes = [];
-
-    public void Estimate(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        using var buffer = new MemoryStream();
-        using (var zip = new GZipStream(buffer, CompressionLevel.Fastest, leaveOpen: true))
-        {
-            zip.Write(cache.Get(key).Data);
-        }
-        _sizes[key] = buffer.Length;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
-}
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Estimator(ICache cache)
+    {
+        private readonly Dictionary<string, long> _sizes = [];
+
+        public void Estimate(string key)
+        {
+            using var buffer = new MemoryStream();
+            using (var zip = new GZipStream(buffer, CompressionLevel.Fastest, leaveOpen: true))
+            {
+                zip.Write(cache.Get(key).Data);
+            }
+            _sizes[key] = buffer.Length;
+        }
+    }
 }
 
 // The text holds keys and lengths.
 namespace LogTextHasOnlyMetadata.Correct
 {
-using System.Text;
+    using System.Text;
 
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public sealed class AccessLog(ICache cache)
-{
-    private readonly StringBuilder _log = new();
-
-    public void Record(string key)
+    public interface IEntry
     {
-        IEntry entry = cache.Get(key);
-        _log.AppendLine($"{entry.Key}: {entry.Data.Length} bytes");
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
-}
+
+    public interface ICache
+    {
+        [LendsMemory]
+        IEntry Get(string key);
+    }
+
+    public sealed class AccessLog(ICache cache)
+    {
+        private readonly StringBuilder _log = new();
+
+        public void Record(string key)
+        {
+            IEntry entry = cache.Get(key);
+            _log.AppendLine($"{entry.Key}: {entry.Data.Length} bytes");
+        }
+    }
 }
 
 // The lines add up to the whole payload.
 namespace ReaderLinesAreKept.Faulty
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Lines(ICache cache)
-{
-    private readonly List<string> _lines = []; // uncounted
-
-    public void Load(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        using var reader = new StreamReader(new MemoryStream(cache.Get(key).Data));
-        while (reader.ReadLine() is string line)
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
+    }
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Lines(ICache cache)
+    {
+        private readonly List<string> _lines = []; // uncounted
+
+        public void Load(string key)
         {
-            _lines.Add(line);
+            using var reader = new StreamReader(new MemoryStream(cache.Get(key).Data));
+            while (reader.ReadLine() is string line)
+            {
+                _lines.Add(line);
+            }
         }
     }
-}
 }
 
 // The rented array goes back within the call.
 namespace RentedScratchIsReturned.Correct
 {
-using System.Buffers;
+    using System.Buffers;
 
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Sender(ICache cache)
-{
-    public void Send(string key, Stream output)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        byte[] scratch = ArrayPool<byte>.Shared.Rent(entry.Data.Length);
-        try
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
+    }
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Sender(ICache cache)
+    {
+        public void Send(string key, Stream output)
         {
-            entry.Data.CopyTo(scratch, 0);
-            output.Write(scratch, 0, entry.Data.Length);
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(scratch);
+            Entry entry = cache.Get(key);
+            byte[] scratch = ArrayPool<byte>.Shared.Rent(entry.Data.Length);
+            try
+            {
+                entry.Data.CopyTo(scratch, 0);
+                output.Write(scratch, 0, entry.Data.Length);
+            }
+            finally
+            {
+                ArrayPool<byte>.Shared.Return(scratch);
+            }
         }
     }
-}
 }
 
 // The hash state has a constant size.
 namespace RunningHashKeepsNoPayload.Correct
 {
-using System.Security.Cryptography;
+    using System.Security.Cryptography;
 
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
 
-public sealed class Digest(ICache cache) : IDisposable
-{
-    private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+    public sealed class Digest(ICache cache) : IDisposable
+    {
+        private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
-    public void Add(string key) => _hash.AppendData(cache.Get(key).Data.Span);
+        public void Add(string key) => _hash.AppendData(cache.Get(key).Data.Span);
 
-    public void Dispose() => _hash.Dispose();
-}
+        public void Dispose() => _hash.Dispose();
+    }
 }
 
 // The set keeps the decoded text in pieces.
 namespace SplitWordsAreKept.Faulty
 {
-using System.Text;
+    using System.Text;
 
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Vocabulary(ICache cache)
-{
-    private readonly HashSet<string> _words = []; // uncounted
-
-    public void Learn(string key)
+    public interface ICache
     {
-        string text = Encoding.UTF8.GetString(cache.Get(key).Data.Span);
-        _words.UnionWith(text.Split(' '));
+        [LendsMemory]
+        Entry Get(string key);
     }
-}
+
+    public sealed class Vocabulary(ICache cache)
+    {
+        private readonly HashSet<string> _words = []; // uncounted
+
+        public void Learn(string key)
+        {
+            string text = Encoding.UTF8.GetString(cache.Get(key).Data.Span);
+            _words.UnionWith(text.Split(' '));
+        }
+    }
 }
 
 // The stream grows with every entry.
 namespace StreamAccumulatesPayload.Faulty
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
+    public interface IEntry
+    {
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
+    }
 
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        IEntry Get(string key);
+    }
 
-public sealed class Batcher(ICache cache)
-{
-    private readonly MemoryStream _batch = new(); // uncounted
+    public sealed class Batcher(ICache cache)
+    {
+        private readonly MemoryStream _batch = new(); // uncounted
 
-    public void Append(string key) => _batch.Write(cache.Get(key).Data.Span);
-}
+        public void Append(string key) => _batch.Write(cache.Get(key).Data.Span);
+    }
 }
 
 // The growth of the stream is counted.
 namespace StreamGrowthIsCounted.Correct
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public sealed class Batcher(ICache cache)
-{
-    private MemoryStream _batch = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Append(string key)
+    public interface IEntry
     {
-        long before = _batch.Length;
-        _batch.Write(cache.Get(key).Data.Span);
-        _bytes += _batch.Length - before;
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
 
-    public void Flush(Stream output)
+    public interface ICache
     {
-        _batch.WriteTo(output);
-        _batch = new MemoryStream();
-        _bytes = 0;
+        [LendsMemory]
+        IEntry Get(string key);
     }
-}
+
+    public sealed class Batcher(ICache cache)
+    {
+        private MemoryStream _batch = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(string key)
+        {
+            long before = _batch.Length;
+            _batch.Write(cache.Get(key).Data.Span);
+            _bytes += _batch.Length - before;
+        }
+
+        public void Flush(Stream output)
+        {
+            _batch.WriteTo(output);
+            _batch = new MemoryStream();
+            _bytes = 0;
+        }
+    }
 }
 
 // The bytes go to a file.
 namespace WriterFieldWrapsFile.Correct
 {
-public sealed record Entry<T>(long Version, T Data);
+    public sealed record Entry<T>(long Version, T Data);
 
-public interface ICache<T>
-{
-    [LendsMemory]
-    Entry<T> Get(string key);
-}
+    public interface ICache<T>
+    {
+        [LendsMemory]
+        Entry<T> Get(string key);
+    }
 
-public sealed class Journal(ICache<byte[]> cache, string path) : IDisposable
-{
-    private readonly BinaryWriter _writer = new(File.Create(path));
+    public sealed class Journal(ICache<byte[]> cache, string path) : IDisposable
+    {
+        private readonly BinaryWriter _writer = new(File.Create(path));
 
-    public void Append(string key) => _writer.Write(cache.Get(key).Data);
+        public void Append(string key) => _writer.Write(cache.Get(key).Data);
 
-    public void Dispose() => _writer.Dispose();
-}
+        public void Dispose() => _writer.Dispose();
+    }
 }

@@ -1,641 +1,641 @@
 // The sum covers every entry in the batch.
 namespace BatchIsCountedBySum.Correct
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public sealed class Batcher(ICache cache)
-{
-    private readonly List<IEntry> _batch = [];
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Add(string[] keys)
+    public interface IEntry
     {
-        var entries = keys.Select(cache.Get).ToList();
-        _batch.AddRange(entries);
-        _bytes += entries.Sum(entry => entry.Data.Length);
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
 
-    public void Clear()
+    public interface ICache
     {
-        _batch.Clear();
-        _bytes = 0;
+        [LendsMemory]
+        IEntry Get(string key);
     }
-}
+
+    public sealed class Batcher(ICache cache)
+    {
+        private readonly List<IEntry> _batch = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(string[] keys)
+        {
+            var entries = keys.Select(cache.Get).ToList();
+            _batch.AddRange(entries);
+            _bytes += entries.Sum(entry => entry.Data.Length);
+        }
+
+        public void Clear()
+        {
+            _batch.Clear();
+            _bytes = 0;
+        }
+    }
 }
 
 // Only admitted entries are stored.
 namespace BudgetAdmitsEntry.Correct
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public interface IBudget
-{
-    bool TryCharge([ReportsMemory(When = true)] long bytes);
-
-    void Refund([ReleasesMemory] long bytes);
-}
-
-public sealed class Outbox(ICache cache, IBudget budget)
-{
-    private readonly Queue<IEntry> _queue = new();
-
-    public void Post(string key)
+    public interface IEntry
     {
-        IEntry entry = cache.Get(key);
-        if (budget.TryCharge(entry.Data.Length))
-        {
-            _queue.Enqueue(entry);
-        }
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
 
-    public void Acknowledge() => budget.Refund(_queue.Dequeue().Data.Length);
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        IEntry Get(string key);
+    }
+
+    public interface IBudget
+    {
+        bool TryCharge([ReportsMemory(When = true)] long bytes);
+
+        void Refund([ReleasesMemory] long bytes);
+    }
+
+    public sealed class Outbox(ICache cache, IBudget budget)
+    {
+        private readonly Queue<IEntry> _queue = new();
+
+        public void Post(string key)
+        {
+            IEntry entry = cache.Get(key);
+            if (budget.TryCharge(entry.Data.Length))
+            {
+                _queue.Enqueue(entry);
+            }
+        }
+
+        public void Acknowledge() => budget.Refund(_queue.Dequeue().Data.Length);
+    }
 }
 
 // The count lasts only for the call.
 namespace CountEndsBeforeHolder.Faulty
 {
-public sealed record Entry<T>(long Version, T Data);
+    public sealed record Entry<T>(long Version, T Data);
 
-public interface ICache<T>
-{
-    [LendsMemory]
-    Entry<T> Get(string key);
-}
-
-public sealed class Sender(ICache<byte[]> cache, MemoryTrace trace)
-{
-    private readonly List<byte[]> _sent = []; // uncounted
-
-    public void Send(string key, Stream output)
+    public interface ICache<T>
     {
-        Entry<byte[]> entry = cache.Get(key);
-        trace.Add(entry.Data.Length);
-        try
+        [LendsMemory]
+        Entry<T> Get(string key);
+    }
+
+    public sealed class Sender(ICache<byte[]> cache, MemoryTrace trace)
+    {
+        private readonly List<byte[]> _sent = []; // uncounted
+
+        public void Send(string key, Stream output)
         {
-            output.Write(entry.Data);
-            _sent.Add(entry.Data);
-        }
-        finally
-        {
-            trace.Subtract(entry.Data.Length);
+            Entry<byte[]> entry = cache.Get(key);
+            trace.Add(entry.Data.Length);
+            try
+            {
+                output.Write(entry.Data);
+                _sent.Add(entry.Data);
+            }
+            finally
+            {
+                trace.Subtract(entry.Data.Length);
+            }
         }
     }
-}
 }
 
 // Rejected entries stay after their subtraction.
 namespace DeadLettersLeaveTheCount.Faulty
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache)
-{
-    private readonly Queue<Entry> _queue = new();
-    private readonly List<Entry> _dead = []; // uncounted
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Post(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        _queue.Enqueue(entry);
-        _bytes += entry.Data.Length;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Reject()
+    public interface ICache
     {
-        Entry entry = _queue.Dequeue();
-        _bytes -= entry.Data.Length;
-        _dead.Add(entry);
+        [LendsMemory]
+        Entry Get(string key);
     }
-}
+
+    public sealed class Outbox(ICache cache)
+    {
+        private readonly Queue<Entry> _queue = new();
+        private readonly List<Entry> _dead = []; // uncounted
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            _queue.Enqueue(entry);
+            _bytes += entry.Data.Length;
+        }
+
+        public void Reject()
+        {
+            Entry entry = _queue.Dequeue();
+            _bytes -= entry.Data.Length;
+            _dead.Add(entry);
+        }
+    }
 }
 
 // A constant is no size of the payload.
 namespace ElementsAreCountedInsteadOfBytes.Faulty
 {
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache, MemoryTrace trace)
-{
-    private readonly Queue<Entry> _queue = new(); // undecided
-
-    public void Post(string key)
+    public interface ICache
     {
-        _queue.Enqueue(cache.Get(key));
-        trace.Add(1);
+        [LendsMemory]
+        Entry Get(string key);
     }
-}
+
+    public sealed class Outbox(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<Entry> _queue = new(); // undecided
+
+        public void Post(string key)
+        {
+            _queue.Enqueue(cache.Get(key));
+            trace.Add(1);
+        }
+    }
 }
 
 // One count covers both stages.
 namespace EntryMovesBetweenQueues.Correct
 {
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Window(ICache cache)
-{
-    private readonly Queue<Entry> _queue = new();
-    private readonly Queue<Entry> _inFlight = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Post(string key)
+    public interface ICache
     {
-        Entry entry = cache.Get(key);
-        _queue.Enqueue(entry);
-        _bytes += entry.Data.Length;
+        [LendsMemory]
+        Entry Get(string key);
     }
 
-    public void Send() => _inFlight.Enqueue(_queue.Dequeue());
+    public sealed class Window(ICache cache)
+    {
+        private readonly Queue<Entry> _queue = new();
+        private readonly Queue<Entry> _inFlight = new();
 
-    public void Acknowledge() => _bytes -= _inFlight.Dequeue().Data.Length;
-}
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            _queue.Enqueue(entry);
+            _bytes += entry.Data.Length;
+        }
+
+        public void Send() => _inFlight.Enqueue(_queue.Dequeue());
+
+        public void Acknowledge() => _bytes -= _inFlight.Dequeue().Data.Length;
+    }
 }
 
 // The queue counts through its weigher.
 namespace GenericQueueUsesWeigher.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class WeightedQueue<T>(Func<T, long> weigh)
-{
-    private readonly Queue<(T Item, long Size)> _items = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Add(T item)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        long size = weigh(item);
-        _items.Enqueue((item, size));
-        _bytes += size;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Drop() => _bytes -= _items.Dequeue().Size;
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
 
-public sealed class Outbox(ICache cache)
-{
-    private readonly WeightedQueue<Entry> _queue = new(entry => entry.Data.Length);
+    public sealed class WeightedQueue<T>(Func<T, long> weigh)
+    {
+        private readonly Queue<(T Item, long Size)> _items = new();
 
-    public void Post(string key) => _queue.Add(cache.Get(key));
+        [CountsMemory]
+        private long _bytes;
 
-    public void Acknowledge() => _queue.Drop();
-}
+        public void Add(T item)
+        {
+            long size = weigh(item);
+            _items.Enqueue((item, size));
+            _bytes += size;
+        }
+
+        public void Drop() => _bytes -= _items.Dequeue().Size;
+    }
+
+    public sealed class Outbox(ICache cache)
+    {
+        private readonly WeightedQueue<Entry> _queue = new(entry => entry.Data.Length);
+
+        public void Post(string key) => _queue.Add(cache.Get(key));
+
+        public void Acknowledge() => _queue.Drop();
+    }
 }
 
 // The meter forwards sizes to a trace.
 namespace MeterClassWrapsTrace.Correct
 {
-public sealed record Entry<T>(long Version, T Data);
+    public sealed record Entry<T>(long Version, T Data);
 
-public interface ICache<T>
-{
-    [LendsMemory]
-    Entry<T> Get(string key);
-}
-
-internal sealed class Meter(MemoryTrace trace)
-{
-    public void Grow(long bytes) => trace.Add(bytes);
-
-    public void Shrink(long bytes) => trace.Subtract(bytes);
-}
-
-public sealed class Outbox(ICache<byte[]> cache, MemoryTrace trace)
-{
-    private readonly Meter _meter = new(trace);
-    private readonly Queue<Entry<byte[]>> _queue = new();
-
-    public void Post(string key)
+    public interface ICache<T>
     {
-        Entry<byte[]> entry = cache.Get(key);
-        _meter.Grow(entry.Data.Length);
-        _queue.Enqueue(entry);
+        [LendsMemory]
+        Entry<T> Get(string key);
     }
 
-    public void Acknowledge() => _meter.Shrink(_queue.Dequeue().Data.Length);
-}
+    internal sealed class Meter(MemoryTrace trace)
+    {
+        public void Grow(long bytes) => trace.Add(bytes);
+
+        public void Shrink(long bytes) => trace.Subtract(bytes);
+    }
+
+    public sealed class Outbox(ICache<byte[]> cache, MemoryTrace trace)
+    {
+        private readonly Meter _meter = new(trace);
+        private readonly Queue<Entry<byte[]>> _queue = new();
+
+        public void Post(string key)
+        {
+            Entry<byte[]> entry = cache.Get(key);
+            _meter.Grow(entry.Data.Length);
+            _queue.Enqueue(entry);
+        }
+
+        public void Acknowledge() => _meter.Shrink(_queue.Dequeue().Data.Length);
+    }
 }
 
 // The amount leaves out the payload.
 namespace OnlyKeyLengthIsCounted.Faulty
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache, MemoryTrace trace)
-{
-    private readonly Queue<byte[]> _bodies = new(); // uncounted
-
-    public void Post(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        trace.Add(entry.Key.Length);
-        _bodies.Enqueue(entry.Data);
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
-}
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Outbox(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _bodies = new(); // uncounted
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            trace.Add(entry.Key.Length);
+            _bodies.Enqueue(entry.Data);
+        }
+    }
 }
 
 // A missing trace switches accounting off.
 namespace OptionalTraceCounts.Correct
 {
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache, MemoryTrace? trace)
-{
-    private readonly Queue<Entry> _queue = new();
-
-    public void Post(string key)
+    public interface ICache
     {
-        Entry entry = cache.Get(key);
-        trace?.Add(entry.Data.Length);
-        _queue.Enqueue(entry);
+        [LendsMemory]
+        Entry Get(string key);
     }
 
-    public void Acknowledge()
+    public sealed class Outbox(ICache cache, MemoryTrace? trace)
     {
-        Entry entry = _queue.Dequeue();
-        trace?.Subtract(entry.Data.Length);
+        private readonly Queue<Entry> _queue = new();
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            trace?.Add(entry.Data.Length);
+            _queue.Enqueue(entry);
+        }
+
+        public void Acknowledge()
+        {
+            Entry entry = _queue.Dequeue();
+            trace?.Subtract(entry.Data.Length);
+        }
     }
-}
 }
 
 // The clone needs a count of its own.
 namespace PeekedEntryIsCloned.Faulty
 {
-public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
+    public readonly record struct Entry(string Key, long Version, ReadOnlyMemory<byte> Data);
 
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache)
-{
-    private readonly Queue<Entry> _queue = new();
-    private readonly List<byte[]> _samples = []; // uncounted
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Post(string key)
+    public interface ICache
     {
-        Entry entry = cache.Get(key);
-        _queue.Enqueue(entry);
-        _bytes += entry.Data.Length;
+        [LendsMemory]
+        Entry Get(string key);
     }
 
-    public void Sample() => _samples.Add(_queue.Peek().Data.ToArray());
+    public sealed class Outbox(ICache cache)
+    {
+        private readonly Queue<Entry> _queue = new();
+        private readonly List<byte[]> _samples = []; // uncounted
 
-    public void Acknowledge() => _bytes -= _queue.Dequeue().Data.Length;
-}
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            _queue.Enqueue(entry);
+            _bytes += entry.Data.Length;
+        }
+
+        public void Sample() => _samples.Add(_queue.Peek().Data.ToArray());
+
+        public void Acknowledge() => _bytes -= _queue.Dequeue().Data.Length;
+    }
 }
 
 // The overflow gets what the budget refused.
 namespace RefusedEntriesOverflow.Faulty
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public interface IBudget
-{
-    bool TryCharge([ReportsMemory(When = true)] long bytes);
-
-    void Refund([ReleasesMemory] long bytes);
-}
-
-public sealed class Outbox(ICache cache, IBudget budget)
-{
-    private readonly Queue<IEntry> _queue = new();
-    private readonly List<IEntry> _overflow = []; // uncounted
-
-    public void Post(string key)
+    public interface IEntry
     {
-        IEntry entry = cache.Get(key);
-        if (budget.TryCharge(entry.Data.Length))
-        {
-            _queue.Enqueue(entry);
-        }
-        else
-        {
-            _overflow.Add(entry);
-        }
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
 
-    public void Acknowledge() => budget.Refund(_queue.Dequeue().Data.Length);
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        IEntry Get(string key);
+    }
+
+    public interface IBudget
+    {
+        bool TryCharge([ReportsMemory(When = true)] long bytes);
+
+        void Refund([ReleasesMemory] long bytes);
+    }
+
+    public sealed class Outbox(ICache cache, IBudget budget)
+    {
+        private readonly Queue<IEntry> _queue = new();
+        private readonly List<IEntry> _overflow = []; // uncounted
+
+        public void Post(string key)
+        {
+            IEntry entry = cache.Get(key);
+            if (budget.TryCharge(entry.Data.Length))
+            {
+                _queue.Enqueue(entry);
+            }
+            else
+            {
+                _overflow.Add(entry);
+            }
+        }
+
+        public void Acknowledge() => budget.Refund(_queue.Dequeue().Data.Length);
+    }
 }
 
 // The reservation lasts as long as the element.
 namespace ReservationTravelsWithEntry.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Outbox(ICache cache, MemoryTrace budget)
-{
-    private readonly Queue<(Entry Entry, MemoryReservation Reservation)> _queue = new();
-
-    public void Post(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        if (budget.TryReserve(entry.Data.Length, out var reservation))
-        {
-            _queue.Enqueue((entry, reservation));
-        }
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Acknowledge() => _queue.Dequeue().Reservation.Dispose();
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Outbox(ICache cache, MemoryTrace budget)
+    {
+        private readonly Queue<(Entry Entry, MemoryReservation Reservation)> _queue = new();
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            if (budget.TryReserve(entry.Data.Length, out var reservation))
+            {
+                _queue.Enqueue((entry, reservation));
+            }
+        }
+
+        public void Acknowledge() => _queue.Dequeue().Reservation.Dispose();
+    }
 }
 
 // Only one of the two entries is counted.
 namespace SecondEntryIsNotCounted.Faulty
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Differ(ICache cache)
-{
-    private readonly Queue<Entry> _queue = new();
-    private readonly List<Entry> _baselines = []; // uncounted
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Post(string key, string baseline)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        _queue.Enqueue(entry);
-        _bytes += entry.Data.Length;
-        _baselines.Add(cache.Get(baseline));
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Acknowledge() => _bytes -= _queue.Dequeue().Data.Length;
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Differ(ICache cache)
+    {
+        private readonly Queue<Entry> _queue = new();
+        private readonly List<Entry> _baselines = []; // uncounted
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(string key, string baseline)
+        {
+            Entry entry = cache.Get(key);
+            _queue.Enqueue(entry);
+            _bytes += entry.Data.Length;
+            _baselines.Add(cache.Get(baseline));
+        }
+
+        public void Acknowledge() => _bytes -= _queue.Dequeue().Data.Length;
+    }
 }
 
 // The element carries the counted amount.
 namespace SizeIsStoredInElement.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed record Pending(Entry Entry, long Cost);
-
-public sealed class Outbox(ICache cache)
-{
-    private readonly Queue<Pending> _queue = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Post(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        var pending = new Pending(entry, entry.Data.Length + 64);
-        _queue.Enqueue(pending);
-        _bytes += pending.Cost;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Acknowledge() => _bytes -= _queue.Dequeue().Cost;
-}
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed record Pending(Entry Entry, long Cost);
+
+    public sealed class Outbox(ICache cache)
+    {
+        private readonly Queue<Pending> _queue = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(string key)
+        {
+            Entry entry = cache.Get(key);
+            var pending = new Pending(entry, entry.Data.Length + 64);
+            _queue.Enqueue(pending);
+            _bytes += pending.Cost;
+        }
+
+        public void Acknowledge() => _bytes -= _queue.Dequeue().Cost;
+    }
 }
 
 // The counter follows each replacement.
 namespace SlotIsCountedByDifference.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class Viewer(ICache cache)
-{
-    private byte[] _current = [];
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Open(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        byte[] next = cache.Get(key).Data;
-        Interlocked.Add(ref _bytes, next.Length - _current.Length);
-        _current = next;
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
-}
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class Viewer(ICache cache)
+    {
+        private byte[] _current = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Open(string key)
+        {
+            byte[] next = cache.Get(key).Data;
+            Interlocked.Add(ref _bytes, next.Length - _current.Length);
+            _current = next;
+        }
+    }
 }
 
 // The snapshot stays after the count is reset.
 namespace SnapshotOutlivesCountedQueue.Faulty
 {
-public interface IEntry
-{
-    string Key { get; }
-    long Version { get; }
-    ReadOnlyMemory<byte> Data { get; }
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    IEntry Get(string key);
-}
-
-public sealed class Batcher(ICache cache)
-{
-    private readonly Queue<IEntry> _queue = new();
-
-    [CountsMemory]
-    private long _bytes;
-
-    public IEntry[] LastBatch { get; private set; } = []; // uncounted
-
-    public void Post(string key)
+    public interface IEntry
     {
-        IEntry entry = cache.Get(key);
-        _queue.Enqueue(entry);
-        _bytes += entry.Data.Length;
+        string Key { get; }
+        long Version { get; }
+        ReadOnlyMemory<byte> Data { get; }
     }
 
-    public void Seal()
+    public interface ICache
     {
-        LastBatch = _queue.ToArray();
-        _queue.Clear();
-        _bytes = 0;
+        [LendsMemory]
+        IEntry Get(string key);
     }
-}
+
+    public sealed class Batcher(ICache cache)
+    {
+        private readonly Queue<IEntry> _queue = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public IEntry[] LastBatch { get; private set; } = []; // uncounted
+
+        public void Post(string key)
+        {
+            IEntry entry = cache.Get(key);
+            _queue.Enqueue(entry);
+            _bytes += entry.Data.Length;
+        }
+
+        public void Seal()
+        {
+            LastBatch = _queue.ToArray();
+            _queue.Clear();
+            _bytes = 0;
+        }
+    }
 }
 
 // Both indexes gain and lose an entry together.
 namespace TwoIndexesShareOneCount.Correct
 {
-public sealed class Entry(string key, long version, byte[] data)
-{
-    public string Key { get; } = key;
-    public long Version { get; } = version;
-    public byte[] Data { get; } = data;
-}
-
-public interface ICache
-{
-    [LendsMemory]
-    Entry Get(string key);
-}
-
-public sealed class WorkingSet(ICache cache)
-{
-    private readonly Dictionary<string, Entry> _byKey = [];
-    private readonly SortedDictionary<(long, string), Entry> _byVersion = [];
-
-    [CountsMemory]
-    private long _bytes;
-
-    public void Add(string key)
+    public sealed class Entry(string key, long version, byte[] data)
     {
-        Entry entry = cache.Get(key);
-        if (_byKey.TryAdd(key, entry))
-        {
-            _byVersion[(entry.Version, key)] = entry;
-            _bytes += entry.Data.Length;
-        }
+        public string Key { get; } = key;
+        public long Version { get; } = version;
+        public byte[] Data { get; } = data;
     }
 
-    public void Remove(string key)
+    public interface ICache
     {
-        if (_byKey.Remove(key, out var entry))
+        [LendsMemory]
+        Entry Get(string key);
+    }
+
+    public sealed class WorkingSet(ICache cache)
+    {
+        private readonly Dictionary<string, Entry> _byKey = [];
+        private readonly SortedDictionary<(long, string), Entry> _byVersion = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(string key)
         {
-            _byVersion.Remove((entry.Version, key));
-            _bytes -= entry.Data.Length;
+            Entry entry = cache.Get(key);
+            if (_byKey.TryAdd(key, entry))
+            {
+                _byVersion[(entry.Version, key)] = entry;
+                _bytes += entry.Data.Length;
+            }
+        }
+
+        public void Remove(string key)
+        {
+            if (_byKey.Remove(key, out var entry))
+            {
+                _byVersion.Remove((entry.Version, key));
+                _bytes -= entry.Data.Length;
+            }
         }
     }
-}
 }

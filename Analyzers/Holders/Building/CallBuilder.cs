@@ -13,7 +13,10 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     public Node? Invoke(IInvocationOperation call)
     {
         // Interlocked.Add(ref _bytes, copy.Length)
-        if (call.Arguments is [{ Parameter.RefKind: RefKind.Ref } counter, var amount, ..] && member.Places.IsCounter(counter.Value))
+        if (
+            call.Arguments is [{ Parameter.RefKind: RefKind.Ref } counter, var amount, ..]
+            && member.Places.IsCounter(counter.Value)
+        )
         {
             Count(member.Evaluate(amount.Value), subtracts: amount.Value.ConstantValue.Value is 0 or 0L);
             return null;
@@ -23,9 +26,16 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     }
 
     public Node? Create(IObjectCreationOperation creation) =>
-        creation.Constructor is { } constructor ? Written(Begin(constructor, writer.Value(creation.Type, Allocation.New)), creation.Arguments) : null;
+        creation.Constructor is { } constructor
+            ? Written(Begin(constructor, writer.Value(creation.Type, Allocation.New)), creation.Arguments)
+            : null;
 
-    public Node? Access(IMethodSymbol accessor, IPropertyReferenceOperation property, Node? owner, Node? assigned = null)
+    public Node? Access(
+        IMethodSymbol accessor,
+        IPropertyReferenceOperation property,
+        Node? owner,
+        Node? assigned = null
+    )
     {
         var call = Begin(accessor, owner, isVirtual: property.Instance?.Syntax is not BaseExpressionSyntax);
         if (accessor.MethodKind == MethodKind.PropertySet)
@@ -38,7 +48,10 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     {
         method = method.GetConstructedReducedFrom() ?? method;
         var call = Begin(method, receiver);
-        Node?[] given = method.IsExtensionMethod && arguments.Length < method.Parameters.Length ? [receiver, .. arguments] : arguments;
+        Node?[] given =
+            method.IsExtensionMethod && arguments.Length < method.Parameters.Length
+                ? [receiver, .. arguments]
+                : arguments;
         Array.Copy(given, 0, call.Arguments, 1, Math.Min(given.Length, method.Parameters.Length));
         Finish(call, Extent.Whole);
         return call;
@@ -46,15 +59,20 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
     public void Dispose(Node resource)
     {
-        var members = resource.Shape.Type.WithoutNullable().SelfAndBases().SelectMany(type => type.GetMembers("Dispose").Concat(type.GetMembers("DisposeAsync")));
+        var members = resource
+            .Shape.Type.WithoutNullable()
+            .SelfAndBases()
+            .SelectMany(type => type.GetMembers("Dispose").Concat(type.GetMembers("DisposeAsync")));
         if (members.OfType<IMethodSymbol>().FirstOrDefault(method => method.Parameters.IsEmpty) is { } disposal)
             Implicit(disposal, resource);
     }
 
     /// <summary>The elements that a library sees in a collection class of the project. Null if the type is no .NET sequence.</summary>
     public Node? Enumerate(Node collection, ITypeSymbol? sequence) =>
-        sequence is { TypeKind: TypeKind.Interface } && IsSystem(sequence)
-        && sequence.SelfAndBases().FirstOrDefault(type => type.MetadataName == "IEnumerable`1")?.GetMembers() is [IMethodSymbol getEnumerator]
+        sequence is { TypeKind: TypeKind.Interface }
+        && IsSystem(sequence)
+        && sequence.SelfAndBases().FirstOrDefault(type => type.MetadataName == "IEnumerable`1")?.GetMembers()
+            is [IMethodSymbol getEnumerator]
             ? Implicit(getEnumerator, collection).Results[0]
             : null;
 
@@ -78,7 +96,10 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
     private FlowCall Begin(IMethodSymbol method, Node? receiver, bool isVirtual = true)
     {
-        var call = new FlowCall(method, writer.Function, writer.Syntax) { IsVirtual = isVirtual && (method.IsVirtual || method.IsAbstract || method.IsOverride) };
+        var call = new FlowCall(method, writer.Function, writer.Syntax)
+        {
+            IsVirtual = isVirtual && (method.IsVirtual || method.IsAbstract || method.IsOverride),
+        };
         call.Arguments[0] = method.IsStatic ? null : receiver;
         call.Results[0] = writer.Value(method.ReturnType);
         foreach (var parameter in method.Parameters.Where(one => one.RefKind is RefKind.Out or RefKind.Ref))
@@ -94,7 +115,11 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
         var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
         Finish(call, isLibrary ? Extents.OfCall(arguments) : Extent.Whole);
-        if (isLibrary && arguments.Find(Extents.IsLength) is { } length && (call.ValueAt(0) ?? call.Results[1]) is { Shape.IsBuffer: true } buffer)
+        if (
+            isLibrary
+            && arguments.Find(Extents.IsLength) is { } length
+            && (call.ValueAt(0) ?? call.Results[1]) is { Shape.IsBuffer: true } buffer
+        )
         {
             writer.Link(buffer, call.Arguments[length.Parameter!.Ordinal + 1], EdgeKind.Measure);
             if (call.Method.HasTag("allocates"))
@@ -179,19 +204,30 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         var method = call.Method;
         var isLibrary = !writer.Graph.Shapes.HasSource(method);
         var startsWork = method is { IsAsync: true, ReturnsVoid: true } || (isLibrary && method.HasTag("starts"));
-        var mayRun = method.IsAsync || method.IsAbstract || method.MethodKind == MethodKind.DelegateInvoke || (isLibrary && !method.HasTag("completed"));
+        var mayRun =
+            method.IsAsync
+            || method.IsAbstract
+            || method.MethodKind == MethodKind.DelegateInvoke
+            || (isLibrary && !method.HasTag("completed"));
         if (!startsWork && !(mayRun && method.ReturnType.IsTask()))
             return;
 
         var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];
 
         // A receiver that is this object, or that is in a field, stays alive without the task.
-        var keepsReceiver = call.Arguments[0]?.Origins().All(origin => origin != writer.This && !origin.In.Exists(edge => edge.Kind == EdgeKind.Load)) == true;
+        var keepsReceiver =
+            call.Arguments[0]
+                ?.Origins()
+                .All(origin => origin != writer.This && !origin.In.Exists(edge => edge.Kind == EdgeKind.Load)) == true;
         foreach (var argument in call.Arguments.Skip(keepsReceiver ? 0 : 1))
         {
             // Task.WhenAll(reads) keeps what those tasks keep. Their results do not exist yet.
             var isTask = argument?.Shape.Layers.Any(layer => layer.Type.IsTask()) == true;
-            writer.Link(isTask ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Captured) : argument, task, EdgeKind.Capture);
+            writer.Link(
+                isTask ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Captured) : argument,
+                task,
+                EdgeKind.Capture
+            );
         }
 
         if (method.IsNested())

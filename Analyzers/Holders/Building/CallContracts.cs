@@ -9,13 +9,17 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <summary>What the attributes say about the ports of a call, as a project sees them.</summary>
 internal static class CallContracts
 {
-    public static MemberContract ContractOf(this SourceProject project, ISymbol member) => project.Contracts?.For(member) ?? MemberContract.None;
+    public static MemberContract ContractOf(this SourceProject project, ISymbol member) =>
+        project.Contracts?.For(member) ?? MemberContract.None;
 
     /// <summary>The contract of a parameter, or at port 0 that of the receiver and the result.</summary>
     public static ParameterContract At(this MemberContract contract, int port) =>
         port > 0 || contract == MemberContract.None
             ? contract.Parameter(port - 1)
-            : new(contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, null, contract.SharesReceiver) { Lends = contract.Lends };
+            : new(contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, null, contract.SharesReceiver)
+            {
+                Lends = contract.Lends,
+            };
 
     /// <summary>Whether cached bytes, or a copy of them, come out at the port.</summary>
     public static bool IsSource(this SourceProject project, IMethodSymbol method, int port) =>
@@ -25,8 +29,12 @@ internal static class CallContracts
             { Lends: true } => project.Contracts!.IsOfCache(method),
 
             // What is never reported, and only released, is a rented buffer.
-            { Tracks.Portion: MemoryPortion.None } => (port == 0 ? ResultTypes.Of(method) : method.Parameters[port - 1].Type) is { } type
-                && !IsSystem(type) && project.Contracts!.IsReportable(type),
+            { Tracks.Portion: MemoryPortion.None } => (
+                port == 0 ? ResultTypes.Of(method) : method.Parameters[port - 1].Type
+            )
+                is { } type
+                && !IsSystem(type)
+                && project.Contracts!.IsReportable(type),
             { Tracks: not null } => true,
             _ => false,
         };
@@ -39,12 +47,19 @@ internal static class CallContracts
     {
         if (method.Parameters is not [var amount, ..] || !NumericTypes.IsNumeric(amount.Type))
             return false;
-        var returnsReported = contract.Parameters.Select(parameter => parameter.Tracks).Append(contract.Tracks).Any(tracks => tracks?.Portion == MemoryPortion.None);
+        var returnsReported = contract
+            .Parameters.Select(parameter => parameter.Tracks)
+            .Append(contract.Tracks)
+            .Any(tracks => tracks?.Portion == MemoryPortion.None);
         return returnsReported || method.HasTag("reserves");
     }
 
     /// <summary>Whether a row of the models names a library member, or the member that it overrides.</summary>
     public static bool HasTag(this IMethodSymbol method, string tag) =>
-        ModelTable.Shipped.HasTag(tag, method.ContainingType.Name, method.MethodKind == MethodKind.Constructor ? "new" : method.Name)
+        ModelTable.Shipped.HasTag(
+            tag,
+            method.ContainingType.Name,
+            method.MethodKind == MethodKind.Constructor ? "new" : method.Name
+        )
         || method.OverriddenMethod?.HasTag(tag) == true;
 }

@@ -22,11 +22,20 @@ internal sealed class Dispatch(FlowGraph graph)
         && !method.HasTag("consumes");
 
     public IMethodSymbol[] TargetsOf(FlowCall call) =>
-        _targets.GetOrCompute(call, _ => [.. Candidates(call).Where(HasBody).Select(target => target.Definition()).Distinct<IMethodSymbol>(SymbolEqualityComparer.Default)]);
+        _targets.GetOrCompute(call, _ =>
+            [
+                .. Candidates(call)
+                    .Where(HasBody)
+                    .Select(target => target.Definition())
+                    .Distinct<IMethodSymbol>(SymbolEqualityComparer.Default),
+            ]
+        );
 
     /// <summary>The bodies that a member has in a type and in the types that derive from it.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method, ITypeSymbol receiver) =>
-        _implementations.GetOrCompute((method, receiver), _ => [.. SubtypesOf(receiver).SelectMany(type => ImplementationsIn(type, method)).Where(HasBody)]);
+        _implementations.GetOrCompute((method, receiver), _ =>
+            [.. SubtypesOf(receiver).SelectMany(type => ImplementationsIn(type, method)).Where(HasBody)]
+        );
 
     private IEnumerable<INamedTypeSymbol> SubtypesOf(ITypeSymbol type)
     {
@@ -40,7 +49,9 @@ internal sealed class Dispatch(FlowGraph graph)
     }
 
     private static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
-        container.GetTypeMembers().SelectMany(type => TypesIn(type).Prepend(type))
+        container
+            .GetTypeMembers()
+            .SelectMany(type => TypesIn(type).Prepend(type))
             .Concat((container as INamespaceSymbol)?.GetNamespaceMembers().SelectMany(TypesIn) ?? []);
 
     private bool HasBody(IMethodSymbol method) =>
@@ -58,7 +69,11 @@ internal sealed class Dispatch(FlowGraph graph)
         if (!graph.Shapes.HasSource(declared) && !IsCallback(method))
             return [];
         var isInDecorator = IsGenericDecorator(call.Caller.Symbol, method);
-        return ImplementationsOf(method, declared).Where(target => graph.Shapes.ProjectOf(target) is { IsTest: false } && !(isInDecorator && IsGenericDecorator(target, method)));
+        return ImplementationsOf(method, declared)
+            .Where(target =>
+                graph.Shapes.ProjectOf(target) is { IsTest: false }
+                && !(isInDecorator && IsGenericDecorator(target, method))
+            );
     }
 
     /// <summary>
@@ -67,14 +82,20 @@ internal sealed class Dispatch(FlowGraph graph)
     /// </summary>
     private static bool IsGenericDecorator(IMethodSymbol implementation, IMethodSymbol method) =>
         implementation.ContainingType.AllInterfaces.Any(parent =>
-            SymbolFacts.Same(parent, method.ContainingType) && parent.TypeArguments.SelectMany(Shape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any());
+            SymbolFacts.Same(parent, method.ContainingType)
+            && parent.TypeArguments.SelectMany(Shape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any()
+        );
 
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>
     private List<ITypeSymbol>? CreatedTypes(Node receiver)
     {
         var origins = Traversal.From([receiver], AssignedTo);
         var starts = origins.Where(node => node.ResultOf is not null || !AssignedTo(node).Any()).ToList();
-        var areKnown = starts.Count > 0 && starts.TrueForAll(node => node is { Allocation: Allocation.New, ResultOf: null, Shape.Kind: ShapeKind.Object });
+        var areKnown =
+            starts.Count > 0
+            && starts.TrueForAll(node =>
+                node is { Allocation: Allocation.New, ResultOf: null, Shape.Kind: ShapeKind.Object }
+            );
         return areKnown ? starts.ConvertAll(node => node.Shape.Type) : null;
     }
 
@@ -83,7 +104,9 @@ internal sealed class Dispatch(FlowGraph graph)
         {
             // An array keeps the elements that it is created with. A list may get more.
             { Allocation: Allocation.New, Shape.Type: IArrayTypeSymbol } => node.In.Select(edge => edge.From),
-            { In: [{ Kind: EdgeKind.Load, Slot: { IsReadOnly: true } field }] } => graph.UsesOf(field, EdgeKind.Write).Select(write => write.From),
+            { In: [{ Kind: EdgeKind.Load, Slot: { IsReadOnly: true } field }] } => graph
+                .UsesOf(field, EdgeKind.Write)
+                .Select(write => write.From),
             _ => node.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From),
         };
 
@@ -93,13 +116,19 @@ internal sealed class Dispatch(FlowGraph graph)
         where SymbolFacts.Same(parent, method.ContainingType) && MayBeEqual(parent, method.ContainingType)
         from declared in parent.GetMembers(method.Name).OfType<IMethodSymbol>()
         where SymbolFacts.Same(declared, method)
-        select (type.FindImplementationForInterfaceMember(declared) as IMethodSymbol ?? declared).ImplementationIn(type);
+        select (type.FindImplementationForInterfaceMember(declared) as IMethodSymbol ?? declared).ImplementationIn(
+            type
+        );
 
     private static bool MayBeEqual(ITypeSymbol one, ITypeSymbol other) =>
-        one is ITypeParameterSymbol || other is ITypeParameterSymbol
-        || (SymbolFacts.Same(one, other) || (one is IArrayTypeSymbol && other is IArrayTypeSymbol)
-            ? Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits)
-            : MayVary(one, other) || MayVary(other, one));
+        one is ITypeParameterSymbol
+        || other is ITypeParameterSymbol
+        || (
+            SymbolFacts.Same(one, other) || (one is IArrayTypeSymbol && other is IArrayTypeSymbol)
+                ? Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits)
+                : MayVary(one, other) || MayVary(other, one)
+        );
 
-    private static bool MayVary(ITypeSymbol derived, ITypeSymbol parent) => derived.SelfAndBases().Any(part => SymbolFacts.Same(part, parent));
+    private static bool MayVary(ITypeSymbol derived, ITypeSymbol parent) =>
+        derived.SelfAndBases().Any(part => SymbolFacts.Same(part, parent));
 }

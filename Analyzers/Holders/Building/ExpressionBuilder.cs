@@ -21,10 +21,16 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     public Node? Build(IOperation operation) =>
         operation switch
         {
-            ILocalReferenceOperation or IParameterReferenceOperation or IMemberReferenceOperation => member.Places.Read(operation),
-            IArrayElementReferenceOperation or IImplicitIndexerReferenceOperation or IInlineArrayAccessOperation => member.Places.ReadElement(operation),
+            ILocalReferenceOperation or IParameterReferenceOperation or IMemberReferenceOperation => member.Places.Read(
+                operation
+            ),
+            IArrayElementReferenceOperation or IImplicitIndexerReferenceOperation or IInlineArrayAccessOperation =>
+                member.Places.ReadElement(operation),
             IAssignmentOperation assignment => member.Places.Assign(assignment),
-            IEventAssignmentOperation { Adds: true } added => member.Places.Assign(added.EventReference, member.Evaluate(added.HandlerValue)),
+            IEventAssignmentOperation { Adds: true } added => member.Places.Assign(
+                added.EventReference,
+                member.Evaluate(added.HandlerValue)
+            ),
             IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } => writer.This,
             IInstanceReferenceOperation => _initialized,
             IConditionalAccessInstanceOperation => _tested,
@@ -33,10 +39,16 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IObjectCreationOperation creation => Initialize(member.Calls.Create(creation), creation.Initializer),
             ITypeParameterObjectCreationOperation creation => Initialize(New(creation), creation.Initializer),
             IAnonymousObjectCreationOperation creation => Initialize(New(creation), creation),
-            IMemberInitializerOperation nested => Initialize(member.Evaluate(nested.InitializedMember), nested.Initializer),
+            IMemberInitializerOperation nested => Initialize(
+                member.Evaluate(nested.InitializedMember),
+                nested.Initializer
+            ),
             IWithOperation with => With(with),
             IDefaultValueOperation { Type.IsValueType: true } => New(operation),
-            IArrayCreationOperation array => Elements(member.Calls.Allocate(array.Type, array.Initializer is null ? array.DimensionSizes[0] : null), array.Initializer?.ElementValues ?? []),
+            IArrayCreationOperation array => Elements(
+                member.Calls.Allocate(array.Type, array.Initializer is null ? array.DimensionSizes[0] : null),
+                array.Initializer?.ElementValues ?? []
+            ),
             ICollectionExpressionOperation collection => Elements(New(collection), collection.Elements),
             ITupleOperation tuple => Tuple(tuple),
             IDelegateCreationOperation creation => member.Delegate(creation.Target, creation.Type),
@@ -44,14 +56,25 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IConversionOperation conversion => Convert(conversion),
             IAwaitOperation wait => Await(wait),
             IConditionalOperation choice => Conditional(choice),
-            ICoalesceOperation either => writer.LinkAll([member.Evaluate(either.Value), Optional(either.WhenNull)], writer.Value(either.Type)),
+            ICoalesceOperation either => writer.LinkAll(
+                [member.Evaluate(either.Value), Optional(either.WhenNull)],
+                writer.Value(either.Type)
+            ),
             ISwitchExpressionOperation choice => Switch(choice),
             IIsPatternOperation test => member.Places.Match(test.Pattern, member.Evaluate(test.Value)),
             IBinaryOperation binary => Binary(binary),
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } minus => Derive(minus, EdgeKind.Negate),
-            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Text(EvaluateAll(HolesOf(operation))),
-            IInvalidOperation => writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Sink(SinkKind.Unchecked, "the code does not compile")),
-            { Syntax.RawKind: (int)SyntaxKind.StackAllocArrayCreationExpression } => member.Calls.Allocate(operation.Type, operation.ChildOperations.FirstOrDefault()),
+            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Text(
+                EvaluateAll(HolesOf(operation))
+            ),
+            IInvalidOperation => writer.LinkAll(
+                EvaluateAll(operation.ChildOperations),
+                writer.Sink(SinkKind.Unchecked, "the code does not compile")
+            ),
+            { Syntax.RawKind: (int)SyntaxKind.StackAllocArrayCreationExpression } => member.Calls.Allocate(
+                operation.Type,
+                operation.ChildOperations.FirstOrDefault()
+            ),
             ISpreadOperation spread => member.Evaluate(spread.Operand),
             _ => Derive(operation, EdgeKind.Move),
         };
@@ -65,7 +88,11 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             return member.Calls.Implicit(method, null, left, right).Results[0];
         if (type?.SpecialType == SpecialType.System_String)
             return Text([left, right]);
-        return writer.Link(right, writer.Link(left, writer.Value(type)), kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move);
+        return writer.Link(
+            right,
+            writer.Link(left, writer.Value(type)),
+            kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move
+        );
     }
 
     /// <summary>A chain such as <c>a + b + c</c> can be thousands of operators deep, so its left side is a loop.</summary>
@@ -75,23 +102,32 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         while (chain.Peek().LeftOperand is IBinaryOperation inner)
             chain.Push(inner);
         return chain.Aggregate(member.Evaluate(chain.Peek().LeftOperand), (left, binary) =>
-            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary.Type));
+            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary.Type)
+        );
     }
 
     private Node? New(IOperation creation) => writer.Value(creation.Type, Allocation.New);
 
-    private Node? Derive(IOperation operation, EdgeKind kind) => writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Value(operation.Type), kind);
+    private Node? Derive(IOperation operation, EdgeKind kind) =>
+        writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Value(operation.Type), kind);
 
     /// <summary>Only text is copied into a string. An array gives the name of its type.</summary>
     private Node? Text(IEnumerable<Node?> parts) =>
-        writer.LinkAll(parts.Where(part => part?.Shape.Kind == ShapeKind.Text), writer.Value(writer.Member.Project.Compilation.GetSpecialType(SpecialType.System_String)), EdgeKind.Copy);
+        writer.LinkAll(
+            parts.Where(part => part?.Shape.Kind == ShapeKind.Text),
+            writer.Value(writer.Member.Project.Compilation.GetSpecialType(SpecialType.System_String)),
+            EdgeKind.Copy
+        );
 
     private static IEnumerable<IOperation> HolesOf(IOperation text) =>
         text switch
         {
             IInterpolatedStringHandlerCreationOperation handler => HolesOf(handler.Content),
             IInterpolationOperation hole => [hole.Expression],
-            IInterpolatedStringAppendOperation { AppendCall: IInvocationOperation { Arguments: [var hole, ..] } } => [hole.Value],
+            IInterpolatedStringAppendOperation { AppendCall: IInvocationOperation { Arguments: [var hole, ..] } } =>
+            [
+                hole.Value,
+            ],
             _ => text.ChildOperations.SelectMany(HolesOf),
         };
 
@@ -149,13 +185,22 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     private Node? With(IWithOperation with)
     {
         var kept = member.Evaluate(with.Operand);
-        foreach (var replaced in with.Initializer.Initializers.OfType<IAssignmentOperation>().Select(one => one.Target).OfType<IMemberReferenceOperation>())
+        foreach (
+            var replaced in with
+                .Initializer.Initializers.OfType<IAssignmentOperation>()
+                .Select(one => one.Target)
+                .OfType<IMemberReferenceOperation>()
+        )
             kept = writer.Link(kept, writer.Value(with.Type), EdgeKind.Collect, Slot.Of(replaced.Member));
         return Initialize(writer.Link(kept, New(with), EdgeKind.Collect), with.Initializer);
     }
 
     private Node? Elements(Node? collection, IEnumerable<IOperation> elements) =>
-        writer.LinkAll(EvaluateAll(elements), collection, collection?.Shape.IsBuffer == true ? EdgeKind.Copy : EdgeKind.Collect);
+        writer.LinkAll(
+            EvaluateAll(elements),
+            collection,
+            collection?.Shape.IsBuffer == true ? EdgeKind.Copy : EdgeKind.Collect
+        );
 
     private Node? Tuple(ITupleOperation tuple)
     {

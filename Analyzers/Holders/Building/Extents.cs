@@ -13,20 +13,35 @@ internal static class Extents
 
     /// <summary>The .NET libraries name these parameters alike.</summary>
     public static bool IsLength(IArgumentOperation argument) =>
-        argument.Parameter is { Name: "length" or "count" or "byteCount" or "charCount" or "minimumLength" or "minBufferSize" or "size" or "newSize" };
+        argument.Parameter
+            is {
+                Name: "length"
+                    or "count"
+                    or "byteCount"
+                    or "charCount"
+                    or "minimumLength"
+                    or "minBufferSize"
+                    or "size"
+                    or "newSize"
+            };
 
     public static Extent OfCall(IReadOnlyList<IArgumentOperation> arguments)
     {
         if (arguments.FirstOrDefault(argument => argument.Value is IRangeOperation) is { } range)
             return OfRange(range.Value);
-        var start = arguments.FirstOrDefault(argument => argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset");
+        var start = arguments.FirstOrDefault(argument =>
+            argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset"
+        );
         return Of(start?.Value, arguments.FirstOrDefault(IsLength)?.Value);
     }
 
     public static Extent OfRange(IOperation operation) =>
         operation switch
         {
-            IRangeOperation { LeftOperand: IUnaryOperation { OperatorKind: UnaryOperatorKind.Hat } tail } => Of(null, tail.Operand),
+            IRangeOperation { LeftOperand: IUnaryOperation { OperatorKind: UnaryOperatorKind.Hat } tail } => Of(
+                null,
+                tail.Operand
+            ),
             IRangeOperation { RightOperand: not IUnaryOperation } range => Of(range.LeftOperand, range.RightOperand),
             _ => Extent.Whole,
         };
@@ -43,7 +58,9 @@ internal static class Extents
         var skipsBytes = ExpressionBuilder.WithoutConversions(start) is { ConstantValue.Value: not 0 };
 
         // Slice(entry.Offset, entry.Length) selects all that the entry has.
-        var isStoredLength = length?.DescendantsAndSelf().Any(part => part is IMemberReferenceOperation { Instance: not null });
+        var isStoredLength = length
+            ?.DescendantsAndSelf()
+            .Any(part => part is IMemberReferenceOperation { Instance: not null });
         return skipsBytes && isStoredLength == false ? Extent.Piece : Extent.Whole;
     }
 
@@ -51,7 +68,8 @@ internal static class Extents
         ExpressionBuilder.WithoutConversions(length) switch
         {
             { ConstantValue.Value: int constant } => constant is >= 0 and <= MaxSmallLength,
-            IInvocationOperation { TargetMethod.Name: nameof(Math.Min) } least => least.TargetMethod.IsLibrary() && least.Arguments.Any(bound => IsSmall(bound.Value)),
+            IInvocationOperation { TargetMethod.Name: nameof(Math.Min) } least => least.TargetMethod.IsLibrary()
+                && least.Arguments.Any(bound => IsSmall(bound.Value)),
             _ => false,
         };
 }

@@ -17,7 +17,11 @@ internal sealed class FlowGraph
     private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
     private readonly UserSearch _users;
 
-    public FlowGraph(LinkedProjects projects, Func<Compilation, SyntaxTree, SemanticModel> bind, CancellationToken cancellation)
+    public FlowGraph(
+        LinkedProjects projects,
+        Func<Compilation, SyntaxTree, SemanticModel> bind,
+        CancellationToken cancellation
+    )
     {
         (Projects, _bind, Cancellation) = (projects, bind, cancellation);
         Shapes = new(projects.Projects);
@@ -35,7 +39,8 @@ internal sealed class FlowGraph
 
     public int FunctionCount => _functions.Count;
 
-    public SemanticModel ModelOf(SourceProject project, SyntaxTree tree) => _models.GetOrCompute(tree, _ => _bind(project.Compilation, tree));
+    public SemanticModel ModelOf(SourceProject project, SyntaxTree tree) =>
+        _models.GetOrCompute(tree, _ => _bind(project.Compilation, tree));
 
     /// <summary>The graph of a method that has source.</summary>
     public FlowFunction FunctionOf(IMethodSymbol method)
@@ -44,13 +49,16 @@ internal sealed class FlowGraph
             return known;
         Cancellation.ThrowIfCancellationRequested();
         var function = Declare(method);
-        var declarations = function.Symbol.DeclaringSyntaxReferences.Concat(method.ContainingType.DeclaringSyntaxReferences);
+        var declarations = function.Symbol.DeclaringSyntaxReferences.Concat(
+            method.ContainingType.DeclaringSyntaxReferences
+        );
         if (!method.IsNested() && declarations.FirstOrDefault() is { } declaration)
             new MemberBuilder(new(this, function, declaration.GetSyntax(Cancellation))).Build();
         return function;
     }
 
-    public FlowFunction Declare(IMethodSymbol method) => _functions[method.Definition()] = new(method.Definition(), Shapes.ProjectOf(method)!);
+    public FlowFunction Declare(IMethodSymbol method) =>
+        _functions[method.Definition()] = new(method.Definition(), Shapes.ProjectOf(method)!);
 
     public void Register(Edge fieldAccess)
     {
@@ -73,18 +81,28 @@ internal sealed class FlowGraph
     }
 
     /// <summary>The calls that may run a method, also through a base class or an interface.</summary>
-    public List<FlowCall> CallersOf(IMethodSymbol method) =>
-        _callers.GetOrCompute(method.Definition(), _ =>
+    public List<FlowCall> CallersOf(IMethodSymbol method) => _callers.GetOrCompute(method.Definition(), _ =>
         {
-            var names = method.OriginalDefinition.SelfAndOverridden().Where(name => Shapes.HasSource(name) || Dispatch.IsCallback(name));
-            return [.. names.SelectMany(CallsOf).Distinct().Where(call => Dispatch.TargetsOf(call).Any(target => SymbolFacts.Same(target, method)))];
+            var names = method
+                .OriginalDefinition.SelfAndOverridden()
+                .Where(name => Shapes.HasSource(name) || Dispatch.IsCallback(name));
+            return
+            [
+                .. names
+                    .SelectMany(CallsOf)
+                    .Distinct()
+                    .Where(call => Dispatch.TargetsOf(call).Any(target => SymbolFacts.Same(target, method))),
+            ];
         });
 
     /// <summary>All loads of a field, or all writes. Only constructors write a read-only field.</summary>
     public List<Edge> UsesOf(Slot field, EdgeKind kind)
     {
         if (kind == EdgeKind.Write && field.IsReadOnly)
-            field.Field!.ContainingType.Constructors.Where(Shapes.HasSource).ToList().ForEach(constructor => FunctionOf(constructor));
+            field
+                .Field!.ContainingType.Constructors.Where(Shapes.HasSource)
+                .ToList()
+                .ForEach(constructor => FunctionOf(constructor));
         else
             BuildUsers(field.Field!);
         return _fieldEdges.ListAt(field).FindAll(edge => edge.Kind == kind);

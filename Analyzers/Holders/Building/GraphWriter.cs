@@ -25,14 +25,27 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
             ? new(shape, Function) { Allocation = allocation }
             : null;
 
-    public Node Untyped(Allocation allocation = Allocation.None) => Value(Member.Project.Compilation.ObjectType, allocation)!;
+    public Node Untyped(Allocation allocation = Allocation.None) =>
+        Value(Member.Project.Compilation.ObjectType, allocation)!;
 
     /// <summary>Adds an edge, and returns its end.</summary>
-    public Node? Link(Node? from, Node? to, EdgeKind kind = EdgeKind.Move, Slot? slot = null, Extent extent = Extent.Whole, bool isPossible = false)
+    public Node? Link(
+        Node? from,
+        Node? to,
+        EdgeKind kind = EdgeKind.Move,
+        Slot? slot = null,
+        Extent extent = Extent.Whole,
+        bool isPossible = false
+    )
     {
         if (from is null || to is null || (from == to && kind == EdgeKind.Move))
             return to;
-        var edge = new Edge(from, to, kind, Syntax, Function) { Slot = slot, Extent = extent, IsPossible = isPossible };
+        var edge = new Edge(from, to, kind, Syntax, Function)
+        {
+            Slot = slot,
+            Extent = extent,
+            IsPossible = isPossible,
+        };
         from.Out.Add(edge);
         to.In.Add(edge);
         if (slot is { Field: not null })

@@ -62,13 +62,20 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             from callback in _method.Parameters
             from taken in (callback.Type as INamedTypeSymbol)?.DelegateInvokeMethod?.Parameters ?? []
             from state in _method.OriginalDefinition.Parameters
-            where taken.Type.SpecialType == SpecialType.System_Object && state.Type.SpecialType == SpecialType.System_Object
-            select (State: call.Arguments[state.Ordinal + 1], Callback: call.Arguments[callback.Ordinal + 1], Port: taken.Ordinal + 1);
+            where
+                taken.Type.SpecialType == SpecialType.System_Object
+                && state.Type.SpecialType == SpecialType.System_Object
+            select (
+                State: call.Arguments[state.Ordinal + 1],
+                Callback: call.Arguments[callback.Ordinal + 1],
+                Port: taken.Ordinal + 1
+            );
         foreach (var (state, callback, port) in passes)
             writer.Link(state, callback, EdgeKind.Invoke, Slot.At(port));
     }
 
-    private ITypeSymbol DeclaredAt(int port) => port == 0 ? _method.OriginalDefinition.ContainingType : _method.OriginalDefinition.Parameters[port - 1].Type;
+    private ITypeSymbol DeclaredAt(int port) =>
+        port == 0 ? _method.OriginalDefinition.ContainingType : _method.OriginalDefinition.Parameters[port - 1].Type;
 
     /// <summary>The bytes or text that the member reads in an argument. Null if it treats that only as an object.</summary>
     private Node? DataIn(Node argument, int port)
@@ -83,7 +90,8 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
         var declared = Shapes.Of(DeclaredAt(port));
         var isObject = declared.Kind == ShapeKind.Any && !(port == 0 && argument.Shape.Kind == ShapeKind.Text);
         var isGeneric = declared.Contents().Any(content => content.Shape.Kind == ShapeKind.Any);
-        var isOnlyContainer = isGeneric && argument.Shape.Kind is not (ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Library);
+        var isOnlyContainer =
+            isGeneric && argument.Shape.Kind is not (ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Library);
         var isSearchKey = port != call.Self && Self is not null && _method.HasTag("searches");
         return isObject || isOnlyContainer || isSearchKey ? null : argument;
     }
@@ -99,7 +107,10 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             from parameter in _method.Parameters.Skip(call.Self)
             let isArray = parameter.Type is IArrayTypeSymbol or { SpecialType: SpecialType.System_Array }
             where !returnsData && parameter.RefKind != RefKind.Out
-            where parameter.Type.Name is "Span" or "Memory" || Shapes.Of(parameter.Type).IsOutput || (isArray && fillsArray)
+            where
+                parameter.Type.Name is "Span" or "Memory"
+                || Shapes.Of(parameter.Type).IsOutput
+                || (isArray && fillsArray)
             select (int?)parameter.Ordinal + 1;
         var writesReceiver = Self?.Shape.IsBuffer == true && (_method.HasTag("writes") || _method.HasTag("appends"));
         return writesReceiver ? call.Self : candidates.LastOrDefault();
@@ -113,22 +124,36 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
         // Array.Copy(pages, larger, count) moves objects, and copies no bytes.
         if (destination?.Shape.Kind == ShapeKind.Container)
-            writer.LinkAll(call.Arguments.Where(source => source != destination && source?.Shape.Kind == ShapeKind.Container), destination, EdgeKind.Write);
+            writer.LinkAll(
+                call.Arguments.Where(source => source != destination && source?.Shape.Kind == ShapeKind.Container),
+                destination,
+                EdgeKind.Write
+            );
     }
 
     private void StoreInReceiver(Node argument, int port)
     {
-        var isValue = port == call.Arguments.Length - 1 || DeclaredAt(port) is ITypeParameterSymbol || argument.Shape.Kind == ShapeKind.Bytes;
+        var isValue =
+            port == call.Arguments.Length - 1
+            || DeclaredAt(port) is ITypeParameterSymbol
+            || argument.Shape.Kind == ShapeKind.Bytes;
         if (Self!.Shape.IsBuffer && !argument.Shape.IsBuffer && isValue && _method.HasTag("inserts"))
         {
             places.StoreElement(argument, Self);
         }
         else if (_method.HasTag("keeps"))
         {
-            var kept = argument.Shape.Kind == ShapeKind.Delegate ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Returned) : argument;
+            var kept =
+                argument.Shape.Kind == ShapeKind.Delegate
+                    ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Returned)
+                    : argument;
             writer.Link(isValue ? writer.Link(kept, writer.Untyped(), EdgeKind.Flatten) : null, Self, EdgeKind.Write);
         }
-        else if (Self.Shape.Kind == ShapeKind.Library && !_method.HasTag("searches") && CanHold(Self.Shape, argument.Shape))
+        else if (
+            Self.Shape.Kind == ShapeKind.Library
+            && !_method.HasTag("searches")
+            && CanHold(Self.Shape, argument.Shape)
+        )
         {
             writer.Link(argument, Self, EdgeKind.Write, isPossible: true);
         }
@@ -136,7 +161,9 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
     /// <summary>An object can hold what one of its members can return, and what is inserted into it.</summary>
     private bool CanHold(Shape receiver, Shape value) =>
-        _method.HasTag("inserts") || _method.MethodKind == MethodKind.PropertySet || (value.Kind == ShapeKind.Bytes && Shapes.Has(receiver, value.Kind, depth: 1));
+        _method.HasTag("inserts")
+        || _method.MethodKind == MethodKind.PropertySet
+        || (value.Kind == ShapeKind.Bytes && Shapes.Has(receiver, value.Kind, depth: 1));
 
     private void PassToResults(Node data, int port)
     {
@@ -149,11 +176,18 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
     private void PassToResult(Node data, Node result, bool isReceiver)
     {
-        var buffer = result.Shape.Contents().Select(content => content.Shape).FirstOrDefault(shape => shape.IsBuffer || (shape.IsView && shape.Holds(ShapeKind.Any)));
+        var buffer = result
+            .Shape.Contents()
+            .Select(content => content.Shape)
+            .FirstOrDefault(shape => shape.IsBuffer || (shape.IsView && shape.Holds(ShapeKind.Any)));
         var isGetter = isReceiver && _method.MethodKind == MethodKind.PropertyGet;
         var wraps = _method.HasTag("wraps") || _method.HasTag("feeds") || _method.HasTag("opens");
-        var isElement = data.Shape.IsBuffer && data.Shape.Parts.Contains(result.Shape) && _method.OriginalDefinition.ReturnType is ITypeParameterSymbol;
-        var hasOwnStorage = buffer is { IsView: false } and not { IsOutput: true, Kind: ShapeKind.Bytes } && !isGetter && !wraps;
+        var isElement =
+            data.Shape.IsBuffer
+            && data.Shape.Parts.Contains(result.Shape)
+            && _method.OriginalDefinition.ReturnType is ITypeParameterSymbol;
+        var hasOwnStorage =
+            buffer is { IsView: false } and not { IsOutput: true, Kind: ShapeKind.Bytes } && !isGetter && !wraps;
         var canWrap = buffer is not null || result.Shape.Holds(ShapeKind.Library) || result.Shape.Kind == ShapeKind.Any;
 
         // The name of a stream, or a header of a message, is not its content.

@@ -57,7 +57,10 @@ internal sealed class MemberBuilder
         var declaration = method.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
         if (method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor)
             AddInitializers(method, declaration);
-        if (method.AssociatedSymbol is { } stored && declaration is null or ParameterSyntax or AccessorDeclarationSyntax { Body: null, ExpressionBody: null })
+        if (
+            method.AssociatedSymbol is { } stored
+            && declaration is null or ParameterSyntax or AccessorDeclarationSyntax { Body: null, ExpressionBody: null }
+        )
             AddAutomaticAccessor(method, stored);
         else if (method is { IsImplicitlyDeclared: true, Name: WellKnownMemberNames.DeconstructMethodName })
             AddDeconstruction(method);
@@ -87,7 +90,8 @@ internal sealed class MemberBuilder
         return value;
     }
 
-    public Node CapturesOf(IMethodSymbol localFunction) => _captures.GetOrCompute(localFunction.OriginalDefinition, _ => Writer.Untyped());
+    public Node CapturesOf(IMethodSymbol localFunction) =>
+        _captures.GetOrCompute(localFunction.OriginalDefinition, _ => Writer.Untyped());
 
     public void LocalFunction(ILocalFunctionOperation local) =>
         BuildClosure(Writer.Graph.Declare(local.Symbol), CapturesOf(local.Symbol), () => Evaluate(local.Body));
@@ -100,11 +104,25 @@ internal sealed class MemberBuilder
         {
             BuildLambda(lambda.Symbol, created, () => Evaluate(lambda.Body));
         }
-        else if (target is IMethodReferenceOperation group && type is INamedTypeSymbol { DelegateInvokeMethod: { } signature })
+        else if (
+            target is IMethodReferenceOperation group
+            && type is INamedTypeSymbol { DelegateInvokeMethod: { } signature }
+        )
         {
             var receiver = Evaluate(group.Instance);
-            Writer.Link(group.Method.IsNested() ? CapturesOf(group.Method) : receiver == Writer.This ? null : receiver, created, EdgeKind.Capture);
-            BuildLambda(signature, created, () => Writer.Link(Calls.Implicit(group.Method, receiver, [.. Writer.Function.Inputs.Skip(1)]).Results[0], Result));
+            Writer.Link(
+                group.Method.IsNested() ? CapturesOf(group.Method)
+                    : receiver == Writer.This ? null
+                    : receiver,
+                created,
+                EdgeKind.Capture
+            );
+            BuildLambda(signature, created, () =>
+                Writer.Link(
+                    Calls.Implicit(group.Method, receiver, [.. Writer.Function.Inputs.Skip(1)]).Results[0],
+                    Result
+                )
+            );
         }
         else
         {
@@ -141,7 +159,10 @@ internal sealed class MemberBuilder
         foreach (var parameter in function.Symbol.Parameters)
         {
             var port = parameter.Ordinal + 1;
-            Variables.Define(parameter, function.Inputs[port] = parameter.RefKind == RefKind.Out ? null : Writer.Value(parameter.Type));
+            Variables.Define(
+                parameter,
+                function.Inputs[port] = parameter.RefKind == RefKind.Out ? null : Writer.Value(parameter.Type)
+            );
             if (parameter.RefKind is RefKind.Out or RefKind.Ref && !function.IsLambda)
                 Variables.Collect(parameter, function.Outputs[port] = Writer.Value(parameter.Type));
         }
@@ -149,7 +170,9 @@ internal sealed class MemberBuilder
 
     private IOperation? Bind(SyntaxNode code)
     {
-        var operation = Writer.Graph.ModelOf(Writer.Member.Project, code.SyntaxTree).GetOperation(code, Writer.Graph.Cancellation);
+        var operation = Writer
+            .Graph.ModelOf(Writer.Member.Project, code.SyntaxTree)
+            .GetOperation(code, Writer.Graph.Cancellation);
         if (operation is not null)
             Variables.Scan(operation);
         return operation;
@@ -157,21 +180,35 @@ internal sealed class MemberBuilder
 
     private void AddInitializers(IMethodSymbol constructor, SyntaxNode? declaration)
     {
-        if (declaration is ConstructorDeclarationSyntax chained && chained.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer))
+        if (
+            declaration is ConstructorDeclarationSyntax chained
+            && chained.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer)
+        )
             return;
         var isPrimary = declaration is TypeDeclarationSyntax;
-        foreach (var parameter in constructor.Parameters.Where(one => isPrimary && CapturedParameters.FieldOf(one) is not null))
+        foreach (
+            var parameter in constructor.Parameters.Where(one =>
+                isPrimary && CapturedParameters.FieldOf(one) is not null
+            )
+        )
             Writer.Store(Read(parameter), Writer.This, parameter);
 
-        var fields = constructor.ContainingType.GetMembers().Where(member => member is not (IMethodSymbol or ITypeSymbol) && member.IsStatic == constructor.IsStatic);
+        var fields = constructor
+            .ContainingType.GetMembers()
+            .Where(member => member is not (IMethodSymbol or ITypeSymbol) && member.IsStatic == constructor.IsStatic);
         foreach (var field in fields)
         {
             var syntax = field.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
             Writer.Syntax = syntax ?? Writer.Syntax;
-            var initializer = (syntax as VariableDeclaratorSyntax)?.Initializer ?? (syntax as PropertyDeclarationSyntax)?.Initializer;
+            var initializer = (syntax as VariableDeclaratorSyntax)?.Initializer
+                ?? (syntax as PropertyDeclarationSyntax)?.Initializer;
             if (initializer is not null && Bind(initializer) is ISymbolInitializerOperation bound)
                 Writer.Store(Evaluate(bound.Value), Writer.OwnerOf(field), field);
-            else if (syntax is ParameterSyntax && isPrimary && constructor.Parameters.FirstOrDefault(one => one.Name == field.Name) is { } positional)
+            else if (
+                syntax is ParameterSyntax
+                && isPrimary
+                && constructor.Parameters.FirstOrDefault(one => one.Name == field.Name) is { } positional
+            )
                 Writer.Store(Read(positional), Writer.This, field);
         }
     }
@@ -188,7 +225,10 @@ internal sealed class MemberBuilder
     {
         foreach (var part in method.Parameters)
         {
-            if (method.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers(part.Name)).FirstOrDefault() is { } property)
+            if (
+                method.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers(part.Name)).FirstOrDefault() is
+                { } property
+            )
                 Variables.Define(part, Writer.Load(Writer.This, Slot.Of(property), part.Type));
         }
     }

@@ -14,7 +14,11 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         place switch
         {
             IMemberReferenceOperation reference => Read(reference, OwnerOf(reference)),
-            IParameterReferenceOperation { Parameter: var kept } when IsField(kept) => writer.Load(writer.This, Slot.Of(kept), kept.Type),
+            IParameterReferenceOperation { Parameter: var kept } when IsField(kept) => writer.Load(
+                writer.This,
+                Slot.Of(kept),
+                kept.Type
+            ),
             _ => member.Read(Variables.NamedBy(place)!),
         };
 
@@ -22,11 +26,21 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     public Node? ReadElement(IOperation access)
     {
         var values = member.Expressions.EvaluateAll(access.ChildOperations)[0];
-        if (access is IImplicitIndexerReferenceOperation { IndexerSymbol: var indexer } && values?.Shape.Kind == ShapeKind.Object)
-            return member.Calls.Implicit((indexer as IPropertySymbol)?.GetMethod ?? (IMethodSymbol)indexer, values).Results[0];
+        if (
+            access is IImplicitIndexerReferenceOperation { IndexerSymbol: var indexer }
+            && values?.Shape.Kind == ShapeKind.Object
+        )
+            return member
+                .Calls.Implicit((indexer as IPropertySymbol)?.GetMethod ?? (IMethodSymbol)indexer, values)
+                .Results[0];
         if (values?.Shape.IsBuffer != true || writer.Value(access.Type) is not { Shape.IsBuffer: true } range)
             return ElementOf(values, access.Type);
-        return writer.Link(values, range, range.Shape.IsView ? EdgeKind.View : EdgeKind.Copy, extent: Extents.OfRange(access.ChildOperations.Last()));
+        return writer.Link(
+            values,
+            range,
+            range.Shape.IsView ? EdgeKind.View : EdgeKind.Copy,
+            extent: Extents.OfRange(access.ChildOperations.Last())
+        );
     }
 
     public Node? ElementOf(Node? values, ITypeSymbol? type) => writer.Link(values, writer.Value(type));
@@ -43,7 +57,13 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         }
 
         if (compound is not null)
-            value = member.Expressions.Combine(compound.OperatorKind, compound.OperatorMethod, member.Evaluate(target), value, compound.Type);
+            value = member.Expressions.Combine(
+                compound.OperatorKind,
+                compound.OperatorMethod,
+                member.Evaluate(target),
+                value,
+                compound.Type
+            );
         if (assignment is not ICoalesceAssignmentOperation)
             return Assign(target, value);
 
@@ -66,7 +86,12 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 member.Variables.Define(declarator.Symbol, value);
                 break;
             case ITupleOperation tuple:
-                foreach (var (element, part) in tuple.Elements.Zip(Deconstruct(value, tuple.Elements.Length), ValueTuple.Create))
+                foreach (
+                    var (element, part) in tuple.Elements.Zip(
+                        Deconstruct(value, tuple.Elements.Length),
+                        ValueTuple.Create
+                    )
+                )
                     Assign(element, part);
                 break;
             case IParameterReferenceOperation { Parameter: var kept } when IsField(kept):
@@ -84,7 +109,9 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             case IPropertyReferenceOperation { Property.SetMethod: { } setter } reference:
                 member.Calls.Access(setter, reference, OwnerOf(reference), value);
                 break;
-            case IArrayElementReferenceOperation or IImplicitIndexerReferenceOperation or IPropertyReferenceOperation { Property.IsIndexer: true }:
+            case IArrayElementReferenceOperation
+            or IImplicitIndexerReferenceOperation
+            or IPropertyReferenceOperation { Property.IsIndexer: true }:
                 StoreElement(value, member.Evaluate(target.ChildOperations.First()));
                 break;
             default:
@@ -105,36 +132,56 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             return;
         }
 
-        var isRepeated = writer.Syntax.Ancestors().Any(outer => outer is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax);
+        var isRepeated = writer
+            .Syntax.Ancestors()
+            .Any(outer => outer is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax);
         if (value is null || !isRepeated)
             return;
-        var inputs = Traversal.From([value], node => node.Shape.IsBuffer ? [] : node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));
-        writer.LinkAll(inputs.Where(input => input != values && input.Shape.IsBuffer && input.Shape.Parts.SequenceEqual(values.Shape.Parts)), values, EdgeKind.Fill);
+        var inputs = Traversal.From([value], node =>
+            node.Shape.IsBuffer ? [] : node.In.Where(edge => edge.IsAlias).Select(edge => edge.From)
+        );
+        writer.LinkAll(
+            inputs.Where(input =>
+                input != values && input.Shape.IsBuffer && input.Shape.Parts.SequenceEqual(values.Shape.Parts)
+            ),
+            values,
+            EdgeKind.Fill
+        );
     }
 
     /// <summary>Defines the variables of a pattern. The test itself has no node.</summary>
     public Node? Match(IPatternOperation pattern, Node? value)
     {
-        var declared = (pattern as IDeclarationPatternOperation)?.DeclaredSymbol ?? (pattern as IRecursivePatternOperation)?.DeclaredSymbol ?? (pattern as IListPatternOperation)?.DeclaredSymbol;
+        var declared = (pattern as IDeclarationPatternOperation)?.DeclaredSymbol
+            ?? (pattern as IRecursivePatternOperation)?.DeclaredSymbol
+            ?? (pattern as IListPatternOperation)?.DeclaredSymbol;
         if (declared is not null)
             member.Variables.Define(declared, value);
         var narrowed = writer.Link(value, writer.Value(pattern.NarrowedType));
         var inner = pattern.ChildOperations.OfType<IPatternOperation>().ToList();
-        var parts = pattern is IRecursivePatternOperation && inner.Count > 0 ? Deconstruct(narrowed, inner.Count) : inner.Select(_ => narrowed);
+        var parts =
+            pattern is IRecursivePatternOperation && inner.Count > 0
+                ? Deconstruct(narrowed, inner.Count)
+                : inner.Select(_ => narrowed);
         foreach (var (subpattern, part) in inner.Zip(parts, ValueTuple.Create))
             Match(subpattern, part);
         foreach (var property in pattern.ChildOperations.OfType<IPropertySubpatternOperation>())
-            Match(property.Pattern, property.Member is IMemberReferenceOperation reference ? Read(reference, narrowed) : null);
+            Match(
+                property.Pattern,
+                property.Member is IMemberReferenceOperation reference ? Read(reference, narrowed) : null
+            );
         return null;
     }
 
-    public bool IsCounter(IOperation place) => place is IMemberReferenceOperation reference && writer.ContractOf(reference.Member).Counts;
+    public bool IsCounter(IOperation place) =>
+        place is IMemberReferenceOperation reference && writer.ContractOf(reference.Member).Counts;
 
     private Node? Read(IMemberReferenceOperation reference, Node? owner) =>
         reference switch
         {
-            IPropertyReferenceOperation { Property.GetMethod: { } getter } property when SlotOf(reference.Member) is null || writer.Member.Project.IsSource(getter, port: 0)
-                => member.Calls.Access(getter, property, owner),
+            IPropertyReferenceOperation { Property.GetMethod: { } getter } property
+                when SlotOf(reference.Member) is null || writer.Member.Project.IsSource(getter, port: 0) =>
+                member.Calls.Access(getter, property, owner),
             _ => writer.Load(owner, SlotOf(reference.Member) ?? Slot.Of(reference.Member), reference.Type),
         };
 
@@ -145,22 +192,32 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     private Slot? SlotOf(ISymbol storage) =>
         storage switch
         {
-            IFieldSymbol { ContainingType.IsTupleType: true, CorrespondingTupleField.Name: var item } => Slot.At(int.Parse(item.Substring("Item".Length), null) - 1),
+            IFieldSymbol { ContainingType.IsTupleType: true, CorrespondingTupleField.Name: var item } => Slot.At(
+                int.Parse(item.Substring("Item".Length), null) - 1
+            ),
             IFieldSymbol => Slot.Of(storage),
-            IPropertySymbol { IsVirtual: false } or IPropertySymbol { IsReadOnly: true } when writer.Graph.Shapes.HasSource(storage) && ((IPropertySymbol)storage).IsAutomatic() => Slot.Of(storage),
+            IPropertySymbol { IsVirtual: false }
+            or IPropertySymbol { IsReadOnly: true }
+                when writer.Graph.Shapes.HasSource(storage) && ((IPropertySymbol)storage).IsAutomatic() => Slot.Of(
+                storage
+            ),
             _ => null,
         };
 
     /// <summary>Outside of the initializers, a parameter of a primary constructor is a field.</summary>
     private bool IsField(IParameterSymbol parameter) =>
-        parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor } owner && !SymbolFacts.Same(owner, writer.Member.Symbol);
+        parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor } owner
+        && !SymbolFacts.Same(owner, writer.Member.Symbol);
 
     private IEnumerable<Node?> Deconstruct(Node? value, int count)
     {
         if (value?.Shape.Layers.FirstOrDefault(layer => layer.Kind == ShapeKind.Tuple) is { } tuple)
             return tuple.Parts.Select((part, position) => writer.Load(value, Slot.At(position), part.Type));
-        var method = value?.Shape.Type.SelfAndBases().SelectMany(type => type.GetMembers(WellKnownMemberNames.DeconstructMethodName))
-            .OfType<IMethodSymbol>().FirstOrDefault(one => one.Parameters.Length == count);
+        var method = value
+            ?.Shape.Type.SelfAndBases()
+            .SelectMany(type => type.GetMembers(WellKnownMemberNames.DeconstructMethodName))
+            .OfType<IMethodSymbol>()
+            .FirstOrDefault(one => one.Parameters.Length == count);
         return method is null ? new Node?[count] : member.Calls.Implicit(method, value).Results.Skip(1);
     }
 }

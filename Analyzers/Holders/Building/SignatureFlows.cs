@@ -19,7 +19,11 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         {
             var port = parameter.Ordinal + 1;
             if (SignatureOf(parameter) is { } signature)
-                AddInput(writer.Link(call.Arguments[port], writer.Untyped(), EdgeKind.Load, Slot.Returned), signature.ReturnType, port);
+                AddInput(
+                    writer.Link(call.Arguments[port], writer.Untyped(), EdgeKind.Load, Slot.Returned),
+                    signature.ReturnType,
+                    port
+                );
             else
                 AddInput(call.Arguments[port], parameter.Type, port);
         }
@@ -30,7 +34,12 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             var port = parameter.Ordinal + 1;
             AddResult(call.Results[port], parameter.Type);
             foreach (var passed in SignatureOf(parameter)?.Parameters ?? [])
-                writer.Link(Gather(passed.Type, _ => true), call.Arguments[port], EdgeKind.Invoke, Slot.At(passed.Ordinal + 1));
+                writer.Link(
+                    Gather(passed.Type, _ => true),
+                    call.Arguments[port],
+                    EdgeKind.Invoke,
+                    Slot.At(passed.Ordinal + 1)
+                );
         }
 
         // An immutable collection returns a new one, and stays as it is.
@@ -39,7 +48,8 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             writer.Link(Gather(self, port => port != call.Self), call.Arguments[call.Self], EdgeKind.Write);
     }
 
-    private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) => (parameter.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
+    private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) =>
+        (parameter.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
 
     private IEnumerable<(AccessPath? Path, Shape Shape)> VariablesIn(ITypeSymbol declared) =>
         writer.Graph.Shapes.Of(declared).Contents().Where(content => content.Shape.Type is ITypeParameterSymbol);
@@ -50,7 +60,15 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         if (argument is null || (argument.Shape.IsBuffer && declared is not ITypeParameterSymbol))
             return;
         foreach (var (path, variable) in VariablesIn(declared))
-            _inputs.Add(((path?.Slots ?? []).Aggregate(argument, (outer, slot) => writer.Link(outer, writer.Untyped(), EdgeKind.Load, slot)!), variable, port));
+            _inputs.Add(
+                (
+                    (path?.Slots ?? []).Aggregate(argument, (outer, slot) =>
+                        writer.Link(outer, writer.Untyped(), EdgeKind.Load, slot)!
+                    ),
+                    variable,
+                    port
+                )
+            );
     }
 
     /// <summary>An instance member returns a part of its receiver. Other members return a new container. A removed element is as good as new.</summary>
@@ -58,10 +76,20 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
     {
         if (result is null)
             return;
-        var makesContainer = call.IsConstructor || call.Method.IsStatic || (_open.MethodKind == MethodKind.Ordinary && (declared is IArrayTypeSymbol || SymbolFacts.Same(declared, _open.ContainingType)));
-        var isNew = makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
+        var makesContainer =
+            call.IsConstructor
+            || call.Method.IsStatic
+            || (
+                _open.MethodKind == MethodKind.Ordinary
+                && (declared is IArrayTypeSymbol || SymbolFacts.Same(declared, _open.ContainingType))
+            );
+        var isNew =
+            makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
         var isTakenOut = declared is ITypeParameterSymbol && call.Method.HasTag("removes");
-        result.Allocation = isNew ? Allocation.New : isTakenOut ? Allocation.Fixed : Allocation.None;
+        result.Allocation =
+            isNew ? Allocation.New
+            : isTakenOut ? Allocation.Fixed
+            : Allocation.None;
         writer.Link(Gather(declared, _ => true), result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }
 
@@ -73,7 +101,9 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             .. from wanted in VariablesIn(declared)
             from input in _inputs
             where input.Variable == wanted.Shape && takesPort(input.Port)
-            select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(input.Value, (inner, slot) => writer.Link(inner, writer.Untyped(), EdgeKind.Wrap, slot)!),
+            select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(input.Value, (inner, slot) =>
+                writer.Link(inner, writer.Untyped(), EdgeKind.Wrap, slot)!
+            ),
         ];
         return parts.Count > 1 ? writer.LinkAll(parts, writer.Untyped()) : parts.FirstOrDefault();
     }

@@ -20,8 +20,13 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         {
             case IVariableDeclaratorOperation declarator:
                 // A struct without an initializer can be filled field by field.
-                var blank = declarator.Symbol.Type.IsValueType ? writer.Value(declarator.Symbol.Type, Allocation.New) : null;
-                variables.Define(declarator.Symbol, declarator.Initializer is { } start ? member.Evaluate(start.Value) : blank);
+                var blank = declarator.Symbol.Type.IsValueType
+                    ? writer.Value(declarator.Symbol.Type, Allocation.New)
+                    : null;
+                variables.Define(
+                    declarator.Symbol,
+                    declarator.Initializer is { } start ? member.Evaluate(start.Value) : blank
+                );
                 break;
             case IExpressionStatementOperation { Operation: not IAssignmentOperation } statement:
                 Drop(member.Evaluate(statement.Operation));
@@ -81,7 +86,9 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         IEnumerable<IOperation> before = loop is IForLoopOperation counting ? counting.Before : [];
         foreach (var start in before)
             member.Evaluate(start);
-        var collection = member.Evaluate(ExpressionBuilder.WithoutConversions((loop as IForEachLoopOperation)?.Collection));
+        var collection = member.Evaluate(
+            ExpressionBuilder.WithoutConversions((loop as IForEachLoopOperation)?.Collection)
+        );
         variables.InRegion(loop.Syntax, anywhere =>
         {
             variables.Reaching = anywhere;
@@ -135,8 +142,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         });
     }
 
-    private void Try(ITryOperation attempt) =>
-        variables.InRegion(attempt.Syntax, anywhere =>
+    private void Try(ITryOperation attempt) => variables.InRegion(attempt.Syntax, anywhere =>
         {
             member.Evaluate(attempt.Body);
             foreach (var handler in attempt.Catches)
@@ -155,7 +161,9 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     private void Using(IOperation resources)
     {
         var value = member.Evaluate(resources);
-        var disposed = resources is IVariableDeclarationGroupOperation group ? group.GetDeclaredVariables().Select(variables.Read) : [value];
+        var disposed = resources is IVariableDeclarationGroupOperation group
+            ? group.GetDeclaredVariables().Select(variables.Read)
+            : [value];
         foreach (var resource in disposed.OfType<Node>())
             member.Calls.Dispose(resource);
     }

@@ -33,8 +33,12 @@ internal sealed class UserSearch(FlowGraph graph)
         var compilation = project.Compilation;
         var isOwn = SymbolFacts.Same(member.ContainingAssembly, compilation.Assembly);
         if (member is IParameterSymbol or { DeclaredAccessibility: Accessibility.Private })
-            return isOwn ? member.OutermostType().DeclaringSyntaxReferences.Select(part => part.SyntaxTree).Distinct() : [];
-        return isOwn || compilation.GetMetadataReference(member.ContainingAssembly) is not null ? compilation.SyntaxTrees : [];
+            return isOwn
+                ? member.OutermostType().DeclaringSyntaxReferences.Select(part => part.SyntaxTree).Distinct()
+                : [];
+        return isOwn || compilation.GetMetadataReference(member.ContainingAssembly) is not null
+            ? compilation.SyntaxTrees
+            : [];
     }
 
     private static IEnumerable<string> WordsFor(ISymbol member) =>
@@ -58,12 +62,20 @@ internal sealed class UserSearch(FlowGraph graph)
         if (member is IMethodSymbol { MethodKind: MethodKind.Constructor } constructor)
             return MayConstruct(mention, constructor);
         var access = mention.Parent is MemberAccessExpressionSyntax dotted && dotted.Name == mention ? dotted : null;
-        if (member is IMethodSymbol method && (access ?? mention).Parent is InvocationExpressionSyntax call && !Accepts(method, call.ArgumentList))
+        if (
+            member is IMethodSymbol method
+            && (access ?? mention).Parent is InvocationExpressionSyntax call
+            && !Accepts(method, call.ArgumentList)
+        )
             return false;
         return mention switch
         {
             CommonForEachStatementSyntax loop => MayHave(loop.Expression, member, project),
-            BracketedArgumentListSyntax { Parent: var element } => MayHave((element as ElementAccessExpressionSyntax)?.Expression, member, project),
+            BracketedArgumentListSyntax { Parent: var element } => MayHave(
+                (element as ElementAccessExpressionSyntax)?.Expression,
+                member,
+                project
+            ),
             SimpleNameSyntax => member.IsStatic || MayHave(access?.Expression, member, project),
 
             // The declaration of a field stands for its initializer.
@@ -80,14 +92,21 @@ internal sealed class UserSearch(FlowGraph graph)
             _ => null,
         };
         return arguments is not null
-            ? Accepts(constructor, arguments) && Mentions.TokensOf(mention.SyntaxTree, constructor.ContainingType.Name).Length > 0
-            : mention is SimpleNameSyntax && mention.Ancestors().First(outer => outer is not NameSyntax) is ObjectCreationExpressionSyntax or BaseTypeSyntax;
+            ? Accepts(constructor, arguments)
+                && Mentions.TokensOf(mention.SyntaxTree, constructor.ContainingType.Name).Length > 0
+            : mention is SimpleNameSyntax
+                && mention.Ancestors().First(outer => outer is not NameSyntax)
+                    is ObjectCreationExpressionSyntax
+                        or BaseTypeSyntax;
     }
 
     private static bool Accepts(IMethodSymbol method, ArgumentListSyntax list)
     {
-        var required = method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams) - (method.IsExtensionMethod ? 1 : 0);
-        return list.Arguments.Count >= required && (list.Arguments.Count <= method.Parameters.Length || method.Parameters is [.., { IsParams: true }]);
+        var required =
+            method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams)
+            - (method.IsExtensionMethod ? 1 : 0);
+        return list.Arguments.Count >= required
+            && (list.Arguments.Count <= method.Parameters.Length || method.Parameters is [.., { IsParams: true }]);
     }
 
     /// <summary>False only if the declared type of the receiver is known, and does not have the member.</summary>
@@ -100,12 +119,17 @@ internal sealed class UserSearch(FlowGraph graph)
     {
         var named = receiver switch
         {
-            IdentifierNameSyntax { Identifier.ValueText: var name } =>
-                graph.ModelOf(project, receiver.SyntaxTree).LookupSymbols(receiver.SpanStart, name: name),
-            MemberAccessExpressionSyntax access => DeclaredTypeOf(access.Expression, project)?.GetMembers(access.Name.Identifier.ValueText),
+            IdentifierNameSyntax { Identifier.ValueText: var name } => graph
+                .ModelOf(project, receiver.SyntaxTree)
+                .LookupSymbols(receiver.SpanStart, name: name),
+            MemberAccessExpressionSyntax access => DeclaredTypeOf(access.Expression, project)
+                ?.GetMembers(access.Name.Identifier.ValueText),
             _ => null,
         };
-        return named is [var only] && (only as ITypeSymbol ?? Slot.TypeOf(only)) is { TypeKind: not TypeKind.Error } type ? type : null;
+        return
+            named is [var only] && (only as ITypeSymbol ?? Slot.TypeOf(only)) is { TypeKind: not TypeKind.Error } type
+            ? type
+            : null;
     }
 
     /// <summary>Initializers and the arguments for a base class belong to the constructors.</summary>
@@ -115,13 +139,18 @@ internal sealed class UserSearch(FlowGraph graph)
         {
             var declared = outer switch
             {
-                BaseMethodDeclarationSyntax or AccessorDeclarationSyntax or TypeDeclarationSyntax => model.GetDeclaredSymbol(outer),
-                ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax property } => (model.GetDeclaredSymbol(property) as IPropertySymbol)?.GetMethod,
+                BaseMethodDeclarationSyntax or AccessorDeclarationSyntax or TypeDeclarationSyntax =>
+                    model.GetDeclaredSymbol(outer),
+                ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax property } => (
+                    model.GetDeclaredSymbol(property) as IPropertySymbol
+                )?.GetMethod,
                 GlobalStatementSyntax { Parent: { } file } => model.GetDeclaredSymbol(file),
                 _ => null,
             };
             if (declared is not null)
-                return declared is INamedTypeSymbol type ? type.Constructors : new[] { declared }.OfType<IMethodSymbol>();
+                return declared is INamedTypeSymbol type
+                    ? type.Constructors
+                    : new[] { declared }.OfType<IMethodSymbol>();
         }
 
         return [];

@@ -18,13 +18,15 @@ internal sealed class Variables(GraphWriter writer)
     private readonly HashSet<ISymbol> _assignedByClosures = new(SymbolEqualityComparer.Default);
     private bool _hasGoto;
 
-    public static ImmutableDictionary<ISymbol, Definition> None { get; } = ImmutableDictionary.Create<ISymbol, Definition>(SymbolEqualityComparer.Default);
+    public static ImmutableDictionary<ISymbol, Definition> None { get; } =
+        ImmutableDictionary.Create<ISymbol, Definition>(SymbolEqualityComparer.Default);
 
     /// <summary>The definitions that reach the current statement. There are none after a jump.</summary>
     public ImmutableDictionary<ISymbol, Definition> Reaching { get; set; } = None;
 
     public static ISymbol? NamedBy(IOperation operation) =>
-        (operation as ILocalReferenceOperation)?.Local ?? (ISymbol?)(operation as IParameterReferenceOperation)?.Parameter;
+        (operation as ILocalReferenceOperation)?.Local
+        ?? (ISymbol?)(operation as IParameterReferenceOperation)?.Parameter;
 
     /// <summary>Finds the assignments of a body before it is built.</summary>
     public void Scan(IOperation body)
@@ -65,13 +67,23 @@ internal sealed class Variables(GraphWriter writer)
         Reaching = Reaching.SetItems(
             from pair in Reaching
             where pair.Value.Value.Shape.Kind != ShapeKind.Number
-            select new KeyValuePair<ISymbol, Definition>(pair.Key, pair.Value with { Awaits = [.. pair.Value.Awaits, (pair.Value.Value, wait)] }));
+            select new KeyValuePair<ISymbol, Definition>(
+                pair.Key,
+                pair.Value with
+                {
+                    Awaits = [.. pair.Value.Awaits, (pair.Value.Value, wait)],
+                }
+            )
+        );
 
     /// <summary>Adds the definitions of another branch.</summary>
     public void Join(ImmutableDictionary<ISymbol, Definition> other)
     {
         foreach (var pair in other == Reaching ? None : other)
-            Reaching = Reaching.SetItem(pair.Key, Reaching.TryGetValue(pair.Key, out var own) ? Join(own, pair.Value) : pair.Value);
+            Reaching = Reaching.SetItem(
+                pair.Key,
+                Reaching.TryGetValue(pair.Key, out var own) ? Join(own, pair.Value) : pair.Value
+            );
     }
 
     /// <summary>
@@ -80,8 +92,12 @@ internal sealed class Variables(GraphWriter writer)
     /// </summary>
     public void InRegion(SyntaxNode region, Action<ImmutableDictionary<ISymbol, Definition>> build)
     {
-        var assigned = _assignments.Where(one => region.Span.Contains(one.Place.Span)).Select(one => one.Variable)
-            .Where(Reaching.ContainsKey).Distinct<ISymbol>(SymbolEqualityComparer.Default).ToList();
+        var assigned = _assignments
+            .Where(one => region.Span.Contains(one.Place.Span))
+            .Select(one => one.Variable)
+            .Where(Reaching.ContainsKey)
+            .Distinct<ISymbol>(SymbolEqualityComparer.Default)
+            .ToList();
         var anywhere = Reaching;
         foreach (var variable in assigned)
         {
@@ -98,9 +114,14 @@ internal sealed class Variables(GraphWriter writer)
     private Node? AllOf(ISymbol variable) => _all.GetOrCompute(variable, _ => writer.Value(Slot.TypeOf(variable)));
 
     private Definition Join(Definition one, Definition other) =>
-        one == other ? one : new(
-            one.Value == other.Value ? one.Value : writer.LinkAll([one.Value, other.Value], writer.Value(one.Value.Shape.Type))!,
-            [.. one.Awaits.Union(other.Awaits)]);
+        one == other
+            ? one
+            : new(
+                one.Value == other.Value
+                    ? one.Value
+                    : writer.LinkAll([one.Value, other.Value], writer.Value(one.Value.Shape.Type))!,
+                [.. one.Awaits.Union(other.Awaits)]
+            );
 
     private static bool IsAssigned(IOperation place) =>
         place.Parent switch

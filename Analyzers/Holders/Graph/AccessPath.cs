@@ -48,13 +48,18 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
     public bool IsOwnField { get; } = TypeOf(Field) is { } type && !HoldsTypeParameter(type);
 
     /// <summary>If it occurs twice in a path, its type is recursive. That does not hold for the <c>T</c> in <c>Box&lt;Box&lt;T&gt;&gt;</c>.</summary>
-    public bool IsLink { get; } = TypeOf(Field) is { } type && (!HoldsTypeParameter(type) || OnlyOwnIn(type) is INamedTypeSymbol);
+    public bool IsLink { get; } =
+        TypeOf(Field) is { } type && (!HoldsTypeParameter(type) || OnlyOwnIn(type) is INamedTypeSymbol);
 
     public bool IsReadOnly => Field is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { IsReadOnly: true };
 
-    public bool IsInEnumerator => Field!.ContainingType.SelfAndBases().Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
+    public bool IsInEnumerator =>
+        Field!
+            .ContainingType.SelfAndBases()
+            .Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
 
-    public static Slot Of(ISymbol field) => new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
+    public static Slot Of(ISymbol field) =>
+        new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
 
     public static Slot At(int position) => new(null, position);
 

@@ -41,7 +41,8 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     public Shape[] Parts => _parts ??= [.. PartsOf(type).Select(table.Of)];
 
     /// <summary>This shape, and those of the elements that it stands for.</summary>
-    public Shape[] Layers => _layers ??= [.. Traversal.From([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
+    public Shape[] Layers =>
+        _layers ??= [.. Traversal.From([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
 
     public static IEnumerable<ITypeSymbol> ArgumentsOf(ITypeSymbol? type) =>
         type switch
@@ -59,7 +60,8 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
             .Select(HeldIn)
             .FirstOrDefault();
 
-    public bool Holds(ShapeKind kind) => ((_kindsHeld ??= Layers.Aggregate(0, (kinds, layer) => kinds | 1 << (int)layer.Kind)) & 1 << (int)kind) != 0;
+    public bool Holds(ShapeKind kind) =>
+        ((_kindsHeld ??= Layers.Aggregate(0, (kinds, layer) => kinds | 1 << (int)layer.Kind)) & 1 << (int)kind) != 0;
 
     public bool DerivesFrom(ITypeSymbol other) => Bases.Contains(other.OriginalDefinition);
 
@@ -74,15 +76,24 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
         _bases ??= new(type.SelfAndBases().Select(part => part.OriginalDefinition), SymbolEqualityComparer.Default);
 
     private IEnumerable<(AccessPath? Path, Shape Shape)> Contents(Shape[] enclosing) =>
-        Layers.Except(enclosing).SelectMany(layer =>
-            layer.Kind != ShapeKind.Tuple
-                ? [(null, layer)]
-                : layer.Parts.SelectMany((part, position) =>
-                    part.Contents([.. enclosing, layer]).Select(inner => ((AccessPath?)new AccessPath(Slot.At(position), inner.Path), inner.Shape))));
+        Layers
+            .Except(enclosing)
+            .SelectMany(layer =>
+                layer.Kind != ShapeKind.Tuple
+                    ? [(null, layer)]
+                    : layer.Parts.SelectMany(
+                        (part, position) =>
+                            part.Contents([.. enclosing, layer])
+                                .Select(inner =>
+                                    ((AccessPath?)new AccessPath(Slot.At(position), inner.Path), inner.Shape)
+                                )
+                    )
+            );
 
     private bool IsRelatedTo(Shape other) => DerivesFrom(other.Type) || other.DerivesFrom(type);
 
-    private bool HasTag(string tag) => Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
+    private bool HasTag(string tag) =>
+        Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
 
     private static bool IsTuple(ITypeSymbol type) =>
         type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);
@@ -101,14 +112,17 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
         type switch
         {
             _ when NumericTypes.IsNumeric(type) => ShapeKind.Number,
-            { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } => ShapeKind.Any,
+            { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } =>
+                ShapeKind.Any,
             { TypeKind: TypeKind.Delegate } or { SpecialType: SpecialType.System_Delegate } => ShapeKind.Delegate,
             { SpecialType: SpecialType.System_Void } or { TypeKind: TypeKind.Error } => ShapeKind.Empty,
             _ when PlainTypes.IsScalar(type) || HasTag("empty") => ShapeKind.Empty,
             _ when IsTuple(type) => ShapeKind.Tuple,
             INamedTypeSymbol when table.HasSource(type) => ShapeKind.Object,
             _ when HasTag("text") => ShapeKind.Text,
-            _ when IsSequenceOfValues() => Parts[0].Type.SpecialType == SpecialType.System_Char ? ShapeKind.Text : ShapeKind.Bytes,
+            _ when IsSequenceOfValues() => Parts[0].Type.SpecialType == SpecialType.System_Char
+                ? ShapeKind.Text
+                : ShapeKind.Bytes,
             _ when IsOutput || HasTag("binary") => ShapeKind.Bytes,
             _ when IsSystem(type) && (ArgumentsOf(type).Any() || type.IsTask()) => ShapeKind.Container,
             _ when IsSystem(type) && type.IsUnmanagedType => ShapeKind.Empty,

@@ -10,11 +10,15 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
     /// <summary>How many objects deep an entry's payload may lie. Beyond that, nearly every object leads to some buffer.</summary>
     private const int MaxEntryDepth = 3;
 
-    private readonly Dictionary<ISymbol, SourceProject> _projects = projects.ToDictionary<SourceProject, ISymbol>(project => project.Compilation.Assembly, SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, SourceProject> _projects = projects.ToDictionary<SourceProject, ISymbol>(
+        project => project.Compilation.Assembly,
+        SymbolEqualityComparer.Default
+    );
     private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<(Shape, ShapeKind, int), bool> _has = [];
 
-    public Shape Of(ITypeSymbol type) => _shapes.TryGetValue(type, out var known) ? known : _shapes[type] = new(type, this);
+    public Shape Of(ITypeSymbol type) =>
+        _shapes.TryGetValue(type, out var known) ? known : _shapes[type] = new(type, this);
 
     public SourceProject? ProjectOf(ISymbol symbol) =>
         symbol.ContainingAssembly is { } assembly && _projects.TryGetValue(assembly, out var project) ? project : null;
@@ -24,8 +28,13 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
     /// <summary>Whether the value is a buffer of that kind, or has one in its elements or members.</summary>
     public bool Has(Shape shape, ShapeKind buffer, int depth = MaxEntryDepth) =>
         _has.GetOrCompute((shape, buffer, depth), _ =>
-            shape.Contents().Any(content =>
-                content.Shape.Kind == buffer || (depth > 0 && MembersOf(content.Shape).Any(member => Has(member, buffer, depth - 1)))));
+            shape
+                .Contents()
+                .Any(content =>
+                    content.Shape.Kind == buffer
+                    || (depth > 0 && MembersOf(content.Shape).Any(member => Has(member, buffer, depth - 1)))
+                )
+        );
 
     /// <summary>The types of the data in an object. Where its fields are out of sight, its getters and readers stand for them.</summary>
     private IEnumerable<Shape> MembersOf(Shape shape) =>
@@ -38,7 +47,8 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
         select Of(type);
 
     private ITypeSymbol? ReadBy(IMethodSymbol method) =>
-        method is { Parameters.IsEmpty: true, IsOverride: false } && (method.IsAbstract || !HasSource(method) || Of(method.ReturnType).IsView)
+        method is { Parameters.IsEmpty: true, IsOverride: false }
+        && (method.IsAbstract || !HasSource(method) || Of(method.ReturnType).IsView)
             ? method.ReturnType
             : null;
 }

@@ -17,7 +17,11 @@ internal static class Traversal
     }
 
     /// <summary>The value of a key, which is computed when it is first needed.</summary>
-    public static TValue GetOrCompute<TKey, TValue>(this Dictionary<TKey, TValue> table, TKey key, Func<TKey, TValue> compute)
+    public static TValue GetOrCompute<TKey, TValue>(
+        this Dictionary<TKey, TValue> table,
+        TKey key,
+        Func<TKey, TValue> compute
+    )
         where TKey : notnull => table.TryGetValue(key, out var known) ? known : table[key] = compute(key);
 
     public static List<TValue> ListAt<TKey, TValue>(this Dictionary<TKey, List<TValue>> table, TKey key)

@@ -11,12 +11,18 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
     public Slot? Field { get; } = Kind == HolderKind.Field ? Step.Fact.Write!.Holder!.Head : null;
 
     /// <summary>The field is the current element of an enumerator, which the next element replaces.</summary>
-    public bool IsCursor => Step.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
+    public bool IsCursor =>
+        Step.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
 
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink is null;
 
     /// <summary>What a read of the field gives.</summary>
-    public Fact Stored => Step.Fact with { Path = AccessPath.Concat(Step.Fact.Write!.Holder!.Rest, Step.Fact.Path), Write = null };
+    public Fact Stored =>
+        Step.Fact with
+        {
+            Path = AccessPath.Concat(Step.Fact.Write!.Holder!.Rest, Step.Fact.Path),
+            Write = null,
+        };
 }
 
 internal enum HolderKind

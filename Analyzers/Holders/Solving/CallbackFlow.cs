@@ -33,11 +33,13 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
 
     /// <summary>Whether a write has left a lambda that was called through a field. What that lambda captures lives as long as the field.</summary>
     public static bool HasLeftStoredLambda(Step write) =>
-        write.History.SkipWhile(step => step.Node.Lambda is null || step.Node.Function != write.Node.Function)
+        write
+            .History.SkipWhile(step => step.Node.Lambda is null || step.Node.Function != write.Node.Function)
             .TakeWhile(step => step.Fact.Write?.Kind == WriteKind.Invoke)
             .Any(step => step.Edge?.Slot?.Field is not null);
 
-    private static bool MayHaveDelegate(Node node) => node.Shape.Contents().Any(content => content.Shape.Kind is ShapeKind.Delegate or ShapeKind.Any);
+    private static bool MayHaveDelegate(Node node) =>
+        node.Shape.Contents().Any(content => content.Shape.Kind is ShapeKind.Delegate or ShapeKind.Any);
 
     private IEnumerable<Node> OriginsBy(Edge edge) =>
         edge switch
@@ -47,13 +49,19 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
                 .. graph.UsesOf(field, EdgeKind.Write).Select(write => write.From),
                 .. graph.UsesOf(field, EdgeKind.Load).SelectMany(read => InsertedInto(read.To)),
             ],
-            { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap } => [edge.From],
+            { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap } =>
+            [
+                edge.From,
+            ],
             _ => [],
         };
 
     /// <summary>The delegates of <c>handlers.Add(handler)</c> and <c>handlers[topic].Add(handler)</c>.</summary>
     private static IEnumerable<Node> InsertedInto(Node collection) =>
-        from alias in Traversal.From([collection], node => node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null }).Select(edge => edge.To))
+        from alias in Traversal.From([collection], node =>
+            node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null })
+                .Select(edge => edge.To)
+        )
         from insertion in alias.In
         where insertion is { Kind: EdgeKind.Write, Slot: null }
         select insertion.From;

@@ -28,8 +28,14 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     /// <summary>The result of <c>entry with { Data = … }</c>. It is still payload if another member has some.</summary>
     public IEnumerable<Fact> Without(Slot replaced, Fact entry)
     {
-        var stored = entry.Entry!.Type.SelfAndBases().SelectMany(type => type.GetMembers()).OfType<IFieldSymbol>().Where(field => !field.IsStatic);
-        return stored.Any(field => Slot.Of(field) != replaced && InMember(shapes.Of(field.Type), entry).Any()) ? [entry] : [];
+        var stored = entry
+            .Entry!.Type.SelfAndBases()
+            .SelectMany(type => type.GetMembers())
+            .OfType<IFieldSymbol>()
+            .Where(field => !field.IsStatic);
+        return stored.Any(field => Slot.Of(field) != replaced && InMember(shapes.Of(field.Type), entry).Any())
+            ? [entry]
+            : [];
     }
 
     /// <summary>The fact as a node of that shape has it. None if the node cannot have it.</summary>
@@ -64,11 +70,24 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         foreach (var (path, part) in value.Contents())
         {
             if (part.Type is ITypeParameterSymbol || (part.Kind == kind && kind == ShapeKind.Any))
-                yield return fact with { Content = Content.Unknown, Path = path, Entry = null };
+                yield return fact with
+                {
+                    Content = Content.Unknown,
+                    Path = path,
+                    Entry = null,
+                };
             else if (part.Kind == kind)
-                yield return AsBufferIn(part, fact) with { Path = path };
+                yield return AsBufferIn(part, fact) with
+                {
+                    Path = path,
+                };
             else if (part.Kind is ShapeKind.Object or ShapeKind.Library && isEntry(part))
-                yield return fact with { Content = Content.Entry, Path = path, Entry = part };
+                yield return fact with
+                {
+                    Content = Content.Entry,
+                    Path = path,
+                    Entry = part,
+                };
         }
     }
 
@@ -78,10 +97,13 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         {
             { Path.Head.Field: { } field } => node.MayBe(field.ContainingType),
             { Path.Head.Position: >= 0 } => node.Holds(ShapeKind.Tuple),
-            { Path: not null } => Array.Exists(node.Layers, layer => layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || IsAwaitable(layer.Type)),
+            { Path: not null } => Array.Exists(node.Layers, layer =>
+                layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || IsAwaitable(layer.Type)
+            ),
             { IsSize: true } => node.Holds(ShapeKind.Number),
             { Entry: { } entry } => node.MayBe(entry.Type),
-            _ => node.Holds(fact.Content == Content.Text ? ShapeKind.Text : ShapeKind.Bytes) || node.Holds(ShapeKind.Library),
+            _ => node.Holds(fact.Content == Content.Text ? ShapeKind.Text : ShapeKind.Bytes)
+                || node.Holds(ShapeKind.Library),
         };
 
     private static bool IsAwaitable(ITypeSymbol type) => !type.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;

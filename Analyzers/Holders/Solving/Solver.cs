@@ -70,16 +70,33 @@ internal sealed class Solver
         return hasWorked;
     }
 
-    public void Add(Step previous, Node? node, Fact fact, Edge? edge = null, FlowCall? call = null, Step? calleeExit = null)
+    public void Add(
+        Step previous,
+        Node? node,
+        Fact fact,
+        Edge? edge = null,
+        FlowCall? call = null,
+        Step? calleeExit = null
+    )
     {
         if (node is null || (fact.IsSize && !FollowsSizes) || (fact.IsMinor && !FollowsMinor))
             return;
 
         // A call that has returned counts once, whatever it has called. An accessor, and a call that only writes, do not count.
-        var isFree = call is null || (calleeExit is not null && (fact.Write is not null || call.Method.AssociatedSymbol is not null));
+        var isFree =
+            call is null
+            || (calleeExit is not null && (fact.Write is not null || call.Method.AssociatedSymbol is not null));
         var calls = previous.Calls + (isFree ? 0 : 1);
         foreach (var adapted in Types.Adapt(fact, node.Shape))
-            Enqueue(new(previous.Scope, node, adapted, previous) { Edge = edge, Call = call, CalleeExit = calleeExit, Calls = calls });
+            Enqueue(
+                new(previous.Scope, node, adapted, previous)
+                {
+                    Edge = edge,
+                    Call = call,
+                    CalleeExit = calleeExit,
+                    Calls = calls,
+                }
+            );
     }
 
     /// <summary>Sends a fact into each body that a call may run. Returns whether there is one.</summary>
@@ -125,18 +142,34 @@ internal sealed class Solver
         var callers = _graph.CallersOf(function.Symbol);
         var keepsIdentity = fact.IsSize || fact.Write?.Kind == WriteKind.Invoke;
         foreach (var call in callers)
-            Add(exit, NodeAfter(call, port, fact), keepsIdentity ? fact : fact with { Acquisition = new(call.Syntax, call.Caller) }, call: call);
+            Add(
+                exit,
+                NodeAfter(call, port, fact),
+                keepsIdentity ? fact : fact with { Acquisition = new(call.Syntax, call.Caller) },
+                call: call
+            );
         return callers.Count > 0;
     }
 
     /// <summary>The fields in which a receiver has its payload tell its class.</summary>
     private bool MayReceive(IMethodSymbol target, FlowCall call, Step step) =>
-        !call.IsVirtual || call.Arguments[0] != step.Node || Types.Adapt(step.Fact, _graph.Shapes.Of(target.ContainingType)).Any();
+        !call.IsVirtual
+        || call.Arguments[0] != step.Node
+        || Types.Adapt(step.Fact, _graph.Shapes.Of(target.ContainingType)).Any();
 
     private void Return(Step exit, int port, FlowCall call, Step argument)
     {
         var acquisition = exit.Fact.Acquisition is null ? argument.Fact.Acquisition : new(call.Syntax, call.Caller);
-        Add(argument, NodeAfter(call, port, exit.Fact), exit.Fact with { Acquisition = acquisition }, call: call, calleeExit: exit);
+        Add(
+            argument,
+            NodeAfter(call, port, exit.Fact),
+            exit.Fact with
+            {
+                Acquisition = acquisition,
+            },
+            call: call,
+            calleeExit: exit
+        );
     }
 
     /// <summary>An annotated result starts its own flow, whatever the body returns.</summary>
@@ -177,14 +210,17 @@ internal sealed class Solver
 
     /// <summary>A function that returns the text of a piece is a parser: <c>return GetString(page, offset, length);</c>.</summary>
     private static bool IsParsedText(Fact fact, Edge edge) =>
-        fact is { Content: Content.Text, Extent: Extent.Piece, IsCopy: true } && edge.To.Function.Outputs.Contains(edge.To);
+        fact is { Content: Content.Text, Extent: Extent.Piece, IsCopy: true }
+        && edge.To.Function.Outputs.Contains(edge.To);
 
     private void Reach(Step step, Sink sink)
     {
         HolderKind? holder = sink.Kind switch
         {
             // Bytes that a function gets as an argument are held by its caller.
-            SinkKind.Await when step.Fact.Acquisition?.Function == step.Node.Function && (step.Fact.IsCopy || FollowsMinor) => HolderKind.Await,
+            SinkKind.Await
+                when step.Fact.Acquisition?.Function == step.Node.Function && (step.Fact.IsCopy || FollowsMinor) =>
+                HolderKind.Await,
             SinkKind.Task => HolderKind.Task,
             SinkKind.Reply => HolderKind.Reply,
             SinkKind.Unchecked => HolderKind.Unchecked,

@@ -17,29 +17,55 @@ internal sealed class Transfer(PayloadTypes types)
         return edge.Kind switch
         {
             EdgeKind.Move => [next],
-            EdgeKind.Collect when fact is { Path: null, Entry: not null } && edge.Slot is { } replaced => types.Without(replaced, next),
+            EdgeKind.Collect when fact is { Path: null, Entry: not null } && edge.Slot is { } replaced => types.Without(
+                replaced,
+                next
+            ),
             EdgeKind.Collect when head is null || head != edge.Slot => [next],
             EdgeKind.Await when head != Slot.Captured => [next],
             EdgeKind.Load when head == edge.Slot => [next with { Path = fact.Path!.Rest }],
-            EdgeKind.Load when fact is { Path: null, Entry: not null } && IsMemberOf(edge.Slot!, fact.Entry) => types.InMember(edge.To.Shape, next),
+            EdgeKind.Load when fact is { Path: null, Entry: not null } && IsMemberOf(edge.Slot!, fact.Entry) =>
+                types.InMember(edge.To.Shape, next),
             EdgeKind.Wrap => [next with { Path = AccessPath.Prepend(edge.Slot!, fact.Path) }],
             EdgeKind.Capture when !fact.IsDeferred => [next with { Path = new(Slot.Captured, null) }],
-            EdgeKind.Flatten when !fact.IsDeferred && fact.Content != Content.Unknown => [PayloadTypes.AsBufferIn(edge.To.Shape, next)],
-            EdgeKind.Write => [next with { Write = edge.Slot is null ? new(WriteKind.Insert, null) : new(WriteKind.Assign, new(edge.Slot, null)) }],
+            EdgeKind.Flatten when !fact.IsDeferred && fact.Content != Content.Unknown =>
+            [
+                PayloadTypes.AsBufferIn(edge.To.Shape, next),
+            ],
+            EdgeKind.Write =>
+            [
+                next with
+                {
+                    Write = edge.Slot is null
+                        ? new(WriteKind.Insert, null)
+                        : new(WriteKind.Assign, new(edge.Slot, null)),
+                },
+            ],
             EdgeKind.Invoke => [Invocation(edge, next)],
             EdgeKind.Member when fact is { Path: null, Entry: not null } => types.InMember(edge.To.Shape, next),
-            EdgeKind.View or EdgeKind.Copy or EdgeKind.Fill when fact is { Path: null, Content: Content.Bytes or Content.Text } => [OfBuffer(edge, next)],
+            EdgeKind.View
+            or EdgeKind.Copy
+            or EdgeKind.Fill when fact is { Path: null, Content: Content.Bytes or Content.Text } =>
+            [
+                OfBuffer(edge, next),
+            ],
             _ => [],
         };
     }
 
-    private static bool IsMemberOf(Slot slot, Shape entry) => slot.Field is { } field && entry.MayBe(field.ContainingType);
+    private static bool IsMemberOf(Slot slot, Shape entry) =>
+        slot.Field is { } field && entry.MayBe(field.ContainingType);
 
-    private static Fact Invocation(Edge edge, Fact fact) => fact with { Write = new(WriteKind.Invoke, new(edge.Slot!, null)) };
+    private static Fact Invocation(Edge edge, Fact fact) =>
+        fact with
+        {
+            Write = new(WriteKind.Invoke, new(edge.Slot!, null)),
+        };
 
     /// <summary>A number that is stored beside payload, as in <c>item.Size</c>, may be its size.</summary>
     private static bool IsMeasured(Edge edge, Fact fact) =>
-        fact.Path?.Head != Slot.Captured && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
+        fact.Path?.Head != Slot.Captured
+        && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
 
     private static Fact OfBuffer(Edge edge, Fact fact)
     {
@@ -63,7 +89,13 @@ internal sealed class Transfer(PayloadTypes types)
         {
             EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
             EdgeKind.Measure => [size with { Path = null }],
-            EdgeKind.Negate => [size with { Content = size.Content == Content.Size ? Content.NegatedSize : Content.Size }],
+            EdgeKind.Negate =>
+            [
+                size with
+                {
+                    Content = size.Content == Content.Size ? Content.NegatedSize : Content.Size,
+                },
+            ],
             EdgeKind.Wrap when size.Path is null => [size with { Path = new(edge.Slot!, null) }],
             EdgeKind.Load when size.Path?.Head == edge.Slot => [size with { Path = null }],
             EdgeKind.Invoke => [Invocation(edge, size)],

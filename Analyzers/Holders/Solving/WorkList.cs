@@ -38,7 +38,8 @@ internal sealed class WorkList
         var path = AccessPath.Concat(step.Fact.Write?.Place, step.Fact.Path);
         return step.Calls > MaxCalls ? $"they pass through more than {MaxCalls} calls"
             : path?.Length > MaxPathLength ? $"they lie more than {MaxPathLength} objects deep"
-            : path?.Length > 2 && !Admits(step.Node, path) ? $"one value has them in more than {MaxNestedForms} nested places"
+            : path?.Length > 2 && !Admits(step.Node, path)
+                ? $"one value has them in more than {MaxNestedForms} nested places"
             : null;
     }
 

@@ -18,7 +18,9 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
     public void Continue(Step step)
     {
         var (node, write) = (step.Node, step.Fact.Write!);
-        var owners = write.Place?.Suffixes.TakeWhile(path => path != write.OwnField).Count(path => path.Head.Field is not null);
+        var owners = write
+            .Place?.Suffixes.TakeWhile(path => path != write.OwnField)
+            .Count(path => path.Head.Field is not null);
         var storesDelegate = write.Holder is not null && step.Fact.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived)
@@ -42,12 +44,22 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         foreach (var edge in step.Node.In)
         {
             // Two containers can share an element, so a write to a field of that element reaches both.
-            var sharesElement = edge is { Kind: EdgeKind.Collect or EdgeKind.Write, Slot: null } && step.Node.Shape.Kind != ShapeKind.Object && write.OwnField is not null;
+            var sharesElement =
+                edge is { Kind: EdgeKind.Collect or EdgeKind.Write, Slot: null }
+                && step.Node.Shape.Kind != ShapeKind.Object
+                && write.OwnField is not null;
             Fact? next = edge.Kind switch
             {
-                _ when edge.IsAlias || sharesElement => step.Fact with { IsPossible = step.Fact.IsPossible || edge.IsPossible },
+                _ when edge.IsAlias || sharesElement => step.Fact with
+                {
+                    IsPossible = step.Fact.IsPossible || edge.IsPossible,
+                },
                 EdgeKind.Load when edge.Slot != Slot.Captured => IntoSlot(step.Fact, edge),
-                EdgeKind.Write or EdgeKind.Wrap when write.GoesThroughFirstSlot && write.Place!.Head == edge.Slot => step.Fact with { Write = write with { Place = write.Place.Rest } },
+                EdgeKind.Write or EdgeKind.Wrap when write.GoesThroughFirstSlot && write.Place!.Head == edge.Slot =>
+                    step.Fact with
+                    {
+                        Write = write with { Place = write.Place.Rest },
+                    },
                 _ => null,
             };
             if (next is not { } fact || !CanBeChanged(edge.From, fact.Write!))
@@ -60,10 +72,14 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
     }
 
     private static bool CanBeChanged(Node node, Write write) =>
-        write.Place?.Head.Field is not { } field || node.Shape.Holds(ShapeKind.Any) || node.Shape.MayBe(field.ContainingType);
+        write.Place?.Head.Field is not { } field
+        || node.Shape.Holds(ShapeKind.Any)
+        || node.Shape.MayBe(field.ContainingType);
 
     private bool FollowResult(Step step) =>
-        step.Node.ResultOf is var (call, port) && !call.Caller.Project.IsSource(call.Method, port) && solver.Enter(step, call, callee => callee.Outputs[port]);
+        step.Node.ResultOf is var (call, port)
+        && !call.Caller.Project.IsSource(call.Method, port)
+        && solver.Enter(step, call, callee => callee.Outputs[port]);
 
     private Fact IntoSlot(Fact fact, Edge load)
     {
@@ -72,20 +88,39 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             return fact with { Write = write };
 
         // A field keeps what is copied into it if it grows. A file does not, and a scratch buffer is as large without it.
-        var stored = PayloadTypes.AsBufferIn(load.To.Shape, fact) with { Path = null, Write = write with { Kind = WriteKind.Insert } };
+        var stored = PayloadTypes.AsBufferIn(load.To.Shape, fact) with
+        {
+            Path = null,
+            Write = write with { Kind = WriteKind.Insert },
+        };
         if (load.To.Shape.Contents().Any(content => content.Shape is { IsBuffer: true, Grows: true }))
             return stored;
-        var assigned = graph.UsesOf(load.Slot, EdgeKind.Write).SelectMany(store => store.From.Origins()).Where(value => value.Shape.IsBuffer).ToList();
+        var assigned = graph
+            .UsesOf(load.Slot, EdgeKind.Write)
+            .SelectMany(store => store.From.Origins())
+            .Where(value => value.Shape.IsBuffer)
+            .ToList();
         return assigned.Exists(value => value.Shape.Grows || IsMadeToFit(value)) ? stored : fact with { Write = write };
     }
 
     /// <summary><c>_buffer = new byte[needed]</c> after construction, with a length that comes from an argument or from other bytes.</summary>
     private static bool IsMadeToFit(Node array)
     {
-        if (array is not { Allocation: Allocation.New, Function.IsConstructor: false, Shape: { IsOutput: false, IsView: false } })
+        if (
+            array
+            is not {
+                Allocation: Allocation.New,
+                Function.IsConstructor: false,
+                Shape: { IsOutput: false, IsView: false }
+            }
+        )
             return false;
         var lengths = array.Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To);
-        var terms = Traversal.From(lengths, term => term.Shape.Kind == ShapeKind.Number ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From) : []);
+        var terms = Traversal.From(lengths, term =>
+            term.Shape.Kind == ShapeKind.Number
+                ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From)
+                : []
+        );
         return terms.Any(term => term != array && (term.Shape.IsBuffer || term.Function.Inputs.Contains(term)));
     }
 
@@ -99,26 +134,42 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         }
         else if (write.Place is null && node.Shape.Layers.Any(layer => layer.IsBuffer) && isMemory)
         {
-            var room = node.Allocation switch { Allocation.Small => Extent.Small, Allocation.Fixed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed, _ => fact.Extent };
+            var room = node.Allocation switch
+            {
+                Allocation.Small => Extent.Small,
+                Allocation.Fixed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed,
+                _ => fact.Extent,
+            };
             solver.Add(step, node, PayloadTypes.AsBufferIn(node.Shape, fact) with { Extent = room });
         }
 
         // new Appender(_queue).Add(copy): the constructor says which object is in the slot.
-        foreach (var (call, _) in node.ArgumentOf.Where(use => write.GoesThroughFirstSlot && use is (Call: { IsConstructor: true }, Port: 0)))
+        foreach (
+            var (call, _) in node.ArgumentOf.Where(use =>
+                write.GoesThroughFirstSlot && use is (Call: { IsConstructor: true }, Port: 0)
+            )
+        )
             solver.Enter(step, call, constructor => constructor.Inputs[0]);
     }
 
     private void LeaveOrKeep(Step step, Write write, int port)
     {
         var method = step.Node.Function.Symbol;
-        var outlivesCall = port == 0 ? write.Holder is not null && !method.ContainingType.IsValueType : write.OwnField is not null && method.IsVisibleOutside();
+        var outlivesCall =
+            port == 0
+                ? write.Holder is not null && !method.ContainingType.IsValueType
+                : write.OwnField is not null && method.IsVisibleOutside();
         if ((outlivesCall && !Solver.HasCaller(step)) || !solver.Leave(step, port))
             Keep(step);
     }
 
     private void Keep(Step step)
     {
-        if (step.Fact.Write is not { Kind: not WriteKind.Fill, Holder.Head.Field: { ContainingType.IsRefLikeType: false } field } || !graph.Shapes.HasSource(field))
+        if (
+            step.Fact.Write
+                is not { Kind: not WriteKind.Fill, Holder.Head.Field: { ContainingType.IsRefLikeType: false } field }
+            || !graph.Shapes.HasSource(field)
+        )
             return;
         var arrival = new Arrival(step, HolderKind.Field);
         if (!arrival.Stored.IsDeferred)

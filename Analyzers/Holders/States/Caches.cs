@@ -11,19 +11,26 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <param name="graph">The code.</param>
 /// <param name="sources">The annotated members, each with the port of its payload.</param>
 /// <param name="entries">The types of the entry objects that are lent.</param>
-internal sealed class Caches(FlowGraph graph, IReadOnlyList<(IMethodSymbol Method, int Port)> sources, IReadOnlyCollection<Shape> entries)
+internal sealed class Caches(
+    FlowGraph graph,
+    IReadOnlyList<(IMethodSymbol Method, int Port)> sources,
+    IReadOnlyCollection<Shape> entries
+)
 {
     private HashSet<Slot>? _storage;
 
     /// <summary>The fields that the sources return from.</summary>
-    private HashSet<Slot> Storage => _storage ??= [.. sources.SelectMany(source => StorageOf(source.Method, source.Port))];
+    private HashSet<Slot> Storage =>
+        _storage ??= [.. sources.SelectMany(source => StorageOf(source.Method, source.Port))];
 
     /// <summary>Whether the bytes become an entry, or stay one.</summary>
     public bool Stores(Arrival arrival)
     {
         var (fact, field) = (arrival.Step.Fact, arrival.Field!);
         var slots = AccessPath.Concat(fact.Write!.Place, fact.Path)!.Slots.ToList();
-        var getsEntry = (fact is { Entry: { } entry, IsCopy: false } && IsEntry(entry.Type)) || fact.Path?.Slots.Any(IsInEntry) == true;
+        var getsEntry =
+            (fact is { Entry: { } entry, IsCopy: false } && IsEntry(entry.Type))
+            || fact.Path?.Slots.Any(IsInEntry) == true;
         if (Storage.Contains(field))
             return true;
         if (IsInEntry(field))
@@ -39,8 +46,14 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<(IMethodSymbol Metho
     /// <summary>Whether a field is in a class that has a source and its storage. A class that only forwards a source is no cache.</summary>
     public bool IsInCache(Slot slot) =>
         slot.Field is { } field
-        && Storage.Select(stored => stored.Field!.ContainingType).Any(cache =>
-            (SymbolFacts.Same(cache, field.ContainingType) || SymbolFacts.Same(cache, field.ContainingType.ContainingType)) && DeclaresSource(cache));
+        && Storage
+            .Select(stored => stored.Field!.ContainingType)
+            .Any(cache =>
+                (
+                    SymbolFacts.Same(cache, field.ContainingType)
+                    || SymbolFacts.Same(cache, field.ContainingType.ContainingType)
+                ) && DeclaresSource(cache)
+            );
 
     private bool IsInEntry(Slot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
 
@@ -52,16 +65,29 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<(IMethodSymbol Metho
 
     /// <summary><c>_newest = entry</c>, in a class that uses the links from one entry to the next.</summary>
     private static bool IsEndOfList(Slot field) =>
-        field.Type!.GetMembers().Any(link =>
-            !link.IsStatic && SymbolFacts.Same(Slot.TypeOf(link), field.Type) && new NameIndex(field.Field!.ContainingType).UsesOf(link.Name).Any());
+        field
+            .Type!.GetMembers()
+            .Any(link =>
+                !link.IsStatic
+                && SymbolFacts.Same(Slot.TypeOf(link), field.Type)
+                && new NameIndex(field.Field!.ContainingType).UsesOf(link.Name).Any()
+            );
 
     private static bool WasReadFrom(Slot field, Step last) =>
-        Traversal.From([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>()).Any(step => step is { Edge.Kind: EdgeKind.Load, Fact.Write: null } && step.Edge.Slot == field);
+        Traversal
+            .From([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>())
+            .Any(step => step is { Edge.Kind: EdgeKind.Load, Fact.Write: null } && step.Edge.Slot == field);
 
     private bool IsEntry(ITypeSymbol type) => entries.Any(entry => entry.MayBe(type));
 
     private bool DeclaresSource(ITypeSymbol type) =>
-        sources.Any(source => graph.Shapes.Of(type).DerivesFrom(source.Method.IsExtensionMethod ? source.Method.Parameters[0].Type : source.Method.ContainingType));
+        sources.Any(source =>
+            graph
+                .Shapes.Of(type)
+                .DerivesFrom(
+                    source.Method.IsExtensionMethod ? source.Method.Parameters[0].Type : source.Method.ContainingType
+                )
+        );
 
     private IEnumerable<Slot> StorageOf(IMethodSymbol source, int port)
     {
@@ -75,11 +101,28 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<(IMethodSymbol Metho
     /// <summary>A source that only forwards another has no storage.</summary>
     private IEnumerable<Node> OriginsOf(Node node)
     {
-        var direct = node.In.Where(edge => edge.IsAlias || edge.Kind is EdgeKind.Load or EdgeKind.Wrap or EdgeKind.Collect or EdgeKind.Copy).Select(edge => edge.From);
-        var wrapped = node.ArgumentOf.Where(use => use is (Call: { IsConstructor: true }, Port: 0)).SelectMany(use => use.Call.Arguments);
-        IEnumerable<Node?> called = node.ResultOf is var (call, port) && graph.Shapes.HasSource(call.Method) && !call.Caller.Project.IsSource(call.Method, port)
-            ? [call.Arguments[0], .. graph.Dispatch.TargetsOf(call).Select(target => graph.FunctionOf(target).Outputs[port])]
-            : [];
-        return direct.Concat(wrapped).Concat(called).OfType<Node>().Where(origin => origin.Shape.Kind != ShapeKind.Number);
+        var direct = node
+            .In.Where(edge =>
+                edge.IsAlias || edge.Kind is EdgeKind.Load or EdgeKind.Wrap or EdgeKind.Collect or EdgeKind.Copy
+            )
+            .Select(edge => edge.From);
+        var wrapped = node
+            .ArgumentOf.Where(use => use is (Call: { IsConstructor: true }, Port: 0))
+            .SelectMany(use => use.Call.Arguments);
+        IEnumerable<Node?> called =
+            node.ResultOf is var (call, port)
+            && graph.Shapes.HasSource(call.Method)
+            && !call.Caller.Project.IsSource(call.Method, port)
+                ?
+                [
+                    call.Arguments[0],
+                    .. graph.Dispatch.TargetsOf(call).Select(target => graph.FunctionOf(target).Outputs[port]),
+                ]
+                : [];
+        return direct
+            .Concat(wrapped)
+            .Concat(called)
+            .OfType<Node>()
+            .Where(origin => origin.Shape.Kind != ShapeKind.Number);
     }
 }

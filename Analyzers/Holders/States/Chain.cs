@@ -16,7 +16,13 @@ internal sealed class Chain
         foreach (var (call, last) in scopes)
             Append(last, call);
         Identities = [.. _links.Select(link => link.Step.Identity).Distinct()];
-        SameBytes = [.. _links.Skip(_links.FindLastIndex(link => link.Role == LinkRole.Copy)).Select(link => link.Step.Identity).Distinct()];
+        SameBytes =
+        [
+            .. _links
+                .Skip(_links.FindLastIndex(link => link.Role == LinkRole.Copy))
+                .Select(link => link.Step.Identity)
+                .Distinct(),
+        ];
         Store = FindStore();
     }
 
@@ -37,7 +43,10 @@ internal sealed class Chain
     public IEnumerable<FlowFunction> Functions => Frames.Select(frame => frame.Function);
 
     /// <summary>The edges that write the payload into an object.</summary>
-    public IEnumerable<Edge> Writes => _links.Where(link => link is { Role: LinkRole.Move, Step.Edge.Kind: EdgeKind.Write }).Select(link => link.Step.Edge!);
+    public IEnumerable<Edge> Writes =>
+        _links
+            .Where(link => link is { Role: LinkRole.Move, Step.Edge.Kind: EdgeKind.Write })
+            .Select(link => link.Step.Edge!);
 
     /// <summary>The identities since the last copy. They all mean the very bytes that the holder gets.</summary>
     public Identity[] SameBytes { get; }
@@ -45,14 +54,20 @@ internal sealed class Chain
     /// <summary>The path engine knows each step: one method takes the bytes from their source, copies them at most once, and reads no entry's field.</summary>
     public bool IsKnownToPaths =>
         Start is SourceScope
-        && _links.TrueForAll(link => (link.Function == _links[0].Function || link.IsGenerated) && link.Step.Fact.Entry?.Kind != ShapeKind.Object)
+        && _links.TrueForAll(link =>
+            (link.Function == _links[0].Function || link.IsGenerated) && link.Step.Fact.Entry?.Kind != ShapeKind.Object
+        )
         && _links.Count(link => link.Role == LinkRole.Copy) <= 1;
 
     /// <summary><c>_writer = _channel.Writer</c>: it passes on the collection in a read-only field, and takes no element out.</summary>
     public bool SharesCollection =>
         Start is HolderScope { Holder.IsReadOnly: true }
-        && _links.TakeWhile(link => link.Step.Edge?.Kind is not (EdgeKind.Write or EdgeKind.Wrap or EdgeKind.Capture))
-            .All(link => link.Step is { Node.Shape.Kind: ShapeKind.Container or ShapeKind.Any, Edge: null or { Kind: EdgeKind.Move } });
+        && _links
+            .TakeWhile(link => link.Step.Edge?.Kind is not (EdgeKind.Write or EdgeKind.Wrap or EdgeKind.Capture))
+            .All(link =>
+                link.Step
+                    is { Node.Shape.Kind: ShapeKind.Container or ShapeKind.Any, Edge: null or { Kind: EdgeKind.Move } }
+            );
 
     /// <summary>For each arrival, the shortest chain from each call at which a flow goes down to it.</summary>
     public static IEnumerable<Chain> To(IEnumerable<Arrival> arrivals)
@@ -67,7 +82,9 @@ internal sealed class Chain
 
     private static IEnumerable<(FlowCall? Call, Step Last)[]> CallStacks(Step last, HashSet<Scope> visited)
     {
-        var pending = new Queue<(FlowCall? Call, Step Last)[]>([[(null, last)]]);
+        var pending = new Queue<(FlowCall? Call, Step Last)[]>([
+            [(null, last)],
+        ]);
         while (pending.Count > 0)
         {
             var stack = pending.Dequeue();
@@ -79,7 +96,12 @@ internal sealed class Chain
     }
 
     /// <summary>The last code that moves the payload in each function. At the store, that is the statement which is running there.</summary>
-    public Link[] Frames => field ??= [.. _links.Where(link => link.Role != LinkRole.Origin).GroupBy(link => link.Function, (_, links) => links.Last())];
+    public Link[] Frames =>
+        field ??= [
+            .. _links
+                .Where(link => link.Role != LinkRole.Origin)
+                .GroupBy(link => link.Function, (_, links) => links.Last()),
+        ];
 
     private void Append(Step last, FlowCall? next)
     {
@@ -94,7 +116,15 @@ internal sealed class Chain
             if (step.Edge is { } edge)
                 _links.Add(new(step, edge.Syntax, edge.Function, RoleOf(step, edge)));
             else if (step.Call is { } call)
-                _links.Add(new(step, call.Syntax, call.Caller, IsOrigin(step) && step.CalleeExit is not null ? LinkRole.Origin : LinkRole.Return, call));
+                _links.Add(
+                    new(
+                        step,
+                        call.Syntax,
+                        call.Caller,
+                        IsOrigin(step) && step.CalleeExit is not null ? LinkRole.Origin : LinkRole.Return,
+                        call
+                    )
+                );
             else if (step is { Previous: null, Fact.Acquisition: { } start })
                 _links.Add(new(step, start.Syntax, start.Function, LinkRole.Start));
         }
@@ -104,7 +134,9 @@ internal sealed class Chain
     }
 
     private void AddCall(Step argument, FlowCall call) =>
-        _links.Add(new(argument, call.Syntax, call.Caller, argument.Fact.Write is null ? LinkRole.Call : LinkRole.Origin, call));
+        _links.Add(
+            new(argument, call.Syntax, call.Caller, argument.Fact.Write is null ? LinkRole.Call : LinkRole.Origin, call)
+        );
 
     private static bool IsOrigin(Step step) => step.Previous!.Fact.Write is not null;
 
@@ -123,7 +155,8 @@ internal sealed class Chain
         if (Arrival.Step.Node.Sink is { } sink)
             return new(Arrival.Step, sink.Syntax, Arrival.Step.Node.Function, LinkRole.Move);
         var access = _links.FindLastIndex(link => Arrival.Field is null || link.Step.Edge?.Slot == Arrival.Field);
-        return _links.Take(access + 1).LastOrDefault(link => link.Role != LinkRole.Origin && !link.IsGenerated) ?? _links[0];
+        return _links.Take(access + 1).LastOrDefault(link => link.Role != LinkRole.Origin && !link.IsGenerated)
+            ?? _links[0];
     }
 }
 

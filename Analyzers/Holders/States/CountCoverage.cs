@@ -9,12 +9,19 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
 {
     /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
     public Count? CountOf(Chain chain) =>
-        counts.Along(chain).Find(count =>
-            chain.Arrival.Kind == HolderKind.Await ? !count.IsEnd : IsInsideTask(count, chain) || (count.Kind == CountKind.Lasting && OwnerOf(count, chain) is null));
+        counts
+            .Along(chain)
+            .Find(count =>
+                chain.Arrival.Kind == HolderKind.Await
+                    ? !count.IsEnd
+                    : IsInsideTask(count, chain) || (count.Kind == CountKind.Lasting && OwnerOf(count, chain) is null)
+            );
 
     /// <summary><c>_last = copy; _bytes += _last.Length;</c>. An element that is counted on its way to another field does not measure this one.</summary>
     public Count? MeasureOf(Slot field) =>
-        counts.OfContent(field).FirstOrDefault(count => count.Kind == CountKind.Lasting && !stores.Beside(field, count.Bytes).Any());
+        counts
+            .OfContent(field)
+            .FirstOrDefault(count => count.Kind == CountKind.Lasting && !stores.Beside(field, count.Bytes).Any());
 
     /// <summary>The release of a pinned page. It also covers a view of that page in the same object.</summary>
     public Count? ReleaseOf(Chain chain, Slot field)
@@ -25,7 +32,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             where SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType)
             where IsSpanOrMemory(field.Type!) || IsEmptiedWith(field, other)
             select other;
-        return pins.Prepend(field).SelectMany(counts.OfContent).FirstOrDefault(count => count.Kind == CountKind.Release);
+        return pins.Prepend(field)
+            .SelectMany(counts.OfContent)
+            .FirstOrDefault(count => count.Kind == CountKind.Release);
     }
 
     /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
@@ -42,16 +51,23 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     public Chain? OwnerOf(Count count, Chain chain)
     {
         var field = chain.Arrival.Field;
-        return stores.Beside(field, count.Bytes).FirstOrDefault(other => IsMadeByCache(other) || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other)));
+        return stores
+            .Beside(field, count.Bytes)
+            .FirstOrDefault(other =>
+                IsMadeByCache(other) || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
+            );
 
         // if (urgent) { Add(size); _urgent.Enqueue(copy); } else { Add(size); _outbox.Enqueue(copy); }
         bool HaveOwnCounts(Chain other) => NearestCount(chain, count) == count && NearestCount(other, count) != count;
 
-        bool IsMadeByCache(Chain other) => stores.IsCached(other) && EntersCountingCall(other) && !EntersCountingCall(chain);
+        bool IsMadeByCache(Chain other) =>
+            stores.IsCached(other) && EntersCountingCall(other) && !EntersCountingCall(chain);
 
-        bool EntersCountingCall(Chain one) => one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
+        bool EntersCountingCall(Chain one) =>
+            one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
 
-        bool IsSubtractedAlone(Slot other) => IsSubtracted(other) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other)));
+        bool IsSubtractedAlone(Slot other) =>
+            IsSubtracted(other) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other)));
     }
 
     /// <summary>Whether the holder may drop the bytes before a count of them ends. Only paths could tell.</summary>
@@ -62,7 +78,10 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         // _queue.Enqueue(job); await job.Done; the function that has the count waits for a consumer.
         var waits = chain.Frames.Any(frame =>
             along.Exists(count => count.Function == frame.Function && count.Kind != CountKind.Lasting)
-            && frame.Function.SinksOf(SinkKind.Await).Any(wait => StatementOrder.AlwaysFollows(frame.Syntax, wait.Sink!.Syntax)));
+            && frame
+                .Function.SinksOf(SinkKind.Await)
+                .Any(wait => StatementOrder.AlwaysFollows(frame.Syntax, wait.Sink!.Syntax))
+        );
         if (chain.Arrival.Field is not { } field)
             return waits && chain.Arrival.Kind == HolderKind.Task;
 
@@ -70,16 +89,21 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !along.Exists(count => count.IsEnd);
         var staysCounted = isPeeked || along.Exists(count => count.Kind == CountKind.Lasting);
         var mayTakeOverCount = along.Exists(count => count.Kind == CountKind.Scoped) && IsSubtracted(field);
-        return mayTakeOverCount || (staysCounted && IsEmptiedAtSubtraction(field)) || (waits && removals.Of(field).Except(chain.Functions).Any());
+        return mayTakeOverCount
+            || (staysCounted && IsEmptiedAtSubtraction(field))
+            || (waits && removals.Of(field).Except(chain.Functions).Any());
     }
 
     /// <summary>Of the lasting counts of the same bytes, the one that is nearest to the chain.</summary>
     private Count NearestCount(Chain chain, Count like)
     {
         var place = chain.Frames.FirstOrDefault(frame => frame.Function == like.Function)?.Syntax ?? like.Syntax;
-        return counts.Along(chain).Where(count => count.Kind == CountKind.Lasting && count.Bytes == like.Bytes)
+        return counts
+            .Along(chain)
+            .Where(count => count.Kind == CountKind.Lasting && count.Bytes == like.Bytes)
             .OrderBy(count => StatementOrder.Distance(count.Syntax, place))
-            .FirstOrDefault() ?? like;
+            .FirstOrDefault()
+            ?? like;
     }
 
     /// <summary>A task or closure has its own count, or ends the one that it was given.</summary>
@@ -90,7 +114,8 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
 
     /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
     private bool IsEmptiedWith(Slot field, Slot counted) =>
-        removals.Of(counted).Where(counts.Subtracts).ToList() is { Count: > 0 } removers && removals.Of(field).IsSupersetOf(removers);
+        removals.Of(counted).Where(counts.Subtracts).ToList() is { Count: > 0 } removers
+        && removals.Of(field).IsSupersetOf(removers);
 
     private bool IsEmptiedAtSubtraction(Slot field) => removals.Of(field).Any(counts.Subtracts);
 }

@@ -12,14 +12,18 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 {
     private readonly Dictionary<Identity, List<Count>> _counts = [];
     private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
-    private readonly ILookup<Slot, Identity> _reads = solver.Counts.Keys.Union(solver.Calls.Keys).Where(bytes => bytes.Scope is HolderScope).ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
+    private readonly ILookup<Slot, Identity> _reads = solver
+        .Counts.Keys.Union(solver.Calls.Keys)
+        .Where(bytes => bytes.Scope is HolderScope)
+        .ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
     private readonly HashSet<SyntaxNode> _explained =
     [
         .. solver.Counts.Values.SelectMany(steps => steps).Select(step => step.Node.Sink!.Syntax),
         .. solver.Calls.Values.SelectMany(calls => calls).Select(use => use.Call.Syntax),
     ];
 
-    public bool HasReleases { get; } = solver.Counts.Values.SelectMany(steps => steps).Any(step => KindOf(step) == CountKind.Release);
+    public bool HasReleases { get; } =
+        solver.Counts.Values.SelectMany(steps => steps).Any(step => KindOf(step) == CountKind.Release);
 
     /// <summary>The counts of the bytes on a chain, and of the bytes that they were copied from.</summary>
     public List<Count> Along(Chain chain)
@@ -30,7 +34,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             // using var copy = CountedCopy(); the caller ends the count that its helper has begun.
             var own = Of(bytes);
             if (bytes.Acquisition is { } acquired && own.Exists(end => end.IsEnd && Ends(acquired.Syntax, end)))
-                counts = counts.ConvertAll(count => count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count);
+                counts = counts.ConvertAll(count =>
+                    count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count
+                );
             counts.AddRange(own);
         }
 
@@ -41,20 +47,27 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     public IEnumerable<Count> OfContent(Slot holder) => _reads[holder].SelectMany(Of);
 
     /// <summary>An addition in a function or in its helpers whose amount comes from no known bytes. It may be any size.</summary>
-    public SyntaxNode? UnexplainedAddition(FlowFunction function) =>
-        _unexplained.GetOrCompute(function, _ =>
+    public SyntaxNode? UnexplainedAddition(FlowFunction function) => _unexplained.GetOrCompute(function, _ =>
         {
             var direct = function.SinksOf(SinkKind.Add).Where(MayBeAnySize).Select(addition => addition.Sink!.Syntax);
 
             // cache.Put(key, loaded, cost) counts the bytes that it gets.
             var inHelpers = HelperCalls(function)
-                .Where(call => !call.Arguments.Skip(1).OfType<Node>().Any(argument => graph.Shapes.Has(argument.Shape, ShapeKind.Bytes)))
+                .Where(call =>
+                    !call
+                        .Arguments.Skip(1)
+                        .OfType<Node>()
+                        .Any(argument => graph.Shapes.Has(argument.Shape, ShapeKind.Bytes))
+                )
                 .Where(call => SinksBehind(call, SinkKind.Add).Any(MayBeAnySize));
-            return direct.Concat(inHelpers.Select(call => call.Syntax)).FirstOrDefault(addition => !_explained.Contains(addition));
+            return direct
+                .Concat(inHelpers.Select(call => call.Syntax))
+                .FirstOrDefault(addition => !_explained.Contains(addition));
         });
 
     public bool Subtracts(FlowFunction function) =>
-        function.SinksOf(SinkKind.Subtract).Any() || HelperCalls(function).Any(call => SinksBehind(call, SinkKind.Subtract).Any());
+        function.SinksOf(SinkKind.Subtract).Any()
+        || HelperCalls(function).Any(call => SinksBehind(call, SinkKind.Subtract).Any());
 
     /// <summary>False for <c>loaded.Length + 24</c>, which is the size of another buffer. A buffer in a field may have the bytes.</summary>
     private bool MayBeAnySize(Node addition)
@@ -63,18 +76,27 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         var buffers = terms.Where(term => term.Shape.IsBuffer).ToList();
 
         // A size function that got the bytes, and returned no size of them, measures something else.
-        return terms.Any(term => term is { Shape.IsBuffer: false, In: [] } && !(term.ResultOf is var (call, _) && _explained.Contains(call.Syntax)))
-            || buffers.SelectMany(buffer => buffer.Origins()).SelectMany(origin => origin.In).Any(edge => edge.From == edge.Function.Inputs[0]);
+        return terms.Any(term =>
+                term is { Shape.IsBuffer: false, In: [] }
+                && !(term.ResultOf is var (call, _) && _explained.Contains(call.Syntax))
+            )
+            || buffers
+                .SelectMany(buffer => buffer.Origins())
+                .SelectMany(origin => origin.In)
+                .Any(edge => edge.From == edge.Function.Inputs[0]);
     }
 
     /// <summary>A helper that counts for its caller gets a number, or is in the same class.</summary>
     private IEnumerable<FlowCall> HelperCalls(FlowFunction function) =>
         from call in solver.FollowsSizes ? function.Calls : []
-        where call.Method.Parameters.Any(parameter => graph.Shapes.Of(parameter.Type).Kind == ShapeKind.Number) || SymbolFacts.Same(call.Method.ContainingType, function.Symbol.ContainingType)
+        where
+            call.Method.Parameters.Any(parameter => graph.Shapes.Of(parameter.Type).Kind == ShapeKind.Number)
+            || SymbolFacts.Same(call.Method.ContainingType, function.Symbol.ContainingType)
         where !function.Project.SourcePorts(call.Method).Any()
         select call;
 
-    private IEnumerable<Node> SinksBehind(FlowCall call, SinkKind kind) => graph.Dispatch.TargetsOf(call).SelectMany(target => graph.FunctionOf(target).SinksOf(kind));
+    private IEnumerable<Node> SinksBehind(FlowCall call, SinkKind kind) =>
+        graph.Dispatch.TargetsOf(call).SelectMany(target => graph.FunctionOf(target).SinksOf(kind));
 
     private List<Count> Of(Identity bytes)
     {
@@ -84,11 +106,16 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 
         // A recursive call adds nothing to what its function does.
         _counts[bytes] = [];
-        var direct = solver.Counts.ListAt(bytes).Select(step => new Count(KindOf(step), step.Node.Sink!.Syntax, step.Node.Function, bytes));
+        var direct = solver
+            .Counts.ListAt(bytes)
+            .Select(step => new Count(KindOf(step), step.Node.Sink!.Syntax, step.Node.Function, bytes));
         var inCallees =
             from use in solver.Calls.ListAt(bytes)
             from inner in Of(new(use.Callee, null))
-            select new Count(inner.Kind, use.Call.Syntax, use.Call.Caller, bytes) { IsConditional = inner.IsEnd && (inner.IsConditional || !StatementOrder.IsUnconditional(inner.Syntax)) };
+            select new Count(inner.Kind, use.Call.Syntax, use.Call.Caller, bytes)
+            {
+                IsConditional = inner.IsEnd && (inner.IsConditional || !StatementOrder.IsUnconditional(inner.Syntax)),
+            };
         return _counts[bytes] = Pair([.. direct.Concat(inCallees).Distinct().OrderBy(count => count.Syntax.SpanStart)]);
     }
 
@@ -104,7 +131,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         var paired = new List<Count>();
         foreach (var start in counts.Where(count => !count.IsEnd))
         {
-            var isEnded = start.Kind == CountKind.Lasting && (IsDisposedReservation(start) || ends.Remove(ends.Find(end => Ends(start.Syntax, end))));
+            var isEnded =
+                start.Kind == CountKind.Lasting
+                && (IsDisposedReservation(start) || ends.Remove(ends.Find(end => Ends(start.Syntax, end))));
             paired.Add(isEnded ? start with { Kind = CountKind.Scoped } : start);
         }
 
@@ -114,11 +143,15 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private static bool Ends(SyntaxNode start, Count end) => !end.IsConditional && Ends(start, end.Syntax);
 
     private static bool Ends(SyntaxNode start, SyntaxNode end) =>
-        (end is UsingStatementSyntax or LocalDeclarationStatementSyntax && StatementOrder.FunctionOf(start) == StatementOrder.FunctionOf(end)) || StatementOrder.AlwaysFollows(start, end);
+        (
+            end is UsingStatementSyntax or LocalDeclarationStatementSyntax
+            && StatementOrder.FunctionOf(start) == StatementOrder.FunctionOf(end)
+        ) || StatementOrder.AlwaysFollows(start, end);
 
     /// <summary><c>using var room = await trace.ReserveAsync(copy.Length);</c></summary>
     private static bool IsDisposedReservation(Count start) =>
-        start.Function.Calls.Where(call => call.Syntax == start.Syntax)
+        start
+            .Function.Calls.Where(call => call.Syntax == start.Syntax)
             .SelectMany(call => call.Results.Append(call.ValueAt(0)))
             .SelectMany(result => result?.Aliases() ?? [])
             .Any(alias => alias.Sink is { Kind: SinkKind.Dispose } disposal && Ends(start.Syntax, disposal.Syntax));

@@ -13,19 +13,26 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
 {
     public ImmutableArray<Holder> Of(IEnumerable<(Chain Chain, StoreVerdict Verdict)> stores) =>
         [
-            .. stores.OrderByDescending(store => store.Verdict.State).ThenBy(store => store.Chain.Links.Count).ThenBy(store => store.Chain.Store.Syntax.SpanStart)
+            .. stores
+                .OrderByDescending(store => store.Verdict.State)
+                .ThenBy(store => store.Chain.Links.Count)
+                .ThenBy(store => store.Chain.Store.Syntax.SpanStart)
                 .GroupBy(store => KeyOf(store.Chain), (_, same) => HolderOf([.. same]))
-                .OrderBy(holder => holder.Location.SourceTree!.FilePath, StringComparer.Ordinal).ThenBy(holder => holder.Location.SourceSpan.Start),
+                .OrderBy(holder => holder.Location.SourceTree!.FilePath, StringComparer.Ordinal)
+                .ThenBy(holder => holder.Location.SourceSpan.Start),
         ];
 
     /// <summary>A copy that lives through several awaits is one holder. A limit is shown once, where the flow starts.</summary>
     private static (HolderKind, object) KeyOf(Chain chain) =>
-        (chain.Arrival.Kind, chain.Arrival switch
-        {
-            { Field: { } field } => field,
-            { Kind: HolderKind.Await } => chain.Fact.Acquisition!,
-            _ => PlaceOf(chain).Syntax,
-        });
+        (
+            chain.Arrival.Kind,
+            chain.Arrival switch
+            {
+                { Field: { } field } => field,
+                { Kind: HolderKind.Await } => chain.Fact.Acquisition!,
+                _ => PlaceOf(chain).Syntax,
+            }
+        );
 
     private static Link PlaceOf(Chain chain) => chain.Arrival.IsLimit ? chain.Links[0] : chain.Store;
 
@@ -35,31 +42,47 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
     private Holder HolderOf(List<(Chain Chain, StoreVerdict Verdict)> stores)
     {
         var (arrival, place) = (stores[0].Chain.Arrival, PlaceOf(stores[0].Chain));
-        var distinct = stores.GroupBy(store => (store.Chain.Links[0].Syntax, store.Chain.Store.Syntax), (_, same) => same.First());
+        var distinct = stores.GroupBy(
+            store => (store.Chain.Links[0].Syntax, store.Chain.Store.Syntax),
+            (_, same) => same.First()
+        );
         return new(
             arrival.Kind,
             arrival.Field?.Field ?? MemberAround(place.Function.Symbol),
-            arrival.Field?.Field!.Locations.FirstOrDefault(declared => declared.IsInSource) ?? place.Syntax.GetLocation(),
-            [.. distinct.Select(store => StoreOf(store.Chain, store.Verdict))]);
+            arrival.Field?.Field!.Locations.FirstOrDefault(declared => declared.IsInSource)
+                ?? place.Syntax.GetLocation(),
+            [.. distinct.Select(store => StoreOf(store.Chain, store.Verdict))]
+        );
     }
 
     private Store StoreOf(Chain chain, StoreVerdict verdict)
     {
         var history = HistoryOf(chain).ToList();
-        var code = chain.Links.Where(link => link.Role != LinkRole.Origin && !link.IsGenerated).Append(chain.Store).Select(link => link.Syntax);
-        return new(verdict, ((SourceScope)history[0].Start).Source, [.. history.SelectMany(StepsOf)], history.Exists(part => part.Fact.IsCopy))
+        var code = chain
+            .Links.Where(link => link.Role != LinkRole.Origin && !link.IsGenerated)
+            .Append(chain.Store)
+            .Select(link => link.Syntax);
+        return new(
+            verdict,
+            ((SourceScope)history[0].Start).Source,
+            [.. history.SelectMany(StepsOf)],
+            history.Exists(part => part.Fact.IsCopy)
+        )
         {
             Statements = [.. code.Select(StatementOrder.StatementOf)],
             Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };
     }
 
-    private IEnumerable<Chain> HistoryOf(Chain chain) => chain.Start is HolderScope read ? HistoryOf(passed[read.Holder]).Append(chain) : [chain];
+    private IEnumerable<Chain> HistoryOf(Chain chain) =>
+        chain.Start is HolderScope read ? HistoryOf(passed[read.Holder]).Append(chain) : [chain];
 
     private static IEnumerable<ChainStep> StepsOf(Chain chain)
     {
         var before =
-            from link in chain.Links.TakeWhile(link => link.Role is LinkRole.Start or LinkRole.Copy || link.Syntax != chain.Store.Syntax)
+            from link in chain.Links.TakeWhile(link =>
+                link.Role is LinkRole.Start or LinkRole.Copy || link.Syntax != chain.Store.Syntax
+            )
             let text = link.IsGenerated ? null : TextOf(link)
             where text is not null
             select new ChainStep(link.Syntax, text);
@@ -77,12 +100,15 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
     private static string? TextOf(Link link) =>
         link switch
         {
-            { Role: LinkRole.Start, Step.Scope: SourceScope start } => $"the bytes come from '{MemberWords.Of(start.Source)}'",
+            { Role: LinkRole.Start, Step.Scope: SourceScope start } =>
+                $"the bytes come from '{MemberWords.Of(start.Source)}'",
             { Role: LinkRole.Start, Step.Scope: HolderScope read } => $"they are read from '{read.Holder.Field!.Name}'",
             { Role: LinkRole.Copy } => "they are copied",
             { Role: LinkRole.Call, Call: null } => "they are passed to a delegate",
-            { Role: LinkRole.Call, Call.Method: { AssociatedSymbol: null } callee } => $"they are passed to '{MemberWords.Of(callee)}'",
-            { Role: LinkRole.Return, Call.Method: var callee, Step: { CalleeExit: null, Fact.Write: null } } => $"'{MemberWords.Of(callee)}' returns them",
+            { Role: LinkRole.Call, Call.Method: { AssociatedSymbol: null } callee } =>
+                $"they are passed to '{MemberWords.Of(callee)}'",
+            { Role: LinkRole.Return, Call.Method: var callee, Step: { CalleeExit: null, Fact.Write: null } } =>
+                $"'{MemberWords.Of(callee)}' returns them",
             _ => null,
         };
 }

@@ -20,7 +20,14 @@ internal sealed class Removals(FlowGraph graph, HashSet<Edge> stores)
     /// <summary>The functions that remove from a field.</summary>
     public HashSet<FlowFunction> Of(Slot field) =>
         _removers.GetOrCompute(field, _ =>
-            [.. graph.UsesOf(field, EdgeKind.Write).Concat(graph.UsesOf(field, EdgeKind.Load)).Where(access => RemovalsBy(access).Any()).Select(access => access.Function)]);
+            [
+                .. graph
+                    .UsesOf(field, EdgeKind.Write)
+                    .Concat(graph.UsesOf(field, EdgeKind.Load))
+                    .Where(access => RemovalsBy(access).Any())
+                    .Select(access => access.Function),
+            ]
+        );
 
     /// <summary>Code that always runs after the store, before the flow's first function returns, and that empties the field.</summary>
     public SyntaxNode? After(Chain chain) =>
@@ -34,36 +41,67 @@ internal sealed class Removals(FlowGraph graph, HashSet<Edge> stores)
             from frame in chain.Frames
             from removal in In(frame.Function, slot)
             where StatementOrder.AlwaysPrecedes(removal, frame.Syntax)
-            where !chain.Links.Any(link => link.Step.Edge is { Kind: EdgeKind.Write } && link.Syntax != frame.Syntax && StatementOrder.IsBefore(removal, link.Syntax))
+            where
+                !chain.Links.Any(link =>
+                    link.Step.Edge is { Kind: EdgeKind.Write }
+                    && link.Syntax != frame.Syntax
+                    && StatementOrder.IsBefore(removal, link.Syntax)
+                )
             select removal
         ).FirstOrDefault();
 
     private SyntaxNode? After(Link frame, Slot field) =>
-        _after.GetOrCompute((frame.Syntax, field), _ => Search(frame.Function, field, code => StatementOrder.AlwaysFollows(frame.Syntax, code), MaxDepth).FirstOrDefault());
+        _after.GetOrCompute((frame.Syntax, field), _ =>
+            Search(frame.Function, field, code => StatementOrder.AlwaysFollows(frame.Syntax, code), MaxDepth)
+                .FirstOrDefault()
+        );
 
     /// <summary>The removals in a function that run, and its calls into the field's class that always remove.</summary>
     private IEnumerable<SyntaxNode> Search(FlowFunction function, Slot field, Func<SyntaxNode, bool> runs, int depth) =>
-        In(function, field).Where(runs).Concat(
-            from call in depth > 0 ? function.Calls : []
-            where graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType) && runs(call.Syntax)
-            from callee in graph.Dispatch.TargetsOf(call).Where(target => MayUse(target, field.Field!))
-            where Search(graph.FunctionOf(callee), field, StatementOrder.IsUnconditional, depth - 1).Any()
-            select call.Syntax);
+        In(function, field)
+            .Where(runs)
+            .Concat(
+                from call in depth > 0 ? function.Calls : []
+                where
+                    graph.Shapes.Of(field.Field!.ContainingType).DerivesFrom(call.Method.ContainingType)
+                    && runs(call.Syntax)
+                from callee in graph.Dispatch.TargetsOf(call).Where(target => MayUse(target, field.Field!))
+                where Search(graph.FunctionOf(callee), field, StatementOrder.IsUnconditional, depth - 1).Any()
+                select call.Syntax
+            );
 
     private IEnumerable<SyntaxNode> In(FlowFunction function, Slot field) =>
         function.FieldAccesses.TryGetValue(field, out var accesses) ? accesses.SelectMany(RemovalsBy) : [];
 
     private IEnumerable<SyntaxNode> RemovalsBy(Edge access) =>
         access.Kind == EdgeKind.Write
-            ? access.Function.IsConstructor || stores.Contains(access) ? [] : [access.Syntax]
-            : access.To.Aliases().SelectMany(alias => alias.ArgumentOf).Where(use => use.Port == use.Call.Self && Removes(use.Call)).Select(use => use.Call.Syntax);
+            ? access.Function.IsConstructor || stores.Contains(access)
+                ? []
+                : [access.Syntax]
+            : access
+                .To.Aliases()
+                .SelectMany(alias => alias.ArgumentOf)
+                .Where(use => use.Port == use.Call.Self && Removes(use.Call))
+                .Select(use => use.Call.Syntax);
 
     private bool MayUse(IMethodSymbol method, ISymbol field) =>
-        method.DeclaringSyntaxReferences.Any(declaration => _names.GetOrCompute(field.ContainingType, static type => new(type)).Reaches(declaration.GetSyntax(), field.Name));
+        method.DeclaringSyntaxReferences.Any(declaration =>
+            _names
+                .GetOrCompute(field.ContainingType, static type => new(type))
+                .Reaches(declaration.GetSyntax(), field.Name)
+        );
 
     /// <summary>A collection class of the project removes by a library call in its own member.</summary>
     private bool Removes(FlowCall call) =>
-        IsLibraryRemoval(call) || graph.Dispatch.TargetsOf(call).Any(target => graph.FunctionOf(target).Calls.Exists(inner => IsLibraryRemoval(inner) && StatementOrder.IsUnconditional(inner.Syntax)));
+        IsLibraryRemoval(call)
+        || graph
+            .Dispatch.TargetsOf(call)
+            .Any(target =>
+                graph
+                    .FunctionOf(target)
+                    .Calls.Exists(inner => IsLibraryRemoval(inner) && StatementOrder.IsUnconditional(inner.Syntax))
+            );
 
-    private bool IsLibraryRemoval(FlowCall call) => !graph.Shapes.HasSource(call.Method) && call.Method.HasTag("removes");
+    private bool IsLibraryRemoval(FlowCall call) =>
+        !graph.Shapes.HasSource(call.Method) && call.Method.HasTag("removes");
 }

@@ -7,14 +7,18 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>The little that the analysis knows of the order of statements. It reads that from their nesting.</summary>
 internal static class StatementOrder
 {
-    public static bool IsBefore(SyntaxNode first, SyntaxNode second) => first.SyntaxTree == second.SyntaxTree && first.Span.End <= second.SpanStart;
+    public static bool IsBefore(SyntaxNode first, SyntaxNode second) =>
+        first.SyntaxTree == second.SyntaxTree && first.Span.End <= second.SpanStart;
 
     /// <summary>The innermost statement, expression body or initializer around some code.</summary>
     public static SyntaxNode StatementOf(SyntaxNode code) =>
-        code.AncestorsAndSelf().FirstOrDefault(outer => outer is StatementSyntax or ArrowExpressionClauseSyntax or MemberDeclarationSyntax) ?? code;
+        code.AncestorsAndSelf()
+            .FirstOrDefault(outer => outer is StatementSyntax or ArrowExpressionClauseSyntax or MemberDeclarationSyntax)
+        ?? code;
 
     /// <summary>Whether each call of a function reaches the code, apart from early exits.</summary>
-    public static bool IsUnconditional(SyntaxNode code) => !code.AncestorsAndSelf().TakeWhile(outer => !IsFunction(outer)).Any(IsBranch);
+    public static bool IsUnconditional(SyntaxNode code) =>
+        !code.AncestorsAndSelf().TakeWhile(outer => !IsFunction(outer)).Any(IsBranch);
 
     /// <summary>Whether <paramref name="second"/> runs each time after <paramref name="first"/>, before their function returns.</summary>
     public static bool AlwaysFollows(SyntaxNode first, SyntaxNode second)
@@ -27,7 +31,10 @@ internal static class StatementOrder
 
         // No jump skips a finally block. One in the first statement is its refusal: if (!TryAdd(size)) return;
         var (start, end) = (StatementOf(first), way.Find(outer => outer is FinallyClauseSyntax)?.Parent ?? second);
-        var between = way[^1].Parent!.DescendantNodes(TextSpan.FromBounds(first.Span.End, second.SpanStart), node => node == way[^1].Parent || !IsFunction(node));
+        var between = way[^1]
+            .Parent!.DescendantNodes(TextSpan.FromBounds(first.Span.End, second.SpanStart), node =>
+                node == way[^1].Parent || !IsFunction(node)
+            );
         return !between.Any(node => IsBefore(start, node) && IsBefore(node, end) && Skips(node, second));
     }
 
@@ -37,13 +44,18 @@ internal static class StatementOrder
 
     /// <summary>The number of steps from one node of a syntax tree to another.</summary>
     public static int Distance(SyntaxNode one, SyntaxNode other) =>
-        one.AncestorsAndSelf().Count(outer => !outer.Contains(other)) + other.AncestorsAndSelf().Count(outer => !outer.Contains(one));
+        one.AncestorsAndSelf().Count(outer => !outer.Contains(other))
+        + other.AncestorsAndSelf().Count(outer => !outer.Contains(one));
 
     private static bool Skips(SyntaxNode jump, SyntaxNode code) =>
         jump switch
         {
             ReturnStatementSyntax or GotoStatementSyntax => true,
-            BreakStatementSyntax or ContinueStatementSyntax => jump.Ancestors().FirstOrDefault(outer => IsLoop(outer) || (jump is BreakStatementSyntax && outer is SwitchStatementSyntax))?.Contains(code) == true,
+            BreakStatementSyntax or ContinueStatementSyntax => jump.Ancestors()
+                .FirstOrDefault(outer =>
+                    IsLoop(outer) || (jump is BreakStatementSyntax && outer is SwitchStatementSyntax)
+                )
+                ?.Contains(code) == true,
             _ => false,
         };
 
@@ -53,10 +65,15 @@ internal static class StatementOrder
         || node is StatementSyntax { Parent: IfStatementSyntax or WhileStatementSyntax }
         || (node.Parent is BinaryExpressionSyntax { OperatorToken.Text: "&&" or "||" } both && both.Right == node);
 
-    private static bool IsLoop(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
+    private static bool IsLoop(SyntaxNode node) =>
+        node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
 
     private static bool IsFunction(SyntaxNode node) =>
-        node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax);
+        node
+            is AnonymousFunctionExpressionSyntax
+                or LocalFunctionStatementSyntax
+                or AccessorDeclarationSyntax
+                or (MemberDeclarationSyntax and not GlobalStatementSyntax);
 
     public static SyntaxNode? FunctionOf(SyntaxNode code) => code.Ancestors().FirstOrDefault(IsFunction);
 }

@@ -13,18 +13,23 @@ internal sealed class StoreIndex
     public StoreIndex(IEnumerable<Chain> chains, Caches caches)
     {
         var stores = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
-        _byBytes = stores.SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes)).ToLookup(pair => pair.bytes, pair => pair.chain);
+        _byBytes = stores
+            .SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes))
+            .ToLookup(pair => pair.bytes, pair => pair.chain);
         _byField = stores.ToLookup(chain => chain.Arrival.Field!);
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
         // What a cache inserts into its storage also goes into its other lists.
-        _cached.UnionWith(stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && SiblingsOf(chain).Any(_cached.Contains)));
+        _cached.UnionWith(
+            stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && SiblingsOf(chain).Any(_cached.Contains))
+        );
     }
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);
 
     /// <summary>The stores of some bytes, or of copies of them, into any other field than the given one.</summary>
-    public IEnumerable<Chain> Beside(Slot? field, Identity bytes) => _byBytes[bytes].Where(other => other.Arrival.Field != field);
+    public IEnumerable<Chain> Beside(Slot? field, Identity bytes) =>
+        _byBytes[bytes].Where(other => other.Arrival.Field != field);
 
     /// <summary>The stores of the very same bytes into other fields.</summary>
     public IEnumerable<Chain> SiblingsOf(Chain chain) =>
@@ -36,7 +41,10 @@ internal sealed class StoreIndex
 
     /// <summary>Whether the chain stores an object whose own field is the holder for the same write.</summary>
     public bool CarriesHolder(Chain chain) =>
-        (chain.Fact.Path?.Slots ?? []).Where(slot => slot.IsOwnField && slot != chain.Arrival.Field)
+        (chain.Fact.Path?.Slots ?? [])
+            .Where(slot => slot.IsOwnField && slot != chain.Arrival.Field)
             .SelectMany(slot => _byField[slot])
-            .Any(inner => !IsCached(inner) && inner.Start == chain.Start && chain.Writes.Contains(inner.Writes.LastOrDefault()));
+            .Any(inner =>
+                !IsCached(inner) && inner.Start == chain.Start && chain.Writes.Contains(inner.Writes.LastOrDefault())
+            );
 }

@@ -52,7 +52,9 @@ internal sealed class StoreJudge
             (HolderKind.Await, { IsCopy: false }) => "it only borrows them",
             (HolderKind.Await, { Extent: Extent.Fixed }) => "they are in a buffer of a fixed size",
             (HolderKind.Await, _) when _stores.SiblingsOf(chain).Any() => "a field has the same bytes",
-            (HolderKind.Task, _) when _stores.SiblingsOf(chain).Any(other => chain.Store.Syntax.Contains(other.Store.Syntax)) => "it stores them in a field",
+            (HolderKind.Task, _)
+                when _stores.SiblingsOf(chain).Any(other => chain.Store.Syntax.Contains(other.Store.Syntax)) =>
+                "it stores them in a field",
             _ when chain.Arrival.IsCursor => "it is the current element of an enumerator",
             _ when chain.SharesCollection && _counts.Along(chain) is [] => "it only refers to a counted collection",
             _ when _stores.CarriesHolder(chain) => "a field of the object that it keeps is their holder",
@@ -77,21 +79,33 @@ internal sealed class StoreJudge
     private static StoreVerdict? DoubtAboutFlow(Chain chain) =>
         chain.Fact switch
         {
-            { IsPossible: true } => new(Undecided, "it is not known whether they pass one step of the chain", chain.Links.FirstOrDefault(link => link.Step.Fact.IsPossible)?.Syntax),
+            { IsPossible: true } => new(
+                Undecided,
+                "it is not known whether they pass one step of the chain",
+                chain.Links.FirstOrDefault(link => link.Step.Fact.IsPossible)?.Syntax
+            ),
             { Content: Content.Unknown } => new(Undecided, "the type of the cached value is not known"),
-            { Extent: Extent.Fixed } => new(Undecided, "they are copied into a buffer whose size does not depend on them"),
+            { Extent: Extent.Fixed } => new(
+                Undecided,
+                "they are copied into a buffer whose size does not depend on them"
+            ),
             _ => null,
         };
 
     private StoreVerdict? DoubtAboutCount(Chain chain)
     {
-        if (chain.Functions.Select(_counts.UnexplainedAddition).FirstOrDefault(found => found is not null) is { } addition)
+        if (
+            chain.Functions.Select(_counts.UnexplainedAddition).FirstOrDefault(found => found is not null) is
+            { } addition
+        )
             return new(Undecided, "an amount that may be their size is counted", addition);
         if (_removals.FromCarrier(chain) is { } emptying)
             return new(Undecided, "they may be removed from the object that is kept", emptying);
         if (chain.Arrival.Field is not null && _removals.After(chain) is { } removal)
             return new(Undecided, "they may be removed before the call ends", removal);
-        return _coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
+        return _coverage.MayEndDuringCount(chain)
+            ? new(Undecided, "they may be removed before their count ends")
+            : null;
     }
 
     /// <summary>Names the count that a reader could take for this holder's.</summary>

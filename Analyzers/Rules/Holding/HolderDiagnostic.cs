@@ -13,28 +13,71 @@ internal static class HolderDiagnostic
     {
         var properties = PropertiesOf(holder)
             .Add(FindingProperties.Subject, (store.IsCopy ? SubjectKind.Payload : SubjectKind.Borrow).ToString())
-            .Add(FindingProperties.PathKinds, string.Join(",", store.Steps.Select((_, index) => index == 0 ? PathStepKind.Acquisition : PathStepKind.Flow)))
-            .AddRange(store.Steps.Select((step, index) => new KeyValuePair<string, string?>(FindingProperties.Step + (index + 1), step.Text)));
+            .Add(
+                FindingProperties.PathKinds,
+                string.Join(
+                    ",",
+                    store.Steps.Select((_, index) => index == 0 ? PathStepKind.Acquisition : PathStepKind.Flow)
+                )
+            )
+            .AddRange(
+                store.Steps.Select(
+                    (step, index) => new KeyValuePair<string, string?>(FindingProperties.Step + (index + 1), step.Text)
+                )
+            );
         var bytes = $"{(store.IsCopy ? "a copy of bytes" : "bytes")} from '{MemberWords.Of(store.Source)}'";
-        var place = holder.Kind == HolderKind.Field ? $" (stored by '{PathWords.Short(store.Syntax)}' at {LineOf(store.Syntax)})" : "";
+        var place =
+            holder.Kind == HolderKind.Field
+                ? $" (stored by '{PathWords.Short(store.Syntax)}' at {LineOf(store.Syntax)})"
+                : "";
         var reason = ReasonOf(store.Verdict);
         object[] arguments = (store.Verdict.State, holder.Kind) switch
         {
             (HolderState.Uncounted, _) => [NameOf(holder), bytes + place, reason, HowToCount(holder.Kind)],
-            (_, HolderKind.Unchecked) => [$"The holders of {bytes}", ": " + reason, "Check by hand where the bytes are kept, and suppress this finding"],
-            _ => [NameOf(holder), $": it may keep {bytes}{place}, but {reason}", $"{HowToCount(holder.Kind)}, or suppress MT1010 here to accept this holder"],
+            (_, HolderKind.Unchecked) =>
+            [
+                $"The holders of {bytes}",
+                ": " + reason,
+                "Check by hand where the bytes are kept, and suppress this finding",
+            ],
+            _ =>
+            [
+                NameOf(holder),
+                $": it may keep {bytes}{place}, but {reason}",
+                $"{HowToCount(holder.Kind)}, or suppress MT1010 here to accept this holder",
+            ],
         };
-        var rule = store.Verdict.State == HolderState.Uncounted ? Descriptors.MT1010UncountedHolder : Descriptors.MT5001CouldNotBeChecked;
-        return Diagnostic.Create(rule, holder.Location, store.Steps.Select(step => step.Syntax.GetLocation()), properties, arguments);
+        var rule =
+            store.Verdict.State == HolderState.Uncounted
+                ? Descriptors.MT1010UncountedHolder
+                : Descriptors.MT5001CouldNotBeChecked;
+        return Diagnostic.Create(
+            rule,
+            holder.Location,
+            store.Steps.Select(step => step.Syntax.GetLocation()),
+            properties,
+            arguments
+        );
     }
 
     public static Diagnostic Failure(SyntaxTree file, string reason) =>
-        Diagnostic.Create(Descriptors.MT5001CouldNotBeChecked, file.GetRoot().GetFirstToken().GetLocation(), "The holders of cached bytes", ": " + reason, Remedies.For(reason));
+        Diagnostic.Create(
+            Descriptors.MT5001CouldNotBeChecked,
+            file.GetRoot().GetFirstToken().GetLocation(),
+            "The holders of cached bytes",
+            ": " + reason,
+            Remedies.For(reason)
+        );
 
     public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder) =>
-        ImmutableDictionary<string, string?>.Empty
-            .Add(FindingProperties.HolderKind, holder.Kind.ToString())
-            .Add(FindingProperties.Holder, (holder.Symbol is IParameterSymbol captured ? captured.ContainingSymbol : holder.Symbol).GetDocumentationCommentId());
+        ImmutableDictionary<string, string?>
+            .Empty.Add(FindingProperties.HolderKind, holder.Kind.ToString())
+            .Add(
+                FindingProperties.Holder,
+                (
+                    holder.Symbol is IParameterSymbol captured ? captured.ContainingSymbol : holder.Symbol
+                ).GetDocumentationCommentId()
+            );
 
     public static string NameOf(Holder holder) =>
         holder.Kind switch
@@ -46,7 +89,8 @@ internal static class HolderDiagnostic
             _ => $"Code behind '{MemberWords.Of(holder.Symbol)}'",
         };
 
-    public static string ReasonOf(StoreVerdict verdict) => verdict.Evidence is { } evidence ? $"{verdict.Reason} ({LineOf(evidence)})" : verdict.Reason;
+    public static string ReasonOf(StoreVerdict verdict) =>
+        verdict.Evidence is { } evidence ? $"{verdict.Reason} ({LineOf(evidence)})" : verdict.Reason;
 
     private static string HowToCount(HolderKind kind) =>
         kind == HolderKind.Field

@@ -20,7 +20,12 @@ internal sealed class HolderFindings
     /// <param name="bind">Gives the semantic model of a file, so that both analyses can share it.</param>
     /// <param name="pathFindings">What the other rules show in a file.</param>
     /// <param name="cancellation">Ends the analysis.</param>
-    public HolderFindings(LinkedProjects projects, Func<Compilation, SyntaxTree, SemanticModel> bind, Func<SyntaxTree, CancellationToken, IEnumerable<Finding>> pathFindings, CancellationToken cancellation)
+    public HolderFindings(
+        LinkedProjects projects,
+        Func<Compilation, SyntaxTree, SemanticModel> bind,
+        Func<SyntaxTree, CancellationToken, IEnumerable<Finding>> pathFindings,
+        CancellationToken cancellation
+    )
     {
         (Projects, _pathFindings) = (projects, pathFindings);
         ImmutableArray<Holder> holders = [];
@@ -35,9 +40,16 @@ internal sealed class HolderFindings
     /// <summary>MT1010 and MT5001 for the holders in some files. Their locations are not yet localized.</summary>
     public IEnumerable<Diagnostic> In(Func<SyntaxTree, bool> isWanted, CancellationToken cancellation)
     {
-        if (_failure is not null && Projects.Projects[^1].Compilation.SyntaxTrees.FirstOrDefault(tree => !GeneratedCode.Is(tree)) is { } first && isWanted(first))
+        if (
+            _failure is not null
+            && Projects.Projects[^1].Compilation.SyntaxTrees.FirstOrDefault(tree => !GeneratedCode.Is(tree))
+                is { } first
+            && isWanted(first)
+        )
             yield return HolderDiagnostic.Failure(first, _failure);
-        foreach (var holder in Holders.Where(one => one.State >= HolderState.Undecided && isWanted(one.Location.SourceTree!)))
+        foreach (
+            var holder in Holders.Where(one => one.State >= HolderState.Undecided && isWanted(one.Location.SourceTree!))
+        )
         {
             if (!GeneratedCode.Is(holder.Location.SourceTree!) && StoreToShow(holder, cancellation) is { } store)
                 yield return HolderDiagnostic.Create(holder, store);
@@ -46,17 +58,24 @@ internal sealed class HolderFindings
 
     /// <summary>The holder that an MT1007 is about. Null if it is about none, as for a borrow that is returned.</summary>
     public Holder? HolderOf(Finding kept) =>
-        Holders.Where(holder => holder.Stores.Any(store => StoreMatch.IsAbout(kept, store))).OrderBy(holder => holder.Kind).FirstOrDefault();
+        Holders
+            .Where(holder => holder.Stores.Any(store => StoreMatch.IsAbout(kept, store)))
+            .OrderBy(holder => holder.Kind)
+            .FirstOrDefault();
 
     /// <summary>Whether the user has suppressed MT1010 at the holder.</summary>
     public bool IsAccepted(Holder holder) => IsSuppressed(Descriptors.MT1010UncountedHolder, holder.Location);
 
-    private bool IsSuppressed(DiagnosticDescriptor rule, Location location) => Projects.IsSuppressed(Diagnostic.Create(rule, location));
+    private bool IsSuppressed(DiagnosticDescriptor rule, Location location) =>
+        Projects.IsSuppressed(Diagnostic.Create(rule, location));
 
     private Store? StoreToShow(Holder holder, CancellationToken cancellation)
     {
         var worst = holder.Stores.Where(store => store.Verdict.State == holder.State).ToList();
-        if (worst.Exists(store => Projects.IsReportedBelow(store.Files)) || (holder.State == HolderState.Undecided && IsAccepted(holder)))
+        if (
+            worst.Exists(store => Projects.IsReportedBelow(store.Files))
+            || (holder.State == HolderState.Undecided && IsAccepted(holder))
+        )
             return null;
 
         // The compiler will hide the diagnostic. A tool still sees it, and so knows that the suppression is in use.
@@ -71,7 +90,14 @@ internal sealed class HolderFindings
 
     /// <summary>Whether another rule says as much about the store, or the user has accepted there that these bytes are kept.</summary>
     private bool IsShown(Store store, CancellationToken cancellation) =>
-        store.Files.SelectMany(file => _pathFindings(file, cancellation)).Any(finding =>
-            StoreMatch.IsAbout(finding, store)
-            || (finding is { Kind: FindingKind.BorrowKept, KeptAt: not null } && StoreMatch.IsOnChain(finding.Location, store) && IsSuppressed(Descriptors.MT1007BorrowKept, finding.Location)));
+        store
+            .Files.SelectMany(file => _pathFindings(file, cancellation))
+            .Any(finding =>
+                StoreMatch.IsAbout(finding, store)
+                || (
+                    finding is { Kind: FindingKind.BorrowKept, KeptAt: not null }
+                    && StoreMatch.IsOnChain(finding.Location, store)
+                    && IsSuppressed(Descriptors.MT1007BorrowKept, finding.Location)
+                )
+            );
 }

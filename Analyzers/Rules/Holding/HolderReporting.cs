@@ -13,14 +13,24 @@ internal static class HolderReporting
         var followsReferences = BuildProperties.FollowsReferences(context.Start.Options);
         if (context.Contracts is null && !followsReferences)
             return;
-        context.Start.RegisterSemanticModelAction(file => Report(tree => tree == file.SemanticModel.SyntaxTree, file.ReportDiagnostic, file.CancellationToken));
+        context.Start.RegisterSemanticModelAction(file =>
+            Report(tree => tree == file.SemanticModel.SyntaxTree, file.ReportDiagnostic, file.CancellationToken)
+        );
         if (followsReferences)
-            context.Start.RegisterCompilationEndAction(end => Report(tree => !end.Compilation.ContainsSyntaxTree(tree), end.ReportDiagnostic, end.CancellationToken));
+            context.Start.RegisterCompilationEndAction(end =>
+                Report(tree => !end.Compilation.ContainsSyntaxTree(tree), end.ReportDiagnostic, end.CancellationToken)
+            );
 
         void Report(Func<SyntaxTree, bool> isWanted, Action<Diagnostic> report, CancellationToken cancellation)
         {
             var holders = analysis.Holders(cancellation);
-            foreach (var diagnostic in holders.In(isWanted, cancellation).Where(one => one.Id == rule.Id).Select(holders.Projects.Localize).OfType<Diagnostic>())
+            foreach (
+                var diagnostic in holders
+                    .In(isWanted, cancellation)
+                    .Where(one => one.Id == rule.Id)
+                    .Select(holders.Projects.Localize)
+                    .OfType<Diagnostic>()
+            )
                 report(diagnostic);
         }
     }

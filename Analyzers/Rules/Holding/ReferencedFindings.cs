@@ -13,7 +13,8 @@ internal sealed class ReferencedFindings(LinkedProjects projects)
     private readonly ConcurrentDictionary<Compilation, ProjectAnalysis> _analyses = new();
     private readonly ConcurrentDictionary<SyntaxTree, GroupFindings> _findings = new();
 
-    public IEnumerable<Finding> In(SyntaxTree file, CancellationToken cancellation) => _findings.GetOrAdd(file, _ => Check(file, cancellation)).Findings;
+    public IEnumerable<Finding> In(SyntaxTree file, CancellationToken cancellation) =>
+        _findings.GetOrAdd(file, _ => Check(file, cancellation)).Findings;
 
     private GroupFindings Check(SyntaxTree file, CancellationToken cancellation)
     {
@@ -21,6 +22,11 @@ internal sealed class ReferencedFindings(LinkedProjects projects)
         if (project.Contracts is not { } contracts || !projects.IsReportedBelow([file]))
             return GroupFindings.None;
         var analysis = _analyses.GetOrAdd(project.Compilation, compilation => new(compilation, contracts));
-        return analysis.Check(FileGroup.Of(analysis.ModelOf(file), cancellation), FlowOptions.Default, GroupFindings.Of, cancellation);
+        return analysis.Check(
+            FileGroup.Of(analysis.ModelOf(file), cancellation),
+            FlowOptions.Default,
+            GroupFindings.Of,
+            cancellation
+        );
     }
 }

@@ -13,8 +13,12 @@ internal static class StoreMatch
             FindingKind.BorrowKept => finding.KeptAt is { } kept && IsOnChain(kept, store),
 
             // The count of these bytes is missing or wrong, and its correction counts the store.
-            FindingKind.NeverReported or FindingKind.NotReportedOnEveryPath or FindingKind.PartlyReported or FindingKind.WrongAmount
-            or FindingKind.CounterMismatch or FindingKind.UsedAfterRelease => IsAboutTheBytes(finding, store),
+            FindingKind.NeverReported
+            or FindingKind.NotReportedOnEveryPath
+            or FindingKind.PartlyReported
+            or FindingKind.WrongAmount
+            or FindingKind.CounterMismatch
+            or FindingKind.UsedAfterRelease => IsAboutTheBytes(finding, store),
             FindingKind.Undecided => store.Verdict.State == HolderState.Undecided && IsAboutTheBytes(finding, store),
             _ => false,
         };
@@ -24,5 +28,6 @@ internal static class StoreMatch
         && store.Statements.Contains(StatementOrder.StatementOf(code));
 
     private static bool IsAboutTheBytes(Finding finding, Store store) =>
-        IsOnChain(finding.Location, store) || finding.Path.Any(step => step.Kind == PathStepKind.Acquisition && IsOnChain(step.Location, store));
+        IsOnChain(finding.Location, store)
+        || finding.Path.Any(step => step.Kind == PathStepKind.Acquisition && IsOnChain(step.Location, store));
 }

@@ -10,7 +10,11 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, FindingKind.BorrowKept)
 {
     /// <summary>A suppression at the holder accepts each store into it.</summary>
-    private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken)
+    private protected override Finding? Shown(
+        Finding finding,
+        SharedAnalysis analysis,
+        CancellationToken cancellationToken
+    )
     {
         var holders = analysis.Holders(cancellationToken);
         return holders.HolderOf(finding) is not { } holder ? finding

@@ -43,7 +43,12 @@ internal static class Baseline
         };
     }
 
-    private static List<BaselineEntry> Update(List<BaselineEntry> old, List<ProjectResult> projects, IReadOnlyList<ProjectResult> solution, string folder)
+    private static List<BaselineEntry> Update(
+        List<BaselineEntry> old,
+        List<ProjectResult> projects,
+        IReadOnlyList<ProjectResult> solution,
+        string folder
+    )
     {
         var found =
             from project in projects
@@ -55,7 +60,12 @@ internal static class Baseline
                 named.Rule.Id,
                 named.Member,
                 BaselineFile.AttributeFor(named.Rule, named.Member),
-                [.. builds.Select(build => new Build(Path.GetRelativePath(folder, build.Path).Replace('\\', '/'), build.Framework))]
+                [
+                    .. builds.Select(build => new Build(
+                        Path.GetRelativePath(folder, build.Path).Replace('\\', '/'),
+                        build.Framework
+                    )),
+                ]
             );
 
         // An old entry comes first, so that its text is kept.
@@ -86,7 +96,10 @@ internal static class Baseline
 
         // A project or framework that is gone needs no check.
         bool IsUnchecked(Build build) =>
-            solution.FirstOrDefault(project => project.Path == Path.GetFullPath(build.Project, folder) && project.IsChecked) is { } project
+            solution.FirstOrDefault(project =>
+                project.Path == Path.GetFullPath(build.Project, folder) && project.IsChecked
+            )
+                is { } project
                 ? project.Problems.Count > 0
                     || (project.OmitsFrameworks && project.Targets.All(target => target.Framework != build.Framework))
                 : File.Exists(Path.Combine(folder, build.Project));

@@ -39,7 +39,8 @@ internal static class EnclosingMember
     public static string? IdOfHolder(Diagnostic finding, Compilation compilation) =>
         finding.Properties.GetValueOrDefault(FindingProperties.HolderKind) == nameof(HolderKind.Field)
         && finding.Properties.GetValueOrDefault(FindingProperties.Holder) is { } id
-        && DocumentationCommentId.GetFirstSymbolForDeclarationId(id, compilation) is { Locations: [{ SourceTree: { } file } declared, ..] }
+        && DocumentationCommentId.GetFirstSymbolForDeclarationId(id, compilation)
+            is { Locations: [{ SourceTree: { } file } declared, ..] }
         && compilation.ContainsSyntaxTree(file)
             ? IdAt(declared, compilation)
             : null;

@@ -29,7 +29,11 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
             compiled[project] = await project.CompileAsync(settings).Select(ApplyBaseline).ToListAsync();
         }
 
-        var holders = new SolutionHolders(compiled.Values.SelectMany(targets => targets).Where(loaded => !IsForTests && !ProjectSettings.IsExempt(loaded.Options)));
+        var holders = new SolutionHolders(
+            compiled
+                .Values.SelectMany(targets => targets)
+                .Where(loaded => !IsForTests && !ProjectSettings.IsExempt(loaded.Options))
+        );
         var setup = new SetupNotes(solution.File.Folder);
         List<ProjectResult> projects = [];
         foreach (var project in solution.Projects)
@@ -47,7 +51,13 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
         return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
     }
 
-    private async Task<ProjectResult> CheckAsync(SolutionProject project, List<LoadedProject> compiled, SolutionHolders holders, SetupNotes setup, Action<string> onStart)
+    private async Task<ProjectResult> CheckAsync(
+        SolutionProject project,
+        List<LoadedProject> compiled,
+        SolutionHolders holders,
+        SetupNotes setup,
+        Action<string> onStart
+    )
     {
         List<TargetResult> targets = [];
         List<(string Framework, ProjectProblem Problem)> problems = [];

@@ -47,7 +47,12 @@ internal static class ExplainCommand
             {
                 if (!NamedMembers.Matches(method, name))
                     others.Add(method);
-                else if (explained.TryAdd((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart), declaration))
+                else if (
+                    explained.TryAdd(
+                        (project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart),
+                        declaration
+                    )
+                )
                     Explanation.Write(project, declaration, method, isBrief, output);
             }
 

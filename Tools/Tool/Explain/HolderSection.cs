@@ -12,17 +12,33 @@ namespace MemTrace.Tool.Explain;
 internal static class HolderSection
 {
     /// <summary>Prints the fields with the name, and the holders whose bytes pass the methods. Returns whether there is one.</summary>
-    public static bool Write(IEnumerable<LoadedProject> projects, string name, IReadOnlyList<SyntaxNode> methods, TextWriter output)
+    public static bool Write(
+        IEnumerable<LoadedProject> projects,
+        string name,
+        IReadOnlyList<SyntaxNode> methods,
+        TextWriter output
+    )
     {
-        var holders = HolderAnalysis.Run(new(SolutionHolders.Link(projects), (owner, file) => owner.GetSemanticModel(file), default), listsMinor: true);
-        var lines = holders.SelectMany(holder =>
-            Outline.Under(
-                $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
-                holder.Stores.Where(store => IsNamed(holder) || PassesMethod(store)).DistinctBy(store => store.Syntax).SelectMany(Describe))).ToList();
+        var holders = HolderAnalysis.Run(
+            new(SolutionHolders.Link(projects), (owner, file) => owner.GetSemanticModel(file), default),
+            listsMinor: true
+        );
+        var lines = holders
+            .SelectMany(holder =>
+                Outline.Under(
+                    $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
+                    holder
+                        .Stores.Where(store => IsNamed(holder) || PassesMethod(store))
+                        .DistinctBy(store => store.Syntax)
+                        .SelectMany(Describe)
+                )
+            )
+            .ToList();
         output.WriteSection("Holders", lines);
         return lines.Count > 0;
 
-        bool IsNamed(Holder holder) => holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name);
+        bool IsNamed(Holder holder) =>
+            holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name);
 
         bool PassesMethod(Store store) => store.Steps.Any(step => methods.Any(method => method.Contains(step.Syntax)));
     }
@@ -30,7 +46,14 @@ internal static class HolderSection
     private static List<string> Describe(Store store) =>
         Outline.Under(
             $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.",
-            store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}"));
+            store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}")
+        );
 
-    private static string WordFor(HolderState state) => state switch { HolderState.Cache => "cached", HolderState.LeftToPaths => "left to the other rules", _ => state.ToString().ToLowerInvariant() };
+    private static string WordFor(HolderState state) =>
+        state switch
+        {
+            HolderState.Cache => "cached",
+            HolderState.LeftToPaths => "left to the other rules",
+            _ => state.ToString().ToLowerInvariant(),
+        };
 }

@@ -15,10 +15,7 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
     private readonly ImmutableArray<AdditionalText> _annotations = [.. annotationFiles.Select(Read)];
 
     public AnalyzerOptions AddTo(AnalyzerOptions own) =>
-        new(
-            own.AdditionalFiles.AddRange(_annotations),
-            new Provider(own.AnalyzerConfigOptionsProvider, checksPools)
-        );
+        new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, checksPools));
 
     private static AdditionalText Read(string path)
     {
@@ -52,7 +49,8 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
         public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value)
         {
             // The tool follows references once for the whole solution, and not in each executable.
-            value = KeyComparer.Equals(key, BuildProperties.FollowReferences) ? bool.FalseString
+            value =
+                KeyComparer.Equals(key, BuildProperties.FollowReferences) ? bool.FalseString
                 : KeyComparer.Equals(key, BuildProperties.Pools) && checksPools ? bool.TrueString
                 : null;
             return value is not null || own.TryGetValue(key, out value);
