@@ -134,7 +134,7 @@ internal sealed class MemberBuilder
 
     private void BuildLambda(IMethodSymbol signature, Node created, Action body)
     {
-        created.Lambda = new(signature, Writer.Member.Project) { IsLambda = true };
+        created.Lambda = new(signature, Writer.Member.Project) { Delegate = created };
         Writer.Link(BuildClosure(created.Lambda, created, body), created, EdgeKind.Wrap, Slot.Returned);
     }
 

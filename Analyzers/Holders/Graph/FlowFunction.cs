@@ -21,8 +21,10 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
 
     public List<Node> Sinks { get; } = [];
 
-    /// <summary>It runs only through a delegate, so no call names it.</summary>
-    public bool IsLambda { get; init; }
+    /// <summary>The delegate that a lambda is created as. No call names a lambda.</summary>
+    public Node? Delegate { get; init; }
+
+    public bool IsLambda => Delegate is not null;
 
     public bool IsConstructor => symbol.MethodKind == MethodKind.Constructor;
 

@@ -135,9 +135,21 @@ internal sealed class Solver
             return true;
         }
 
+        if (exit.Node.Function.Delegate is { } lambda)
+        {
+            // _handlers.ForEach(handler => handler(copy)): the parameter is what the same member passes to the lambda.
+            var passes = lambda
+                .Aliases()
+                .SelectMany(alias => alias.In)
+                .Where(edge => edge.Kind == EdgeKind.Invoke && edge.Slot!.Position == port)
+                .ToList();
+            passes.ForEach(pass => Add(exit, pass.From, exit.Fact));
+            return passes.Count > 0;
+        }
+
         // A size stays that of its bytes, for a caller that counts what a helper has stored. It goes up one call.
         var (fact, function) = (exit.Fact, exit.Node.Function);
-        if (function.IsLambda || (fact is { IsSize: true, Write: null } && fact.Acquisition?.Function != function))
+        if (fact is { IsSize: true, Write: null } && fact.Acquisition?.Function != function)
             return false;
         var callers = _graph.CallersOf(function.Symbol);
         var keepsIdentity = fact.IsSize || fact.Write?.Kind == WriteKind.Invoke;

@@ -51,6 +51,8 @@ internal sealed class StoreJudge
             (HolderKind.Reply, _) => "a web framework sends them as a reply",
             (HolderKind.Await, { IsCopy: false }) => "it only borrows them",
             (HolderKind.Await, { Extent: Extent.Fixed }) => "they are in a buffer of a fixed size",
+            (HolderKind.Await, _) when chain.Start is HolderScope { Holder.IsInEnumerator: false } =>
+                "it is a temporary copy of a counted holder's data",
             (HolderKind.Await, _) when _stores.SiblingsOf(chain).Any() => "a field has the same bytes",
             (HolderKind.Task, _)
                 when _stores.SiblingsOf(chain).Any(other => chain.Store.Syntax.Contains(other.Store.Syntax)) =>
