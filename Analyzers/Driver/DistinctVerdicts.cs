@@ -56,10 +56,24 @@ internal static class DistinctVerdicts
     }
 
     /// <summary>A wrong release without an exception says more than a missing one with it.</summary>
+    /// <remarks>Only within one type: two types are checked together only if they happen to share a file.</remarks>
     private static bool OutweighsLossOnException(FoundVerdict fault, FoundVerdict found) =>
         found.Verdict.Kind == FindingKind.NotReleasedOnException
         && fault.Verdict.Kind is >= FindingKind.NotReleasedOnEveryPath and <= FindingKind.UsedAfterRelease
-        && Covers(fault, found);
+        && Covers(fault, found)
+        && (
+            fault.Check is null
+            || found.Check is null
+            || SymbolFacts.Same(OutermostTypeOf(fault.Check), OutermostTypeOf(found.Check))
+        );
+
+    private static INamedTypeSymbol? OutermostTypeOf(MemberCheck check)
+    {
+        var type = check.Method.ContainingType;
+        while (type?.ContainingType is { } outer)
+            type = outer;
+        return type;
+    }
 
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
     private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)

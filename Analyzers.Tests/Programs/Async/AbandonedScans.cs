@@ -84,7 +84,7 @@ namespace ConsumerOfAnotherType.Faulty
         public async IAsyncEnumerable<long> ScanAsync()
         {
             await Task.Yield();
-            var page = cache.CopyRange(1, 9);
+            var page = cache.CopyRange(1, 9); // MT2002
             trace.Report(page);
             foreach (var entry in page)
                 yield return entry.Index;
