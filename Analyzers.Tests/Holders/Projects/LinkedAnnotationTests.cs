@@ -58,7 +58,7 @@ public class LinkedAnnotationTests
         var linked = new TestProject("App", "", features, Annotated).Link();
         var steps = linked.Projects.Where(project => chain.Split(' ').Contains(project.Compilation.AssemblyName));
 
-        Assert.Equal(isReported, linked.IsReportedBelow(steps.SelectMany(project => project.Compilation.SyntaxTrees)));
+        Assert.Equal(isReported, linked.IsReadBelow(steps.SelectMany(project => project.Compilation.SyntaxTrees)));
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public class LinkedAnnotationTests
     {
         var linked = new TestProject("App", "", Plain) { Annotations = Lender }.Link();
 
-        Assert.False(linked.IsReportedBelow(linked.Projects[0].Compilation.SyntaxTrees));
+        Assert.False(linked.IsReadBelow(linked.Projects[0].Compilation.SyntaxTrees));
     }
 
     private static IEnumerable<string> SeeingLender(LinkedProjects linked)

@@ -105,11 +105,22 @@ internal sealed class LinkedProjects
                 .Select(manifest => manifest.WhyUnreadable(assembly.Name))
                 .FirstOrDefault(reason => reason is not null);
 
-    /// <summary>Whether a referenced project's own build reports a finding whose steps are in these files.</summary>
-    public bool IsReportedBelow(IEnumerable<SyntaxTree> chain)
+    /// <summary>Whether a referenced project's own build reads all the files of a finding's steps.</summary>
+    public bool IsReadBelow(IEnumerable<SyntaxTree> chain) => BuildThatReads(chain) is not null;
+
+    /// <summary>What that build sees. It may still miss the finding, because the types of other projects are libraries to it.</summary>
+    public LinkedProjects? BuildThatReads(IEnumerable<SyntaxTree> chain)
     {
         var owners = chain.Select(OwnerOf).Distinct().ToList();
-        return owners.Count > 0 && _scopesBelow.Any(scope => !owners.Except(scope).Any());
+        return _scopesBelow
+            .Where(scope => owners.Count > 0 && !owners.Except(scope).Any())
+            .Select(scope => new LinkedProjects(
+                [.. Projects.Where(project => scope.Contains(project.Compilation))],
+                analyzed: null,
+                manifests: [],
+                scopesBelow: []
+            ))
+            .FirstOrDefault();
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Holders;
@@ -14,6 +15,8 @@ namespace MemTrace.Analyzers.Rules.Holding;
 internal sealed class HolderFindings
 {
     private readonly Func<SyntaxTree, CancellationToken, IEnumerable<Finding>> _pathFindings;
+    private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
+    private readonly ConcurrentDictionary<Compilation, HolderFindings> _below = new();
     private readonly string? _failure;
 
     /// <param name="projects">The code.</param>
@@ -27,7 +30,7 @@ internal sealed class HolderFindings
         CancellationToken cancellation
     )
     {
-        (Projects, _pathFindings) = (projects, pathFindings);
+        (Projects, _bind, _pathFindings) = (projects, bind, pathFindings);
         ImmutableArray<Holder> holders = [];
         _failure = Failures.Catch(() => holders = HolderAnalysis.Run(new(projects, bind, cancellation)));
         Holders = holders;
@@ -72,21 +75,25 @@ internal sealed class HolderFindings
     private Store? StoreToShow(Holder holder, CancellationToken cancellation)
     {
         var worst = holder.Stores.Where(store => store.Verdict.State == holder.State).ToList();
-        if (
-            worst.Exists(store => Projects.IsReportedBelow(store.Files))
-            || (holder.State == HolderState.Undecided && IsAccepted(holder))
-        )
-            return null;
 
-        // The compiler will hide the diagnostic. A tool still sees it, and so knows that the suppression is in use.
+        // The compiler will hide the warning. A tool still sees it, and so knows that the suppression is in use.
         if (IsAccepted(holder))
-            return worst[0];
+            return holder.State == HolderState.Uncounted ? worst[0] : null;
+        if (worst.Exists(store => IsShownBelow(holder, store, cancellation)))
+            return null;
 
         // Each store into a field needs its own count. The awaits of one copy share theirs.
         return holder.Kind == HolderKind.Field ? worst.Find(store => !IsShown(store, cancellation))
             : worst.Exists(store => IsShown(store, cancellation)) ? null
             : worst[0];
     }
+
+    /// <summary>Whether the build of a referenced project has found the holder. Only a run with that build's view can tell.</summary>
+    private bool IsShownBelow(Holder holder, Store store, CancellationToken cancellation) =>
+        Projects.BuildThatReads(store.Files) is { } build
+        && _below
+            .GetOrAdd(build.Projects[^1].Compilation, _ => new(build, _bind, _pathFindings, cancellation))
+            .Holders.Any(same => same.Location == holder.Location && same.State == holder.State);
 
     /// <summary>Whether another rule says as much about the store, or the user has accepted there that these bytes are kept.</summary>
     private bool IsShown(Store store, CancellationToken cancellation) =>

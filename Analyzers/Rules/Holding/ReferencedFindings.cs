@@ -19,7 +19,7 @@ internal sealed class ReferencedFindings(LinkedProjects projects)
     private GroupFindings Check(SyntaxTree file, CancellationToken cancellation)
     {
         var project = projects.Projects.First(one => one.Compilation.ContainsSyntaxTree(file));
-        if (project.Contracts is not { } contracts || !projects.IsReportedBelow([file]))
+        if (project.Contracts is not { } contracts || !projects.IsReadBelow([file]))
             return GroupFindings.None;
         var analysis = _analyses.GetOrAdd(project.Compilation, compilation => new(compilation, contracts));
         return analysis.Check(
