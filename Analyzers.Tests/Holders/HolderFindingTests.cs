@@ -77,6 +77,33 @@ public sealed class HolderFindingTests
             """
         );
 
+    [Theory]
+    [InlineData("_own = cache.Get(1).Data;", true)]
+    [InlineData("session.Body = cache.Get(1).Data;", false)]
+    public async Task StoreInAReferencedProject_IsShownByExactlyOneBuild(string store, bool isShownBelow)
+    {
+        var core = HolderRun.Project(
+            "Core",
+            HolderRun.Cache + "public class Session { public byte[]? Body { get; set; } }"
+        );
+        var feature = HolderRun.Project(
+            "Feature",
+            $"public class Reader(ICache cache, Session session) {{ byte[]? _own; public void Read() {{ {store} }} }}",
+            core
+        );
+        var follows = new TestOptions(
+            new Dictionary<string, string> { ["build_property.MemTraceFollowReferences"] = "true" }
+        );
+
+        var below = await AllAnalyzers.RunAsync(feature, new([]));
+        var above = await AllAnalyzers.RunAsync(HolderRun.Project("Host", "", core, feature), new([], follows));
+
+        Assert.Equal(
+            (isShownBelow, !isShownBelow),
+            (below.Any(one => one.Id == "MT1010"), above.Any(one => one.Id == "MT1010"))
+        );
+    }
+
     private static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
     {
         var source = $"{HolderRun.Cache}public class Reader(ICache cache) {{\n{members}\n}}";

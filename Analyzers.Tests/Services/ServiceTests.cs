@@ -45,11 +45,8 @@ public sealed class ServiceTests(ITestOutputHelper output)
         output.WriteLine(
             $"{name}: {found} of {added.Count} faults get a warning, {added.Count - found - silent} only a suggestion, {silent} nothing."
         );
-        Assert.Equal(
-            service.Faults.Select(fault => (fault.Name, fault.Result)),
-            service.Faults.Zip(added, (fault, rules) =>
-                (fault.Name, string.Join(' ', rules.DefaultIfEmpty(ServiceFault.Silent)))
-            )
+        Assert.All(service.Faults.Zip(added, (fault, rules) => (fault.Name, fault.Result, Rules: rules)), fault =>
+            Assert.Equal(fault.Result, string.Join(' ', fault.Rules.DefaultIfEmpty(ServiceFault.Silent)))
         );
     }
 

@@ -473,3 +473,31 @@ namespace WriterFieldWrapsFile.Correct
         public void Dispose() => _writer.Dispose();
     }
 }
+
+// A reused builder and a rented buffer both keep their copy.
+namespace ReusedAndRentedBuffers.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Writer(ICache cache)
+    {
+        private readonly System.Text.StringBuilder _text = new(); // uncounted
+        private readonly List<System.Buffers.IMemoryOwner<byte>> _rented = []; // uncounted
+
+        public void Encode(int id) => _text.Clear().Append(Convert.ToBase64String(cache.Get(id).Data));
+
+        public void Capture(int id)
+        {
+            byte[] data = cache.Get(id).Data;
+            var owner = System.Buffers.MemoryPool<byte>.Shared.Rent(data.Length);
+            data.CopyTo(owner.Memory);
+            _rented.Add(owner);
+        }
+    }
+}

@@ -518,3 +518,56 @@ namespace TupleWaitsInPriorityQueue.Faulty
         public void Schedule(string key, DateTime when) => _due.Enqueue((1, cache.Get(key).Data), when);
     }
 }
+
+// The context only carries the bytes to its creator, whose field keeps them.
+namespace ContextIsFilledByAStage.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Context
+    {
+        public byte[]? Body { get; set; }
+    }
+
+    public sealed class Pipeline(ICache cache)
+    {
+        private byte[]? _last; // uncounted
+
+        public void Load(Context context) => context.Body = cache.Get(1).Data;
+
+        public void Run()
+        {
+            var context = new Context();
+            Load(context);
+            _last = context.Body;
+        }
+    }
+}
+
+// Any catch block may keep the exception.
+namespace ExceptionCarriesTheEntry.Undecided
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class CorruptPageException(Page page) : Exception
+    {
+        public Page Page => page;
+    }
+
+    public sealed class Verifier(ICache cache)
+    {
+        public void Reject(int id) => throw new CorruptPageException(cache.Get(id)); // undecided
+    }
+}

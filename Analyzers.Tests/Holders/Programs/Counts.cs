@@ -639,3 +639,66 @@ namespace TwoIndexesShareOneCount.Correct
         }
     }
 }
+
+// The count is on another branch than the store into the second queue.
+namespace SecondQueueSkipsTheCounter.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Outbox(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _queue = [];
+        private readonly Queue<byte[]> _urgent = []; // uncounted
+
+        public void Add(int id) => Submit(id, cache.Get(id).Data.ToArray());
+
+        private void Submit(int id, byte[] copy)
+        {
+            if (id == 0)
+            {
+                _urgent.Enqueue(copy);
+                return;
+            }
+
+            _queue.Enqueue(copy);
+            trace.Add(copy.Length);
+        }
+
+        public void Drop() => trace.Subtract((_urgent.Count > 0 ? _urgent : _queue).Dequeue().Length);
+    }
+}
+
+// The grown buffer replaces the counted one.
+namespace CountedBufferGrows.Correct
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Segment(ICache cache, MemoryTrace trace)
+    {
+        private byte[] _buffer = [];
+        private int _length;
+
+        public void Append(int id)
+        {
+            byte[] data = cache.Get(id).Data;
+            trace.Add(data.Length);
+            Grow(_length + data.Length);
+            data.CopyTo(_buffer, _length);
+            _length += data.Length;
+        }
+
+        private void Grow(int size) => Array.Resize(ref _buffer, size);
+    }
+}

@@ -445,3 +445,26 @@ namespace SubscriberKeepsEntries.Faulty
         public void Watch(Feed feed) => feed.Served += entry => _queue.Enqueue(entry);
     }
 }
+
+// The closure counts the copy only when it runs.
+namespace WaitingClosureCountsTooLate.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Retries(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<Action> _jobs = []; // uncounted
+
+        public void Add(int id)
+        {
+            byte[] copy = cache.Get(id).Data.ToArray();
+            _jobs.Enqueue(() => trace.Add(copy.Length));
+        }
+    }
+}

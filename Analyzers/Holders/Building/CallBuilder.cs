@@ -122,8 +122,11 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         )
         {
             writer.Link(buffer, call.Arguments[length.Parameter!.Ordinal + 1], EdgeKind.Measure);
+
+            // A pool other than the shared one may count what it rents out.
+            var isOwnPool = call.Arguments[0] is { ResultOf: null };
             if (call.Method.HasTag("allocates"))
-                buffer.Allocation = Extents.OfBuffer(length.Value);
+                buffer.Allocation = isOwnPool ? Allocation.Fixed : Extents.OfBuffer(length.Value);
         }
 
         foreach (var argument in arguments.Where(one => one.Parameter!.RefKind is RefKind.Out or RefKind.Ref))

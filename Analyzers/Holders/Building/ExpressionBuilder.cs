@@ -46,7 +46,10 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IWithOperation with => With(with),
             IDefaultValueOperation { Type.IsValueType: true } => New(operation),
             IArrayCreationOperation array => Elements(
-                member.Calls.Allocate(array.Type, array.Initializer is null ? array.DimensionSizes[0] : null),
+                member.Calls.Allocate(
+                    array.Type,
+                    array.Initializer is null ? array.DimensionSizes.FirstOrDefault() : null
+                ),
                 array.Initializer?.ElementValues ?? []
             ),
             ICollectionExpressionOperation collection => Elements(New(collection), collection.Elements),

@@ -23,7 +23,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Reply));
         else if (_method.HasTag("forwards"))
             writer.Link(Self ?? call.Arguments.ElementAtOrDefault(1), call.ValueAt(0));
-        else if (!_method.HasTag("consumes") && !_method.ContainingType.IsException())
+        else if (!_method.HasTag("consumes") && !_method.HasTag("allocates") && !_method.ContainingType.IsException())
             BuildFlows();
     }
 
@@ -36,7 +36,13 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             writer.LinkAll(call.Arguments.Skip(1), lazy, EdgeKind.Capture);
 
         PassState();
-        var destination = DestinationPort();
+
+        // builder.Clear().Append(text) returns its receiver each time.
+        var isFluent = Self is { Shape.IsOutput: true } && Self.Shape == call.Results[0]?.Shape;
+        if (isFluent)
+            writer.Link(Self, call.Results[0]);
+
+        var destination = isFluent ? call.Self : DestinationPort();
         for (var port = call.IsConstructor ? 1 : 0; port < call.Arguments.Length; port++)
         {
             if (call.Arguments[port] is not { } argument)
@@ -52,7 +58,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
         }
 
         if (destination is { } target)
-            CompleteDestination(call.Arguments[target]);
+            MoveElements(call.Arguments[target]);
     }
 
     /// <summary><c>QueueUserWorkItem(callback, state)</c> passes its <c>object</c> to the callback that takes one.</summary>
@@ -88,7 +94,9 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             return argument.Shape.Holds(ShapeKind.Bytes) ? null : argument;
 
         var declared = Shapes.Of(DeclaredAt(port));
-        var isObject = declared.Kind == ShapeKind.Any && !(port == 0 && argument.Shape.Kind == ShapeKind.Text);
+        var isContent = call.IsConstructor && declared.Type.SpecialType == SpecialType.System_Object;
+        var isObject =
+            declared.Kind == ShapeKind.Any && !(port == 0 && argument.Shape.Kind == ShapeKind.Text) && !isContent;
         var isGeneric = declared.Contents().Any(content => content.Shape.Kind == ShapeKind.Any);
         var isOnlyContainer =
             isGeneric && argument.Shape.Kind is not (ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Library);
@@ -116,12 +124,8 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
         return writesReceiver ? call.Self : candidates.LastOrDefault();
     }
 
-    private void CompleteDestination(Node? destination)
+    private void MoveElements(Node? destination)
     {
-        // builder.Append(a).Append(b)
-        if (destination?.Shape == call.Results[0]?.Shape)
-            writer.Link(destination, call.Results[0]);
-
         // Array.Copy(pages, larger, count) moves objects, and copies no bytes.
         if (destination?.Shape.Kind == ShapeKind.Container)
             writer.LinkAll(
@@ -161,7 +165,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
 
     /// <summary>An object can hold what one of its members can return, and what is inserted into it.</summary>
     private bool CanHold(Shape receiver, Shape value) =>
-        _method.HasTag("inserts")
+        (_method.HasTag("inserts") && !_method.IsAbstract)
         || _method.MethodKind == MethodKind.PropertySet
         || (value.Kind == ShapeKind.Bytes && Shapes.Has(receiver, value.Kind, depth: 1));
 

@@ -36,8 +36,14 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
                 if (exit.Kind != OperationKind.YieldReturn)
                     variables.Reaching = Variables.None;
                 break;
-            case IThrowOperation or IBranchOperation:
-                member.Evaluate((operation as IThrowOperation)?.Exception);
+            case IThrowOperation thrown:
+                writer.Link(
+                    member.Evaluate(thrown.Exception),
+                    writer.Sink(SinkKind.Unchecked, "they are thrown in an exception")
+                );
+                variables.Reaching = Variables.None;
+                break;
+            case IBranchOperation:
                 variables.Reaching = Variables.None;
                 break;
             case ILoopOperation loop:

@@ -155,10 +155,13 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
     private void LeaveOrKeep(Step step, Write write, int port)
     {
         var method = step.Node.Function.Symbol;
+
+        // sink.Accept(copy) changes a service, which callers out of sight may keep. context.Body = copy only fills the caller's data.
+        var isPrivateState = write.OwnField?.Head.Field!.DeclaredAccessibility == Accessibility.Private;
         var outlivesCall =
             port == 0
                 ? write.Holder is not null && !method.ContainingType.IsValueType
-                : write.OwnField is not null && method.IsVisibleOutside();
+                : isPrivateState && method.IsVisibleOutside();
         if ((outlivesCall && !Solver.HasCaller(step)) || !solver.Leave(step, port))
             Keep(step);
     }

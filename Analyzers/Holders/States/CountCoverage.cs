@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -8,14 +9,21 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Removals removals)
 {
     /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
-    public Count? CountOf(Chain chain) =>
-        counts
-            .Along(chain)
-            .Find(count =>
-                chain.Arrival.Kind == HolderKind.Await
-                    ? !count.IsEnd
-                    : IsInsideTask(count, chain) || (count.Kind == CountKind.Lasting && OwnerOf(count, chain) is null)
-            );
+    public Count? CountOf(Chain chain)
+    {
+        var along = counts.Along(chain);
+        return along.Find(Covers);
+
+        bool Covers(Count count)
+        {
+            if (chain.Arrival.Kind == HolderKind.Await)
+                return !count.IsEnd;
+            if (IsInsideTask(count, chain))
+                return true;
+            var outlastsStore = count.Kind == CountKind.Lasting && !RunsLater(count, chain);
+            return outlastsStore && !along.Exists(inner => StandsFor(count, inner)) && OwnerOf(count, chain) is null;
+        }
+    }
 
     /// <summary><c>_last = copy; _bytes += _last.Length;</c>. An element that is counted on its way to another field does not measure this one.</summary>
     public Count? MeasureOf(Slot field) =>
@@ -40,8 +48,12 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
     public bool BringsItsCount(Chain chain, Slot field)
     {
-        if (chain is not { Start: HolderScope { Holder: var origin }, Fact.IsCopy: false } || origin.IsInEnumerator)
+        if (chain.Start is not HolderScope { Holder: var origin } || origin.IsInEnumerator)
             return false;
+
+        // Array.Resize(ref _buffer, size): the copy replaces the bytes that are counted.
+        if (chain.Fact.IsCopy)
+            return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
         var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
         var isIndex = IsEmptiedWith(field, origin) && !counts.Along(chain).Exists(count => count.IsEnd);
         return origin == field || IsSubtracted(field) || isNeverSubtracted || isIndex;
@@ -54,7 +66,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         return stores
             .Beside(field, count.Bytes)
             .FirstOrDefault(other =>
-                IsMadeByCache(other) || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
+                IsOnOtherBranch(count, chain)
+                || IsMadeByCache(other)
+                || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
             );
 
         // if (urgent) { Add(size); _urgent.Enqueue(copy); } else { Add(size); _outbox.Enqueue(copy); }
@@ -87,7 +101,10 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
 
         // _current = _queue.Peek(); the bytes stay counted where they are.
         var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !along.Exists(count => count.IsEnd);
-        var staysCounted = isPeeked || along.Exists(count => count.Kind == CountKind.Lasting);
+        var reached = along.Where(count =>
+            !IsOnOtherBranch(count, chain) && !along.Exists(inner => StandsFor(count, inner))
+        );
+        var staysCounted = isPeeked || reached.Any(count => count.Kind == CountKind.Lasting);
         var mayTakeOverCount = along.Exists(count => count.Kind == CountKind.Scoped) && IsSubtracted(field);
         return mayTakeOverCount
             || (staysCounted && IsEmptiedAtSubtraction(field))
@@ -106,7 +123,27 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             ?? like;
     }
 
-    /// <summary>A task or closure has its own count, or ends the one that it was given.</summary>
+    private static bool IsOnOtherBranch(Count count, Chain chain) =>
+        chain.Frames.Any(frame =>
+            frame.Function == count.Function && StatementOrder.AreExclusive(frame.Syntax, count.Syntax)
+        );
+
+    /// <summary>The chain enters the helper that counts. Only the count inside it shows which store it is for.</summary>
+    private static bool StandsFor(Count call, Count inner) =>
+        inner is { Kind: CountKind.Lasting, Bytes.Scope: CalleeScope helper }
+        && inner.Function != call.Function
+        && helper.Callers.Exists(caller => caller.Call.Syntax == call.Syntax);
+
+    /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
+    private static bool RunsLater(Count count, Chain chain) =>
+        chain.Arrival.Kind == HolderKind.Field
+        && chain.Links.Any(link =>
+            link is { Step.Edge.Kind: EdgeKind.Capture, Syntax: IdentifierNameSyntax variable }
+            && StatementOrder.FunctionOf(variable) is AnonymousFunctionExpressionSyntax closure
+            && closure.Contains(count.Syntax)
+        );
+
+    /// <summary>A task has its own count, or ends the one that it was given.</summary>
     private static bool IsInsideTask(Count count, Chain chain) =>
         chain.Links.Any(link => link.Step.Edge?.Kind == EdgeKind.Capture && link.Syntax.Contains(count.Syntax));
 

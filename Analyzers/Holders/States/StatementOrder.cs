@@ -42,12 +42,27 @@ internal static class StatementOrder
     public static bool AlwaysPrecedes(SyntaxNode first, SyntaxNode second) =>
         IsBefore(first, second) && !first.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(second)).Any(IsBranch);
 
+    /// <summary>Whether one pass through a function runs at most one of the two: they are in <c>if</c> and <c>else</c>, or a jump parts them.</summary>
+    public static bool AreExclusive(SyntaxNode one, SyntaxNode other)
+    {
+        var (first, second) = IsBefore(one, other) ? (one, other) : (other, one);
+        return IsBefore(first, second)
+            && !second.Ancestors().OfType<FinallyClauseSyntax>().Any()
+            && first.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(second)).Any(Avoids);
+
+        bool Avoids(SyntaxNode branch) =>
+            (
+                branch is StatementSyntax { Parent: IfStatementSyntax { Else: { } alternative } }
+                && alternative.Contains(second)
+            ) || (branch is BlockSyntax or SwitchSectionSyntax && Skips(branch.ChildNodes().LastOrDefault(), second));
+    }
+
     /// <summary>The number of steps from one node of a syntax tree to another.</summary>
     public static int Distance(SyntaxNode one, SyntaxNode other) =>
         one.AncestorsAndSelf().Count(outer => !outer.Contains(other))
         + other.AncestorsAndSelf().Count(outer => !outer.Contains(one));
 
-    private static bool Skips(SyntaxNode jump, SyntaxNode code) =>
+    private static bool Skips(SyntaxNode? jump, SyntaxNode code) =>
         jump switch
         {
             ReturnStatementSyntax or GotoStatementSyntax => true,
