@@ -61,19 +61,12 @@ internal static class DistinctVerdicts
         found.Verdict.Kind == FindingKind.NotReleasedOnException
         && fault.Verdict.Kind is >= FindingKind.NotReleasedOnEveryPath and <= FindingKind.UsedAfterRelease
         && Covers(fault, found)
-        && (
-            fault.Check is null
-            || found.Check is null
-            || SymbolFacts.Same(OutermostTypeOf(fault.Check), OutermostTypeOf(found.Check))
-        );
+        && !AreInDifferentTypes(fault.Check, found.Check);
 
-    private static INamedTypeSymbol? OutermostTypeOf(MemberCheck check)
-    {
-        var type = check.Method.ContainingType;
-        while (type?.ContainingType is { } outer)
-            type = outer;
-        return type;
-    }
+    private static bool AreInDifferentTypes(MemberCheck? one, MemberCheck? other) =>
+        one is not null
+        && other is not null
+        && !SymbolFacts.Same(one.Method.OutermostType(), other.Method.OutermostType());
 
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
     private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)
