@@ -14,11 +14,11 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     {
         // Interlocked.Add(ref _bytes, copy.Length)
         if (
-            call.Arguments is [{ Parameter.RefKind: RefKind.Ref } counter, var amount, ..]
-            && member.Places.IsCounter(counter.Value)
+            call.Arguments is [{ Parameter.RefKind: RefKind.Ref } place, var amount, ..]
+            && member.Places.CounterAt(place.Value) is { } counter
         )
         {
-            Count(member.Evaluate(amount.Value), subtracts: amount.Value.ConstantValue.Value is 0 or 0L);
+            Count(counter, member.Evaluate(amount.Value), subtracts: amount.Value.ConstantValue.Value is 0 or 0L);
             return null;
         }
 
@@ -86,12 +86,12 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         return array;
     }
 
-    public void Count(Node? amount, bool subtracts)
+    public void Count(ISymbol counter, Node? amount, bool subtracts)
     {
         if (amount?.In is [{ Kind: EdgeKind.Negate } negation])
-            Count(negation.From, !subtracts);
+            Count(counter, negation.From, !subtracts);
         else
-            writer.Link(amount, writer.Sink(subtracts ? SinkKind.Subtract : SinkKind.Add));
+            writer.Link(amount, writer.Sink(subtracts ? SinkKind.Subtract : SinkKind.Add, counter: counter));
     }
 
     private FlowCall Begin(IMethodSymbol method, Node? receiver, bool isVirtual = true)
@@ -177,13 +177,13 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         var contract = writer.ContractOf(call.Method);
         var isDescribed = contract.Reserves(call.Method);
         if (isDescribed)
-            Count(call.Arguments[1], subtracts: false);
+            Count(call.Method, call.Arguments[1], subtracts: false);
         for (var port = 0; port < call.Arguments.Length; port++)
         {
             var (stated, argument) = (contract.At(port), call.Arguments[port]);
             var counts = stated.Reports is not null || stated.Releases;
             if (counts || stated.Owns is not null)
-                Count(argument, stated.Releases);
+                Count(call.Method, argument, stated.Releases);
             if (stated.Shares && !call.Method.IsLibrary())
                 writer.Link(argument, call.ValueAt(0), EdgeKind.View);
 
@@ -194,7 +194,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
             var isSource = writer.Member.Project.IsSource(call.Method, port);
             if (isSource && stated is { Lends: false, Tracks.Portion: Contracts.MemoryPortion.None })
-                Count(call.ValueAt(port), subtracts: false);
+                Count(call.Method, call.ValueAt(port), subtracts: false);
             isDescribed |= counts || isSource || stated.Owns is not null;
         }
 

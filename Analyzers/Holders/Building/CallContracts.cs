@@ -36,7 +36,7 @@ internal static class CallContracts
                 && !IsSystem(type)
                 && project.Contracts!.IsReportable(type),
             { Tracks: not null } => true,
-            _ => false,
+            _ => project.ChecksLibraryCaches && LibraryCaches.IsSource(method, port),
         };
 
     public static IEnumerable<int> SourcePorts(this SourceProject project, IMethodSymbol method) =>

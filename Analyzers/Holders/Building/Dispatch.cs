@@ -10,7 +10,6 @@ internal sealed class Dispatch(FlowGraph graph)
 {
     private readonly Dictionary<FlowCall, IMethodSymbol[]> _targets = [];
     private readonly Dictionary<(IMethodSymbol, ITypeSymbol), IMethodSymbol[]> _implementations = [];
-    private ILookup<ISymbol, INamedTypeSymbol>? _subtypes;
 
     /// <summary>
     /// A library interface by which code passes values to its own classes, such as <c>IObserver&lt;T&gt;</c>. A stream or a
@@ -34,25 +33,8 @@ internal sealed class Dispatch(FlowGraph graph)
     /// <summary>The bodies that a member has in a type and in the types that derive from it.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method, ITypeSymbol receiver) =>
         _implementations.GetOrCompute((method, receiver), _ =>
-            [.. SubtypesOf(receiver).SelectMany(type => ImplementationsIn(type, method)).Where(HasBody)]
+            [.. graph.Shapes.SubtypesOf(receiver).SelectMany(type => ImplementationsIn(type, method)).Where(HasBody)]
         );
-
-    private IEnumerable<INamedTypeSymbol> SubtypesOf(ITypeSymbol type)
-    {
-        _subtypes ??= (
-            from project in graph.Projects.Projects
-            from declared in TypesIn(project.Compilation.Assembly.GlobalNamespace)
-            from parent in declared.SelfAndBases()
-            select (Parent: (ISymbol)parent.OriginalDefinition, Type: declared)
-        ).ToLookup(pair => pair.Parent, pair => pair.Type, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
-        return _subtypes[type.OriginalDefinition];
-    }
-
-    private static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
-        container
-            .GetTypeMembers()
-            .SelectMany(type => TypesIn(type).Prepend(type))
-            .Concat((container as INamespaceSymbol)?.GetNamespaceMembers().SelectMany(TypesIn) ?? []);
 
     private bool HasBody(IMethodSymbol method) =>
         method is { IsAbstract: false, MethodKind: not MethodKind.DelegateInvoke } && graph.Shapes.HasSource(method);

@@ -69,10 +69,10 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
     /// <summary>The object that has a member which is used without a receiver.</summary>
     public Node? OwnerOf(ISymbol field) => field.IsStatic ? Untyped(Allocation.Static) : This;
 
-    public Node Sink(SinkKind kind, string? reason = null)
+    public Node Sink(SinkKind kind, string? reason = null, ISymbol? counter = null)
     {
         var node = Untyped();
-        node.Sink = new(kind, Syntax, reason);
+        node.Sink = new(kind, Syntax, reason) { Counter = counter };
         Function.Sinks.Add(node);
         return node;
     }

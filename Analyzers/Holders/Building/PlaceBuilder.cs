@@ -49,10 +49,14 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     {
         var (target, value) = (assignment.Target, member.Evaluate(assignment.Value));
         var compound = assignment as ICompoundAssignmentOperation;
-        if (IsCounter(target))
+        if (CounterAt(target) is { } counter)
         {
             var isReset = compound is null && assignment.Value.ConstantValue.HasValue;
-            member.Calls.Count(value, subtracts: isReset || compound?.OperatorKind == BinaryOperatorKind.Subtract);
+            member.Calls.Count(
+                counter,
+                value,
+                subtracts: isReset || compound?.OperatorKind == BinaryOperatorKind.Subtract
+            );
             return null;
         }
 
@@ -173,8 +177,10 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         return null;
     }
 
-    public bool IsCounter(IOperation place) =>
-        place is IMemberReferenceOperation reference && writer.ContractOf(reference.Member).Counts;
+    public ISymbol? CounterAt(IOperation place) =>
+        place is IMemberReferenceOperation reference && writer.ContractOf(reference.Member).Counts
+            ? reference.Member
+            : null;
 
     private Node? Read(IMemberReferenceOperation reference, Node? owner) =>
         reference switch

@@ -55,7 +55,11 @@ internal enum Allocation
 /// <param name="Kind">What happens to the value.</param>
 /// <param name="Syntax">Where it happens.</param>
 /// <param name="Reason">Why the code is not checked, for <see cref="SinkKind.Unchecked"/>.</param>
-internal sealed record Sink(SinkKind Kind, SyntaxNode Syntax, string? Reason = null);
+internal sealed record Sink(SinkKind Kind, SyntaxNode Syntax, string? Reason = null)
+{
+    /// <summary>The counter that is changed, or the member that reports or releases.</summary>
+    public ISymbol? Counter { get; init; }
+}
 
 internal enum SinkKind
 {

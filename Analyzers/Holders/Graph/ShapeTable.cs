@@ -16,6 +16,13 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
     );
     private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<(Shape, ShapeKind, int), bool> _has = [];
+    private ILookup<ISymbol, INamedTypeSymbol>? _subtypes;
+
+    public static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
+        container
+            .GetTypeMembers()
+            .SelectMany(type => TypesIn(type).Prepend(type))
+            .Concat((container as INamespaceSymbol)?.GetNamespaceMembers().SelectMany(TypesIn) ?? []);
 
     public Shape Of(ITypeSymbol type) =>
         _shapes.TryGetValue(type, out var known) ? known : _shapes[type] = new(type, this);
@@ -24,6 +31,18 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
         symbol.ContainingAssembly is { } assembly && _projects.TryGetValue(assembly, out var project) ? project : null;
 
     public bool HasSource(ISymbol symbol) => ProjectOf(symbol) is not null;
+
+    /// <summary>The types in source that are this type, derive from it or implement it.</summary>
+    public IEnumerable<INamedTypeSymbol> SubtypesOf(ITypeSymbol type)
+    {
+        _subtypes ??= (
+            from project in _projects.Values
+            from declared in TypesIn(project.Compilation.Assembly.GlobalNamespace)
+            from parent in declared.SelfAndBases()
+            select (Parent: (ISymbol)parent.OriginalDefinition, Type: declared)
+        ).ToLookup(pair => pair.Parent, pair => pair.Type, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
+        return _subtypes[type.OriginalDefinition];
+    }
 
     /// <summary>Whether the value is a buffer of that kind, or has one in its elements or members.</summary>
     public bool Has(Shape shape, ShapeKind buffer, int depth = MaxEntryDepth) =>

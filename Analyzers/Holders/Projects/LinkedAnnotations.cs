@@ -23,9 +23,15 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
             cancellationToken
         );
 
+    /// <summary>Like an annotation file, the setting of the analyzed project also holds for the projects below it.</summary>
+    public bool ChecksLibraryCaches(LinkedProject project) =>
+        AnalyzedAbove(project).Append(project).Any(one => one.Input.ChecksLibraryCaches);
+
     /// <summary>False if a source of cached bytes is annotated only in a file that the project's own build does not read.</summary>
     public bool OwnBuildKnowsAllSources(LinkedProject project)
     {
+        if (ChecksLibraryCaches(project) && !project.Input.ChecksLibraryCaches)
+            return false;
         var known = project.OwnScope.SelectMany(seen => _own[seen].Targets).Select(target => target.Annotation);
         var unknown = TargetsIn(project).Select(target => target.Annotation).Except(known);
         return !unknown.Any(annotation =>
@@ -33,11 +39,13 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
         );
     }
 
+    private IEnumerable<LinkedProject> AnalyzedAbove(LinkedProject project) =>
+        projects.Where(other => other.Input.IsAnalyzed && other.Below.Contains(project));
+
     /// <summary>The project's own lines come first, because the first line for a member wins.</summary>
     private IEnumerable<AnnotationTarget> TargetsIn(LinkedProject project)
     {
-        var analyzedAbove = projects.Where(other => other.Input.IsAnalyzed && other.Below.Contains(project));
-        var foreign = project.Below.Concat(analyzedAbove).SelectMany(other => _own[other].Targets);
+        var foreign = project.Below.Concat(AnalyzedAbove(project)).SelectMany(other => _own[other].Targets);
         return _own[project]
             .Targets.Concat(foreign.Where(target => IsInScope(target.Member.ContainingAssembly)))
             .Distinct();

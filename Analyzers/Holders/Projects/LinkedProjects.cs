@@ -46,7 +46,7 @@ internal sealed class LinkedProjects
     )
     {
         var top = UnlinkedProject.Analyzed(analyzed, options);
-        var alone = new SourceProject(analyzed, contracts, top.IsTest);
+        var alone = new SourceProject(analyzed, contracts, top.IsTest, top.ChecksLibraryCaches);
         if (!BuildProperties.FollowsReferences(options))
             return new([alone], analyzed, manifests: [], scopesBelow: []);
 
@@ -55,7 +55,7 @@ internal sealed class LinkedProjects
         var listed = manifest
             .Lists.Where(list => list.MissingFile is null && loaded.All(project => project.Name != list.Name))
             .ToList();
-        if (loaded.Count + listed.Count == 0 || !IsAnythingAnnotated())
+        if (loaded.Count + listed.Count == 0 || !MayHaveSources())
             return new([alone], analyzed, [manifest], scopesBelow: []);
 
         var parsed = listed.Select(list => list.Parse(analyzed, cancellationToken));
@@ -67,11 +67,12 @@ internal sealed class LinkedProjects
         return new(WithContracts(linked, annotations), analyzed, [manifest], [.. scopesBelow]);
 
         // Rented buffers have no holders, so the pool annotations alone are no reason to link.
-        bool IsAnythingAnnotated() =>
-            (contracts is not null && (!contracts.ChecksPools || top.HasContracts(cancellationToken)))
+        bool MayHaveSources() =>
+            (contracts is not null && (!contracts.ChecksPools || top.MayHaveSources(cancellationToken)))
             || top.AnnotationFiles.Any()
-            || loaded.Any(project => project.HasContracts(cancellationToken))
-            || listed.Any(list => list.MayBeAnnotated(cancellationToken));
+            || top.ChecksLibraryCaches
+            || loaded.Any(project => project.MayHaveSources(cancellationToken))
+            || listed.Any(list => list.MayHaveSources(cancellationToken));
     }
 
     /// <summary>The projects of a workspace, one compilation for each, and the projects below them.</summary>
@@ -84,7 +85,7 @@ internal sealed class LinkedProjects
             .Select(project => UnlinkedProject.Analyzed(project.Compilation, project.Options))
             .ToList();
         inputs.AddRange(UnlinkedProject.LoadedBelow(inputs, ReferenceManifest.Empty));
-        if (!inputs.Any(project => project.HasContracts(cancellationToken)))
+        if (!inputs.Any(project => project.MayHaveSources(cancellationToken)))
         {
             var unlinked = inputs.Select(project => new SourceProject(project.Compilation, null, project.IsTest));
             return new([.. unlinked], analyzed: null, manifests: [], scopesBelow: []);
@@ -152,7 +153,8 @@ internal sealed class LinkedProjects
                 .Select(project => new SourceProject(
                     project.Compilation,
                     annotations.ContractsOf(project),
-                    project.Input.IsTest
+                    project.Input.IsTest,
+                    annotations.ChecksLibraryCaches(project)
                 )),
         ];
 

@@ -28,11 +28,14 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
     public bool FollowsReferences => Flag("follows") ?? false;
 
+    public bool ChecksLibraryCaches => Flag("libraryCaches") ?? false;
+
     public bool? IsDeclaredTest => Flag("test");
 
     /// <summary>Searches the text without parsing it. Even an alias of an attribute has to spell its name once.</summary>
-    public bool MayBeAnnotated(CancellationToken cancellationToken) =>
-        values.Contains(AnnotationsKey)
+    public bool MayHaveSources(CancellationToken cancellationToken) =>
+        ChecksLibraryCaches
+        || values.Contains(AnnotationsKey)
         || Files(SourceKey)
             .Select(file => file.GetText(cancellationToken)!.ToString())
             .Any(text => MemoryAttributeNames.Short.Any(text.Contains));
@@ -56,6 +59,7 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
         {
             AnnotationFiles = AnnotationFiles,
             FollowsReferences = FollowsReferences,
+            ChecksLibraryCaches = ChecksLibraryCaches,
             IsDeclaredTest = IsDeclaredTest,
             NeedsAttributes = Flag("attributes") ?? true,
         };

@@ -7,4 +7,10 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// <param name="Compilation">It shares its symbols with the other linked projects.</param>
 /// <param name="Contracts">The contracts that its code sees, or null if there are none.</param>
 /// <param name="IsTest">It is a test project.</param>
-internal sealed record SourceProject(Compilation Compilation, MemoryContracts? Contracts, bool IsTest);
+/// <param name="ChecksLibraryCaches">What its code gets from a cache library is a source.</param>
+internal sealed record SourceProject(
+    Compilation Compilation,
+    MemoryContracts? Contracts,
+    bool IsTest,
+    bool ChecksLibraryCaches = false
+);

@@ -27,6 +27,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>Its own build follows references.</summary>
     public bool FollowsReferences { get; init; }
 
+    /// <summary>Its own build has <c>MemTraceLibraryCaches</c>.</summary>
+    public bool ChecksLibraryCaches { get; init; }
+
     /// <summary>Its source lacks the attributes that its own build generates.</summary>
     public bool NeedsAttributes { get; init; }
 
@@ -41,6 +44,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         {
             AnnotationFiles = [.. options.AdditionalFiles.Where(AnnotationFile.IsAnnotationFile)],
             IsAnalyzed = true,
+            ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
             IsDeclaredTest = BuildProperties.IsTestProject(options),
         };
 
@@ -66,8 +70,8 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         return found;
     }
 
-    public bool HasContracts(CancellationToken cancellationToken) =>
-        MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
+    public bool MayHaveSources(CancellationToken cancellationToken) =>
+        ChecksLibraryCaches || MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
     private static UnlinkedProject Loaded(Compilation compilation, ProjectList? list) =>
@@ -75,6 +79,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         {
             AnnotationFiles = list?.AnnotationFiles ?? [],
             FollowsReferences = list?.FollowsReferences ?? false,
+            ChecksLibraryCaches = list?.ChecksLibraryCaches ?? false,
             IsDeclaredTest = list?.IsDeclaredTest,
         };
 

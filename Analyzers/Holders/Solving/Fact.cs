@@ -15,6 +15,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>The bytes belong to an object from a <c>[TracksMemory]</c> member, whose report the path engine checks.</summary>
     public bool IsTracked { get; init; }
 
+    /// <summary>The value is from a library cache, which has small objects too. An object is an entry there only if it has a buffer.</summary>
+    public bool NeedsBuffer { get; init; }
+
     public Extent Extent { get; init; }
 
     /// <inheritdoc cref="Edge.IsPossible"/>

@@ -11,7 +11,8 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     public IEnumerable<Fact> In(Shape value, Fact fact)
     {
         var kind = KindIn(value);
-        var found = Find(value, fact, kind, part => shapes.Has(part, kind));
+        var mayBeEntry = kind == ShapeKind.Bytes || !fact.NeedsBuffer;
+        var found = Find(value, fact, kind, part => mayBeEntry && shapes.Has(part, kind));
 
         // Of the strings in a pair, the first is the key.
         return kind == ShapeKind.Bytes ? found : found.Reverse().Take(1);

@@ -48,10 +48,13 @@ internal readonly record struct Identity(Scope Scope, Acquisition? Acquisition);
 /// <summary>The steps that follow from one start.</summary>
 internal abstract class Scope;
 
-/// <summary>The flow from the calls of an annotated member.</summary>
+/// <summary>The flow from the calls of a member that returns cached bytes.</summary>
 internal sealed class SourceScope(IMethodSymbol source) : Scope
 {
     public IMethodSymbol Source => source;
+
+    /// <summary>The path engine knows only the members that have an attribute or an annotation line.</summary>
+    public required bool IsAnnotated { get; init; }
 }
 
 /// <summary>The flow from the reads of a field that holds payload.</summary>

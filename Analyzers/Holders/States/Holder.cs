@@ -34,7 +34,11 @@ internal sealed record ChainStep(SyntaxNode Syntax, string Text);
 /// <param name="State">The state.</param>
 /// <param name="Reason">Why, as a clause about the bytes: <c>nothing counts them</c>.</param>
 /// <param name="Evidence">The count or the removal that the reason speaks of.</param>
-internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode? Evidence = null);
+internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode? Evidence = null)
+{
+    /// <summary>The counter that has the bytes, or the member that reports or releases them. Null if no single count decided.</summary>
+    public ISymbol? Counter { get; init; }
+}
 
 /// <summary>A later state is worse.</summary>
 internal enum HolderState

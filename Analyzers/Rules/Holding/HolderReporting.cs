@@ -11,7 +11,11 @@ internal static class HolderReporting
     {
         var analysis = context.Analysis;
         var followsReferences = BuildProperties.FollowsReferences(context.Start.Options);
-        if (context.Contracts is null && !followsReferences)
+        if (
+            context.Contracts is null
+            && !followsReferences
+            && !BuildProperties.ChecksLibraryCaches(context.Start.Options)
+        )
             return;
         context.Start.RegisterSemanticModelAction(file =>
             Report(tree => tree == file.SemanticModel.SyntaxTree, file.ReportDiagnostic, file.CancellationToken)

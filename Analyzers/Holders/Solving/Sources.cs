@@ -1,0 +1,66 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Finds the members that return cached bytes, and starts a flow at each call of one.</summary>
+internal sealed class Sources(FlowGraph graph, Solver solver)
+{
+    /// <summary>Each source, with the port of its payload.</summary>
+    public List<(IMethodSymbol Method, int Port)> Members { get; } = [];
+
+    /// <summary>The types of the entry objects that are lent.</summary>
+    public HashSet<Shape> Entries { get; } = [];
+
+    public void StartAtCalls()
+    {
+        var sources =
+            from project in graph.Projects.Projects
+            from method in CandidatesIn(project)
+            from port in project.SourcePorts(method)
+            let contract = project.ContractOf(method).At(port)
+            select (Method: method, Port: port, contract.Lends, Tracks: contract.Tracks is not null);
+        var started = new HashSet<Node>();
+        foreach (var (method, port, lends, tracks) in sources.Distinct().OrderBy(source => !source.Method.IsAbstract))
+        {
+            Members.Add((method, port));
+            var scope = new SourceScope(method) { IsAnnotated = lends || tracks };
+            var origin = new Fact { IsCopy = tracks && !lends, NeedsBuffer = !scope.IsAnnotated };
+            foreach (var call in graph.CallsOf(method).Concat(graph.CallersOf(method)))
+            {
+                var isChecked = scope.IsAnnotated || call.Caller.Project.ChecksLibraryCaches;
+                if (isChecked && call.ValueAt(port) is { } result && started.Add(result))
+                    StartAt(scope, result, origin with { Acquisition = new(call.Syntax, call.Caller) });
+            }
+        }
+    }
+
+    private static IEnumerable<IMethodSymbol> CandidatesIn(SourceProject project) =>
+        (project.Contracts?.Members ?? [])
+            .Select(member => (member as IPropertySymbol)?.GetMethod ?? member)
+            .OfType<IMethodSymbol>()
+            .Concat(project.ChecksLibraryCaches ? LibraryCaches.SourcesIn(project.Compilation) : []);
+
+    private void StartAt(SourceScope scope, Node result, Fact origin)
+    {
+        // Nothing says which strings of a tracked object are its bulk data.
+        var isTrackedObject = origin.IsCopy && result.Shape.Contents().Any(content => !IsSystem(content.Shape.Type));
+        origin = origin with
+        {
+            IsTracked = isTrackedObject && IsKnownToPaths(scope.Source, result.Function.Project),
+            IsPossible = isTrackedObject && !graph.Shapes.Has(result.Shape, ShapeKind.Bytes),
+        };
+        foreach (var fact in solver.Types.In(result.Shape, origin))
+        {
+            if (fact is { Entry: { } entry, IsCopy: false })
+                Entries.Add(entry);
+            solver.Start(scope, result, fact);
+        }
+    }
+
+    /// <summary>The path engine does not read the annotation files of other projects.</summary>
+    private bool IsKnownToPaths(IMethodSymbol source, SourceProject caller) =>
+        (graph.Shapes.ProjectOf(source) ?? caller) == caller || caller.Contracts?.IsOnlyAnnotated(source) == false;
+}
