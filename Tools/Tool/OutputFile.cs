@@ -17,6 +17,15 @@ internal static class OutputFile
 
     public static void Write(string path, string text) => Change(path, () => File.WriteAllText(path, text));
 
+    /// <summary>Adds text in the encoding of the file. The bytes that it has are not written again.</summary>
+    public static void Append(string path, string text) => Change(path, () =>
+        {
+            using var file = File.Open(path, FileMode.OpenOrCreate);
+            using var reader = new StreamReader(file);
+            reader.ReadToEnd();
+            file.Write(reader.CurrentEncoding.GetBytes(text));
+        });
+
     public static void Delete(string path) => Change(path, () => File.Delete(path));
 
     private static void Change(string path, Action change)

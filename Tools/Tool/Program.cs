@@ -9,7 +9,7 @@ namespace MemTrace.Tool;
 /// <summary>The command <c>memtrace</c>.</summary>
 internal static class Program
 {
-    private const string Usage = "Usage: memtrace check|explain|test [options]. Add --help to list the options.";
+    private const string Usage = "Usage: memtrace map|init|check|explain|test [options]. Add --help to list the options.";
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {
@@ -22,6 +22,8 @@ internal static class Program
             "Finds pooled buffers and cached bytes that are leaked, released twice or never counted."
         )
         {
+            new MapCommand(terminal),
+            new InitCommand(terminal),
             new CheckCommand(terminal),
             new ExplainMemberCommand(terminal),
             new TestCommand(terminal, [.. args.Skip(end + 1)]),

@@ -1,24 +1,20 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Options;
+using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
-using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Tool.Checking;
 
 /// <summary>Says where the setup of a solution makes a check cover less, or more, than the user may expect.</summary>
 internal sealed class SetupNotes(string solutionFolder)
 {
-    private const string HowToAnnotate =
-        "To check a cache, name the member that returns its bytes in MemTrace.Annotations.txt beside the project, "
-        + "with a line such as 'LendsMemory ; Shop.PageCache.Get'. To add such a file to every project, use --annotations FILE.";
-
     /// <summary>The start of MEMTRACE03. The workspace gives the messages of MSBuild without their codes.</summary>
     private const string MisnamedFile = "MemTrace does not read";
 
     private readonly List<string> _notes = [];
     private readonly SortedSet<string> _overridden = new(StringComparer.Ordinal);
     private readonly HashSet<string> _readFiles = [];
-    private bool _hasOwnAnnotations;
+    private readonly List<LoadedProject> _projects = [];
 
     public void Add(LoadedProject project)
     {
@@ -31,10 +27,7 @@ internal sealed class SetupNotes(string solutionFolder)
                 .Select(message => $"{name}: {message}")
         );
         _readFiles.UnionWith(files.Where(AnnotationFile.IsAnnotationFile).Select(file => Path.GetFullPath(file.Path)));
-
-        var withoutPools = new AnalyzerOptions(files);
-        _hasOwnAnnotations =
-            _hasOwnAnnotations || SharedAnalysis.Of(project.Compilation, withoutPools).Contracts(default) is not null;
+        _projects.Add(project);
     }
 
     /// <param name="projects">The results of the projects that were added.</param>
@@ -58,10 +51,18 @@ internal sealed class SetupNotes(string solutionFolder)
 
         if (!projects.Exists(project => project.IsChecked))
             yield return "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers.";
-        else if (!_hasOwnAnnotations && !isOnlyForPools)
-            yield return "Only pooled buffers were checked, because no cache is annotated.";
+        else if (!isOnlyForPools && !_projects.Exists(project => project.HasOwnAnnotations()))
+            yield return $"Only {Checked()} were checked, because no cache is annotated.";
         else
             yield break;
-        yield return HowToAnnotate;
+        foreach (var note in InitAdvice.Candidates(new(_projects)))
+            yield return note;
+    }
+
+    private string Checked()
+    {
+        var pools = _projects.Exists(project => BuildProperties.ChecksPools(project.Options));
+        var libraries = _projects.Exists(project => BuildProperties.ChecksLibraryCaches(project.Options));
+        return pools && libraries ? "pooled buffers and library caches" : pools ? "pooled buffers" : "library caches";
     }
 }

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Projects;
@@ -50,7 +49,7 @@ internal sealed class SolutionHolders
             finding.Rule.Id == Descriptors.MT5001CouldNotBeChecked.Id && warned.Contains(finding.Place)
         );
         var seesAnnotations = _linked.Projects.Any(linked =>
-            linked.Contracts is not null && linked.Compilation.AssemblyName == project.Compilation.AssemblyName
+            (linked.Contracts is not null || linked.ChecksLibraryCaches) && linked.Compilation.AssemblyName == project.Compilation.AssemblyName
         );
         return own with
         {
@@ -63,15 +62,7 @@ internal sealed class SolutionHolders
         _projects.Find(project => project.Compilation.ContainsSyntaxTree(place.SourceTree!));
 
     private IEnumerable<Analyzers.Rules.Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
-        OwnerOf(file.GetLocation(default)) is { } project
-            ? SharedAnalysis
-                .Of(project.Compilation, project.Options)
-                .Findings(
-                    project.Compilation.GetSemanticModel(file),
-                    AnalysisOptions.For(project.Options.AnalyzerConfigOptionsProvider, file),
-                    cancellation
-                )
-            : [];
+        OwnerOf(file.GetLocation(default))?.PathFindings(file, cancellation) ?? [];
 
     /// <summary>A holder in a project that is not checked is shown with a checked project on its chain. No baseline there can name it.</summary>
     private IEnumerable<(LoadedProject? Project, Finding Finding)> Describe(Diagnostic holder)

@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Tool.Checking;
@@ -64,7 +62,7 @@ internal sealed record TargetResult(
 
         List<ProjectProblem> problems = [];
         if (errors.Count > 0)
-            problems.Add(new("some code does not compile", [.. Describe(errors)]));
+            problems.Add(ProjectProblem.OfCompiler(errors));
         if (crashes.Count > 0)
             problems.Add(new("the analyzer has failed", [.. crashes.Distinct()]));
         return new(
@@ -97,12 +95,6 @@ internal sealed record TargetResult(
                     Message = $"{place.Subject} was not checked: {place.Gap}.",
                 };
     }
-
-    private static IEnumerable<string> Describe(List<Diagnostic> errors) =>
-        errors
-            .OrderBy(error => error.Location.SourceTree?.FilePath, StringComparer.Ordinal)
-            .ThenBy(error => error.Location.SourceSpan.Start)
-            .Select(error => CSharpDiagnosticFormatter.Instance.Format(error, CultureInfo.InvariantCulture));
 
     /// <summary>
     /// The analyzers get a copy of the compilation, and keep their work with it. The verdicts are read from that copy, so

@@ -13,23 +13,14 @@ internal sealed class CheckCommand : Command
     private readonly LoadArguments _load;
     private readonly SettingsOptions _settings = new();
     private readonly SourceRootOption _sourceRoot = new();
-    private readonly Option<string[]> _projects = new("--project")
-    {
-        Description = "Check only this project. May be repeated.",
-        HelpName = "NAME",
-    };
     private readonly Option<bool> _undecided = new("--undecided")
     {
         Description = "List the undecided copies. Otherwise they are only counted.",
         Arity = ArgumentArity.Zero,
     };
-    private readonly Option<string> _format = Choice<Format>("--format", "The format of the report.");
-    private readonly Option<string> _output = new("--output")
-    {
-        Description = "Write the report to a file, and print it as text.",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _failOn = Choice<FailOn>("--fail-on", "What gives the exit code 1.");
+    private readonly ChoiceOption<Format> _format = new("--format", "The format of the report.");
+    private readonly OutputOption _output = new();
+    private readonly ChoiceOption<FailOn> _failOn = new("--fail-on", "What gives the exit code 1.");
     private readonly Option<bool> _writeBaseline = new("--write-baseline")
     {
         Description = $"Suppress today's warnings in {BaselineFile.Name} in each project.",
@@ -41,11 +32,11 @@ internal sealed class CheckCommand : Command
     {
         _terminal = terminal;
         Array.ForEach<Option>(
-            [_settings.Pools, _settings.Annotations, _undecided, _format, _output, _failOn, _writeBaseline, _projects],
+            [.. _settings.All, _undecided, _format, _output, _failOn, _writeBaseline],
             Add
         );
         Add(_sourceRoot);
-        _load = new(this);
+        _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
 
@@ -56,28 +47,16 @@ internal sealed class CheckCommand : Command
         Markdown,
     }
 
-    /// <summary>The first value is the default.</summary>
-    private static Option<string> Choice<T>(string name, string description)
-        where T : struct, Enum
-    {
-        string[] values = [.. Enum.GetNames<T>().Select(value => value.ToLowerInvariant())];
-        return new Option<string>(name)
-        {
-            Description = description,
-            DefaultValueFactory = _ => values[0],
-        }.AcceptOnlyFromAmong(values);
-    }
-
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var format = Enum.Parse<Format>(parsed.GetRequiredValue(_format), ignoreCase: true);
-        var failOn = Enum.Parse<FailOn>(parsed.GetRequiredValue(_failOn), ignoreCase: true);
+        var format = _format.Read(parsed);
+        var failOn = _failOn.Read(parsed);
         var (file, writesBaseline, settings) = (
             parsed.GetValue(_output),
             parsed.GetValue(_writeBaseline),
             _settings.Read(parsed)
         );
-        var options = _load.OptionsOf(parsed, _terminal) with { Projects = parsed.GetValue(_projects) ?? [] };
+        var options = _load.OptionsOf(parsed, _terminal);
         var sourceRoot = _sourceRoot.Read(parsed);
 
         // A run that fails must show why.

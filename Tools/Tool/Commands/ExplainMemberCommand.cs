@@ -16,7 +16,7 @@ internal sealed class ExplainMemberCommand : Command
         };
         var (arguments, settings) = (new ExplainArguments(), new SettingsOptions());
         Array.ForEach<Argument>([path, arguments.Member], Add);
-        Array.ForEach<Option>([settings.Pools, settings.Annotations, arguments.Brief, arguments.Stats], Add);
+        Array.ForEach<Option>([.. settings.All, arguments.Brief, arguments.Stats], Add);
         SetAction(
             (parsed, _) =>
                 ExplainCommand.ExplainAsync(

@@ -11,6 +11,11 @@ internal sealed class LoadArguments
         Description = "A solution, a solution filter, a project, or a folder that has one.",
         DefaultValueFactory = _ => ".",
     };
+    private readonly Option<string[]> _projects = new("--project")
+    {
+        Description = "Use only this project. May be repeated.",
+        HelpName = "NAME",
+    };
     private readonly Option<string> _framework = new("--framework", "-f")
     {
         Description = "Use only this target framework.",
@@ -32,9 +37,11 @@ internal sealed class LoadArguments
         Arity = ArgumentArity.Zero,
     };
 
-    public LoadArguments(Command command)
+    public LoadArguments(Command command, bool selectsProjects = false)
     {
         command.Add(_path);
+        if (selectsProjects)
+            command.Add(_projects);
         command.Add(_framework);
         command.Add(_configuration);
         command.Add(_properties);
@@ -42,6 +49,17 @@ internal sealed class LoadArguments
     }
 
     public string PathOf(ParseResult parsed) => parsed.GetRequiredValue(_path);
+
+    /// <summary>The arguments that make another command load the same code.</summary>
+    public IEnumerable<string> Repeat(ParseResult parsed)
+    {
+        var options =
+            from option in new Option[] { _projects, _framework, _configuration, _properties }
+            from token in parsed.GetResult(option)?.Tokens ?? []
+            from word in new[] { option.Name, token.Value }
+            select word;
+        return PathOf(parsed) is not "." and var path ? options.Prepend(path) : options;
+    }
 
     /// <exception cref="BadInputException">A property has no name or no value.</exception>
     public LoadOptions OptionsOf(ParseResult parsed, Terminal terminal)
@@ -59,6 +77,7 @@ internal sealed class LoadArguments
 
         return new()
         {
+            Projects = parsed.GetValue(_projects) ?? [],
             Framework = parsed.GetValue(_framework),
             Properties = properties,
             Restores = !parsed.GetValue(_noRestore),

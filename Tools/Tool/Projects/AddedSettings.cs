@@ -10,12 +10,25 @@ namespace MemTrace.Tool.Projects;
 
 /// <summary>What the command line adds to a project's own settings.</summary>
 /// <exception cref="BadInputException">An annotation file cannot be read, or has a name that the analyzer ignores.</exception>
-internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annotationFiles)
+internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annotationFiles, bool checksLibraryCaches = false)
 {
     private readonly ImmutableArray<AdditionalText> _annotations = [.. annotationFiles.Select(Read)];
 
     public AnalyzerOptions AddTo(AnalyzerOptions own) =>
-        new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, checksPools));
+        new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, this));
+
+    /// <summary>Adds an annotation file that is not on disk.</summary>
+    public static AnalyzerOptions AddFile(AnalyzerOptions own, string path, string text) =>
+        own.WithAdditionalFiles(own.AdditionalFiles.Add(new TextFile(path, SourceText.From(text))));
+
+    /// <summary>Null if the project's own value applies. The tool follows references once for the whole solution, and not in each executable.</summary>
+    private string? ValueOf(string key)
+    {
+        var isTurnedOn = (checksPools && Is(BuildProperties.Pools)) || (checksLibraryCaches && Is(BuildProperties.LibraryCaches));
+        return isTurnedOn ? bool.TrueString : Is(BuildProperties.FollowReferences) ? bool.FalseString : null;
+
+        bool Is(string property) => AnalyzerConfigOptions.KeyComparer.Equals(key, property);
+    }
 
     private static AdditionalText Read(string path)
     {
@@ -35,24 +48,20 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
         public override SourceText GetText(CancellationToken cancellationToken = default) => text;
     }
 
-    private sealed class Provider(AnalyzerConfigOptionsProvider own, bool checksPools) : AnalyzerConfigOptionsProvider
+    private sealed class Provider(AnalyzerConfigOptionsProvider own, AddedSettings added) : AnalyzerConfigOptionsProvider
     {
-        public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(own.GlobalOptions, checksPools);
+        public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(own.GlobalOptions, added);
 
         public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => own.GetOptions(tree);
 
         public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => own.GetOptions(textFile);
     }
 
-    private sealed class Properties(AnalyzerConfigOptions own, bool checksPools) : AnalyzerConfigOptions
+    private sealed class Properties(AnalyzerConfigOptions own, AddedSettings added) : AnalyzerConfigOptions
     {
         public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value)
         {
-            // The tool follows references once for the whole solution, and not in each executable.
-            value =
-                KeyComparer.Equals(key, BuildProperties.FollowReferences) ? bool.FalseString
-                : KeyComparer.Equals(key, BuildProperties.Pools) && checksPools ? bool.TrueString
-                : null;
+            value = added.ValueOf(key);
             return value is not null || own.TryGetValue(key, out value);
         }
     }

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -15,4 +17,11 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
 
     /// <summary>The warnings and errors of MSBuild. They may explain compiler errors.</summary>
     public IReadOnlyList<string> BuildMessages { get; init; } = [];
+
+    /// <summary>Whether it sees an attribute or an annotation line. The settings for pools and library caches do not count.</summary>
+    public bool HasOwnAnnotations() => SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
+
+    /// <summary>What the rules about paths find in one of its files.</summary>
+    public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
+        SharedAnalysis.Of(Compilation, Options).Findings(Compilation.GetSemanticModel(file), AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file), cancellation);
 }

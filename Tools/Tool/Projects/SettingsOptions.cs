@@ -12,6 +12,13 @@ internal sealed class SettingsOptions
             Arity = ArgumentArity.Zero,
         };
 
+    public Option<bool> LibraryCaches { get; } =
+        new("--library-caches")
+        {
+            Description = "Follow bytes from IMemoryCache and other library caches, as MemTraceLibraryCaches does.",
+            Arity = ArgumentArity.Zero,
+        };
+
     public Option<string[]> Annotations { get; } =
         new("--annotations")
         {
@@ -19,6 +26,8 @@ internal sealed class SettingsOptions
             HelpName = "FILE",
         };
 
+    public Option[] All => [Pools, LibraryCaches, Annotations];
+
     /// <exception cref="BadInputException">An annotation file cannot be used.</exception>
-    public AddedSettings Read(ParseResult parsed) => new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? []);
+    public AddedSettings Read(ParseResult parsed) => new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? [], parsed.GetValue(LibraryCaches));
 }

@@ -63,7 +63,7 @@ internal static partial class MarkdownReport
             output.WriteLine($"\n{fence}{language}\n{code}\n{fence}");
     }
 
-    private static string Escape(string text) => Markup().Replace(Words.Printable(text), @"\$0");
+    public static string Escape(string text) => Markup().Replace(Words.Printable(text), @"\$0");
 
     /// <summary>What starts inline markup, a list or an automatic link.</summary>
     [GeneratedRegex(@"[\\`*_\[\]<>|~&#$@]|^[-+=]|:(?=//)|(?<=www)\.|(?<=^\d+)[.)]")]

@@ -1,5 +1,6 @@
 using MemTrace.Tool.Checking;
 using Microsoft.CodeAnalysis;
+using static MemTrace.Tool.Reports.TextStyle;
 
 namespace MemTrace.Tool.Reports;
 
@@ -9,12 +10,6 @@ namespace MemTrace.Tool.Reports;
 /// <param name="hasColors">Whether to use escape sequences.</param>
 internal sealed class TextReport(TextWriter output, string folder, bool hasColors)
 {
-    private const string Bold = "1",
-        Faint = "2",
-        Red = "1;31",
-        Yellow = "1;33",
-        Cyan = "1;36";
-
     private readonly HashSet<object> _printed = [];
 
     /// <summary>Prints the faults of a project that has just been checked.</summary>
@@ -112,5 +107,5 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
             $"{name.PadRight(width)}  {counts[0], 5}  {counts[1], 6}  {counts[2], 9}  {remark}".TrimEnd();
     }
 
-    private string Paint(string style, string text) => hasColors ? $"\e[{style}m{text}\e[0m" : text;
+    private string Paint(string style, string text) => hasColors ? Apply(style, text) : text;
 }

@@ -1,0 +1,19 @@
+using System.CommandLine;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary>An option whose values are the names of an enum, in lower case. The first is the default.</summary>
+internal sealed class ChoiceOption<T> : Option<string>
+    where T : struct, Enum
+{
+    public ChoiceOption(string name, string description)
+        : base(name)
+    {
+        string[] values = [.. Enum.GetNames<T>().Select(value => value.ToLowerInvariant())];
+        Description = description;
+        DefaultValueFactory = _ => values[0];
+        this.AcceptOnlyFromAmong(values);
+    }
+
+    public T Read(ParseResult parsed) => Enum.Parse<T>(parsed.GetRequiredValue(this), ignoreCase: true);
+}

@@ -1,0 +1,59 @@
+using System.CommandLine;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary><c>memtrace map</c></summary>
+internal sealed class MapCommand : Command
+{
+    private readonly Terminal _terminal;
+    private readonly LoadArguments _load;
+    private readonly SettingsOptions _settings = new();
+    private readonly SourceRootOption _sourceRoot = new();
+    private readonly ChoiceOption<Format> _format = new("--format", "The format of the map.");
+    private readonly OutputOption _output = new();
+
+    public MapCommand(Terminal terminal)
+        : base("map", "Shows where the bytes of each cache end up, and whether they are counted there.")
+    {
+        _terminal = terminal;
+        Array.ForEach<Option>([_format, _output, _settings.LibraryCaches, _settings.Annotations, _sourceRoot], Add);
+        _load = new(this, selectsProjects: true);
+        SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
+    }
+
+    private enum Format
+    {
+        Text,
+        Markdown,
+        Html,
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed)
+    {
+        var (format, file) = (_format.Read(parsed), parsed.GetValue(_output));
+        var (settings, sourceRoot) = (_settings.Read(parsed), _sourceRoot.Read(parsed));
+        if (file is not null)
+            OutputFile.Prepare(file);
+
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
+        var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
+        _terminal.ShowProgress("Following cached bytes");
+        var map = MapBuilder.Build(compiled, Path.GetFileNameWithoutExtension(solution.File.Path), sourceRoot ?? solution.File.Folder);
+        _terminal.HideProgress();
+
+        _terminal.Output.Write(Render(map, file is null ? format : Format.Text, _terminal.HasColors));
+        if (file is not null)
+            OutputFile.Write(file, Render(map, format, hasColors: false));
+        return map.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
+    }
+
+    private static string Render(MemoryMap map, Format format, bool hasColors) =>
+        format switch
+        {
+            Format.Markdown => new MarkdownMap(map).Render(),
+            Format.Html => new HtmlMap(map).Render(),
+            _ => new TextMap(map, hasColors).Render(),
+        };
+}

@@ -1,0 +1,155 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>An output that returns what a cache keeps. See <see cref="Proposal"/> for the two sentences.</summary>
+internal sealed record Lender(Output Output, string Reason, string? Doubt)
+{
+    public INamedTypeSymbol Cache => Output.Method.ContainingType;
+
+    public bool IsSure => Doubt is null;
+}
+
+/// <summary>Finds the members that return cached values.</summary>
+/// <remarks>
+/// A sure lender needs three things. Its value comes from a collection of its class. That value has a buffer. And the class shows a
+/// <see cref="CacheSigns">sign</see> of being a cache, without which it may be any table.
+/// </remarks>
+internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSigns signs)
+{
+    public IEnumerable<Lender> Find()
+    {
+        var lenders = WithoutNesting([.. code.Types.Where(type => type.TypeKind == TypeKind.Class).SelectMany(LendersOf)]);
+        if (lenders.Exists(lender => lender.IsSure))
+            return lenders;
+
+        // Without a cache of buffers, a bounded cache of strings or of any type is where the memory goes.
+        return lenders.Select(lender => lender.Output.HasKey && HasOpenSize(lender.Output.Type) && IsBoundedCache(lender.Cache) ? lender with { Doubt = null } : lender);
+    }
+
+    private bool HasOpenSize(ITypeSymbol value) => code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
+
+    private bool IsBoundedCache(INamedTypeSymbol type) => signs.OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
+
+    /// <summary>
+    /// The analyzer takes a lent object for an entry, and starts no flow at that object's own lenders. So a member that returns a
+    /// shard gets no line, and neither do the members of an entry.
+    /// </summary>
+    private List<Lender> WithoutNesting(List<Lender> lenders)
+    {
+        var shards = lenders.FindAll(lender => lender.IsSure && signs.OfClass(lender.Cache) is { IsBounded: true });
+        var rest = lenders.FindAll(outer => !shards.Exists(inner => Returns(outer, inner.Cache)));
+        return rest.FindAll(inner => !rest.Exists(outer => outer.IsSure && Returns(outer, inner.Cache)));
+    }
+
+    private bool Returns(Lender lender, INamedTypeSymbol type) =>
+        code.Shapes.Of(lender.Output.Type).Layers.Any(value => value.Kind == ShapeKind.Object && code.Shapes.Of(type).DerivesFrom(value.Type));
+
+    private IEnumerable<Lender> LendersOf(INamedTypeSymbol type)
+    {
+        var storage = StorageOf(type).ToHashSet(SymbolEqualityComparer.Default);
+        if (storage.Count == 0)
+            return [];
+
+        var reads = new StorageReads(code, type, storage);
+        var lenders = (
+            from method in type.GetMembers().OfType<IMethodSymbol>()
+            where MayLend(method)
+            from output in Output.AllOf(method)
+            let value = ValueOf(output)
+            where value.Payload != Payload.None && !code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
+            from field in reads.Behind(output).OrderByDescending(field => signs.Of(type, field)?.Strength).Take(1)
+            select Judge(output, field, value.Type, value.Payload)
+        ).OfType<Lender>().ToList();
+
+        // A private helper needs a line only in a class that uses its cache itself, such as a stream.
+        var visible = lenders.FindAll(lender => IsVisible(lender.Output.Method));
+        return visible.Exists(lender => lender.IsSure)
+            ? visible
+            : lenders.Where(lender => lender.IsSure || visible.Count == 0 || visible.Contains(lender));
+    }
+
+    private static bool IsVisible(IMethodSymbol method) =>
+        method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty;
+
+    private bool MayLend(IMethodSymbol method) =>
+        method is
+        {
+            IsImplicitlyDeclared: false,
+            MethodKind: MethodKind.Ordinary or MethodKind.PropertyGet or MethodKind.ExplicitInterfaceImplementation,
+            Name: not nameof(ToString),
+        }
+        && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource) && !Vocabulary.Removal.IsIn(method.Name);
+
+    private IEnumerable<ISymbol> StorageOf(INamedTypeSymbol type)
+    {
+        var fields = type.SelfAndBases().OfType<INamedTypeSymbol>().Where(code.Shapes.HasSource).SelectMany(SolutionCode.FieldsOf);
+        var isCollection = code.Shapes.Of(type).Parts.Length > 0;
+        return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
+            where signs.Of(type, field.Symbol) is null ? IsTableOfBuffers(field.Type) : CanStore(field.Type) || IsOwnStorage(type, field.Type)
+            select field.Symbol.OriginalDefinition;
+    }
+
+    private bool IsTableOfBuffers(ITypeSymbol type) =>
+        code.Shapes.Of(type).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
+        && value.Kind == ShapeKind.Bytes
+        && payloads.In(value.Type) == Payload.Buffer;
+
+    private bool CanStore(ITypeSymbol type) =>
+        code.Shapes.Of(type) switch
+        {
+            _ when IsPool(type) => false,
+            { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
+            { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name) || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
+            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || Shape.ArgumentsOf(type).Any(),
+            _ => false,
+        };
+
+    /// <summary>A bounded cache may keep its values in one slab, or in a table class that shows no sign itself.</summary>
+    private bool IsOwnStorage(INamedTypeSymbol cache, ITypeSymbol type) =>
+        IsBoundedCache(cache)
+        && code.Shapes.Of(type) switch
+        {
+            { Kind: ShapeKind.Bytes, IsOutput: false } => payloads.In(type) == Payload.Buffer,
+            { Kind: ShapeKind.Object, Type: INamedTypeSymbol table } when !IsPool(table) && signs.OfClass(table) is null =>
+                SolutionCode.FieldsOf(table).Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
+            _ => false,
+        };
+
+    /// <summary>A pool does not keep what it returns.</summary>
+    private static bool IsPool(ITypeSymbol type) => type.Name.EndsWith("Pool", StringComparison.Ordinal);
+
+    /// <summary>For a generic class, the largest value that it is used with.</summary>
+    private (ITypeSymbol Type, Payload Payload) ValueOf(Output output)
+    {
+        var substituted =
+            from use in signs.UsesOf(output.Method.ContainingType)
+            from method in use.Type.GetMembers(output.Method.Name).OfType<IMethodSymbol>()
+            where SymbolEqualityComparer.Default.Equals(method.OriginalDefinition, output.Method)
+            select output.In(method).Type;
+        return substituted.Append(output.Type).Select(type => (Type: type, Payload: payloads.In(type))).MaxBy(value => value.Payload);
+    }
+
+    /// <summary>Null if the evidence is too weak even for a comment.</summary>
+    private Lender? Judge(Output output, ISymbol field, ITypeSymbol value, Payload payload)
+    {
+        var owner = output.Method.ContainingType;
+        var sign = signs.Of(owner, field);
+        var needed = sign?.Strength == SignStrength.Strong ? Payload.Indirect : Payload.Buffer;
+        var doubts = new List<string>();
+        if (sign is null)
+            doubts.Add("Enable it if that collection is a cache.");
+        if (payload < needed)
+            doubts.Add("Enable it if these values are large.");
+        if (!output.HasKey)
+            doubts.Add("It takes no key. Enable it if the values stay in the cache.");
+        if (doubts.Count > 1 || payload < needed - 1)
+            return null;
+
+        var name = (ResultTypes.Awaited(value) ?? value).WithNullableAnnotation(NullableAnnotation.None).ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+        var reason = $"'{owner.Name}' returns '{name}' from '{field.Name}'{(sign is null ? "" : $", and {sign.Text}")}.";
+        return new(output, reason, doubts.SingleOrDefault());
+    }
+}

@@ -1,0 +1,53 @@
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Proposes the attributes of a solution's caches, pins and counters. It may use names, because it gives no verdict.</summary>
+internal static class CacheSearch
+{
+    /// <summary>Each proposal once, the sure ones first.</summary>
+    public static List<Proposal> Run(SolutionCode code)
+    {
+        var payloads = new Payloads(code);
+        var counters = new CounterFinder(code, payloads).Find().ToList();
+        var signs = new CacheSigns(code, [.. counters.Where(counter => counter.IsSure).Select(counter => counter.Target)]);
+        var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
+        return
+        [
+            .. lenders
+                .Select(lender => new Proposal(Lends, lender.Output.Target, lender.Reason, lender.Doubt))
+                .Concat(lenders.Where(lender => lender.IsSure).SelectMany(lender => ForPins(lender.Output, code)))
+                .Concat(counters)
+                .Select(proposal => AtBaseMember(proposal, code))
+                .Where(proposal => code.ProjectOf(proposal.Member) is not null)
+                .OrderBy(proposal => !proposal.IsSure)
+                .DistinctBy(proposal => (proposal.Kind, proposal.Target)),
+        ];
+    }
+
+    private static IEnumerable<Proposal> ForPins(Output lender, SolutionCode code)
+    {
+        foreach (var (release, count) in new PinFinder(code).Of(lender))
+        {
+            yield return new(Releases, release, $"This unpins a page: it decrements '{MemberWords.Of(count)}'.", Doubt: null);
+            yield return new(
+                Tracks,
+                lender.Target,
+                $"This pins a page: it increments '{MemberWords.Of(count)}'.",
+                "To check that each pin is released once, use it in place of the LendsMemory line. Holders are then not followed."
+            );
+        }
+    }
+
+    /// <summary>Callers use the interface, and its line applies to the implementations too.</summary>
+    private static Proposal AtBaseMember(Proposal proposal, SolutionCode code)
+    {
+        var parent = BaseMembers.Of(proposal.Member).FirstOrDefault(member => code.ProjectOf(member) is not null);
+        if (parent is null || proposal.Kind == Counts)
+            return proposal;
+        var target = proposal.ParameterIndex < 0 ? parent : ((IMethodSymbol)parent).Parameters[proposal.ParameterIndex];
+        return AtBaseMember(proposal with { Target = target }, code);
+    }
+}

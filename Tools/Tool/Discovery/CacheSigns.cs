@@ -1,0 +1,76 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Discovery;
+
+internal enum SignStrength
+{
+    /// <summary>The class has a cache among other things.</summary>
+    Weak,
+
+    /// <summary>Caching is the purpose of the class.</summary>
+    Strong,
+}
+
+/// <param name="Strength">How much it says.</param>
+/// <param name="Text">A clause about the class: <c>counts bytes in '_size'</c>.</param>
+internal sealed record CacheSign(SignStrength Strength, string Text)
+{
+    /// <summary>The class evicts or counts, so its author expects it to grow large.</summary>
+    public bool IsBounded { get; init; }
+}
+
+/// <summary>Tells a cache from any other class with a collection: by a name, by eviction, or by a byte counter.</summary>
+internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> counters)
+{
+    private readonly Dictionary<ISymbol, CacheSign?> _ofClass = new(SymbolEqualityComparer.Default);
+    private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
+        from type in code.Types
+        from use in SolutionCode.FieldsOf(type).Append((Symbol: type, Type: type.BaseType ?? type))
+        from generic in Traversal.From([use.Type], Shape.ArgumentsOf).OfType<INamedTypeSymbol>()
+        where generic.IsGenericType && code.Shapes.HasSource(generic)
+        select (User: use.Symbol, Type: generic)
+    ).ToLookup(use => use.Type.OriginalDefinition, SymbolEqualityComparer.Default);
+
+    /// <summary>The fields and derived classes that give a generic class its type arguments, also through its interfaces.</summary>
+    public IEnumerable<(ISymbol User, INamedTypeSymbol Type)> UsesOf(INamedTypeSymbol generic)
+    {
+        var throughBases =
+            from parent in generic.SelfAndBases().Skip(1).OfType<INamedTypeSymbol>()
+            where generic.Arity > 0 && parent.TypeArguments.SequenceEqual<ISymbol>(generic.TypeArguments, SymbolEqualityComparer.Default)
+            from use in _uses[parent.OriginalDefinition]
+            select (use.User, generic.Construct([.. use.Type.TypeArguments]));
+        return _uses[generic].Concat(throughBases);
+    }
+
+    /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
+    public CacheSign? Of(INamedTypeSymbol type, ISymbol field) => OfClass(type) ?? OfField(field) ?? OfUsers(type);
+
+    public CacheSign? OfClass(INamedTypeSymbol type) =>
+        _ofClass.GetOrCompute(type, _ =>
+        {
+            var counter = counters.FirstOrDefault(counter => SymbolEqualityComparer.Default.Equals(counter.ContainingType, type));
+            var behavior =
+                counter is not null ? $"counts bytes in '{counter.Name}'"
+                : type.MemberNames.Order(StringComparer.Ordinal).FirstOrDefault(Vocabulary.Eviction.IsIn) is { } eviction ? $"evicts ('{eviction}')"
+                : null;
+            var isNamed = type.SelfAndBases().Append(type.ContainingType ?? type).Any(part => Vocabulary.Cache.IsIn(part.Name));
+            var strength = isNamed ? SignStrength.Strong : SignStrength.Weak;
+            if (behavior is not null)
+                return new(strength, behavior) { IsBounded = true };
+            return isNamed ? new CacheSign(strength, "is named like a cache") : null;
+        });
+
+    private static CacheSign? OfField(ISymbol field) =>
+        Vocabulary.Cache.IsIn($"{field.Name} {Slot.TypeOf(field)?.Name}") ? new(SignStrength.Weak, "calls that a cache") : null;
+
+    /// <summary>A cache that exposes its tree or table has no lenders. Its callers use those of the collection.</summary>
+    private CacheSign? OfUsers(INamedTypeSymbol collection) =>
+        (
+            from use in _uses[collection]
+            where use.User is (IFieldSymbol or IPropertySymbol) and { DeclaredAccessibility: not Accessibility.Private }
+            where OfClass(use.User.ContainingType) is { IsBounded: true } || OfField(use.User) is not null
+            select new CacheSign(SignStrength.Weak, $"is used as a cache in '{MemberWords.Of(use.User)}'")
+        ).FirstOrDefault();
+}

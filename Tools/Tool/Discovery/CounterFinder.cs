@@ -1,0 +1,79 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Finds the numbers that rise and fall by sizes. One that only rises is a statistic.</summary>
+internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
+{
+    public IEnumerable<Proposal> Find()
+    {
+        var byName =
+            from file in code.Files
+            from update in file.SyntaxTree.GetRoot().DescendantNodes().Select(NumberUpdate.Of).OfType<NumberUpdate>()
+            group (File: file, Update: update) by update.Name;
+
+        // Binding is the expensive step, so the names go first.
+        var fieldNames = code.Types.SelectMany(type => type.MemberNames).ToHashSet();
+        return byName
+            .Where(same => fieldNames.Contains(same.Key) && !Vocabulary.OtherAmount.IsIn(same.Key))
+            .Where(same => same.Any(use => use.Update is { Adds: false, IsStep: false }))
+            .SelectMany(same => same)
+            .GroupBy(
+                use => use.File.GetSymbolInfo(use.Update.Target).Symbol?.OriginalDefinition,
+                use => use.Update,
+                SymbolEqualityComparer.Default
+            )
+            .Where(same => same.Key is IFieldSymbol or IPropertySymbol && NumericTypes.IsNumeric(Slot.TypeOf(same.Key)))
+            .Select(same => Judge(same.Key!, [.. same]))
+            .OfType<Proposal>();
+    }
+
+    private Proposal? Judge(ISymbol number, List<NumberUpdate> updates)
+    {
+        if (updates.Exists(update => update.Amount is null))
+            return null;
+        var added = updates.Find(update => update is { Adds: true, IsStep: false })?.Amount;
+        var subtracted = updates.Find(update => update is { Adds: false, IsStep: false })?.Amount;
+        if (added is null || subtracted is null || !Vocabulary.Size.IsIn($"{number.Name} {added} {subtracted}"))
+            return null;
+
+        var owner = number.ContainingType;
+        var kept = SolutionCode.FieldsOf(owner).Select(field => field.Type).Append(owner).Select(PayloadOfElements).Max();
+        var (saysBytes, isInCache) = (Vocabulary.Bytes.IsIn($"{number.Name} {added}"), Vocabulary.Cache.IsIn($"{owner.Name} {number.Name}"));
+
+        // The more clearly the class keeps buffers, the less the names need to say.
+        var isSure = kept switch
+        {
+            Payload.Buffer => true,
+            Payload.Indirect => saysBytes || isInCache,
+            Payload.Possible => saysBytes && isInCache,
+            _ => false,
+        };
+        if (!isSure && !saysBytes && !isInCache)
+            return null;
+        return new(
+            Counts,
+            number,
+            $"'{MemberWords.Of(number)}' rises by '{PathWords.Short(added)}' and falls by '{PathWords.Short(subtracted)}'.",
+            isSure ? null : "Enable it if it counts bytes in memory."
+        );
+    }
+
+    /// <summary>A string is left out as the key of a dictionary, where it says nothing about the values.</summary>
+    private Payload PayloadOfElements(ITypeSymbol collection)
+    {
+        var shape = code.Shapes.Of(collection);
+        var elements = shape switch
+        {
+            { Kind: not (ShapeKind.Container or ShapeKind.Object) } => [],
+            { Parts: [{ Type.Name: "KeyValuePair", Parts: [_, var value] }] } => [value.Type],
+            { Parts: [] } => Shape.ArgumentsOf(collection),
+            _ => shape.Parts.Select(part => part.Type),
+        };
+        return elements.Select(payloads.In).DefaultIfEmpty().Max();
+    }
+}

@@ -1,0 +1,116 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Finds the collections of a class that an output comes from.</summary>
+/// <remarks>
+/// It walks backwards from the returned values, through variables and the class's own helpers, and ignores the order of statements.
+/// </remarks>
+/// <param name="code">The solution.</param>
+/// <param name="owner">The class.</param>
+/// <param name="storage">Its collections. The class itself is one of them if it derives from a collection.</param>
+internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IReadOnlySet<ISymbol> storage)
+{
+    private static ISymbol? VariableOf(IOperation? value) =>
+        value switch
+        {
+            ILocalReferenceOperation local => local.Local,
+            IParameterReferenceOperation parameter => parameter.Parameter,
+            IMemberReferenceOperation member => member.Member.OriginalDefinition,
+            IConversionOperation conversion => VariableOf(conversion.Operand),
+            _ => null,
+        };
+
+    public IEnumerable<ISymbol> Behind(Output output) =>
+        Traversal.From(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload)).Select(StorageAt).OfType<ISymbol>();
+
+    private ISymbol? StorageAt(IOperation value)
+    {
+        // In 'class Tiles : Dictionary<Key, byte[]>', a call of an inherited member reads the storage.
+        var symbol = value is IInstanceReferenceOperation ? owner : VariableOf(value);
+        return symbol is not null && storage.Contains(symbol) ? symbol : null;
+    }
+
+    private bool CanHavePayload(IOperation value) =>
+        value.Type is null || !value.Type.IsValueType || code.Shapes.Of(value.Type).Kind is not (ShapeKind.Number or ShapeKind.Empty);
+
+    private IEnumerable<IOperation> ValuesOf(Output output) =>
+        output.Parameter is { } parameter
+            ? AssignedTo(parameter.OriginalDefinition, code.BodyOf(output.Method))
+            : code.BodyOf(output.Method).OfType<IReturnOperation>();
+
+    private IEnumerable<IOperation?> OriginsOf(IOperation value) =>
+        value switch
+        {
+            _ when StorageAt(value) is not null => [],
+            ILocalReferenceOperation or IParameterReferenceOperation => AssignedTo(VariableOf(value)!, Enclosing(value).Last().Descendants()),
+            IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref, Parent: IInvocationOperation call } argument => OriginsOf(call, argument.Parameter),
+            IInvocationOperation call => OriginsOf(call, parameter: null),
+            IPropertyReferenceOperation { Property.GetMethod: { } getter } read when IsHelper(getter) => [read.Instance, .. ValuesOf(new(getter))],
+            IMemberReferenceOperation read => [read.Instance],
+            IConditionalAccessInstanceOperation => [Enclosing(value).OfType<IConditionalAccessOperation>().First().Operation],
+
+            // An object that gets the whole collection is a reader or a service, and no entry.
+            IObjectCreationOperation creation => [creation.Initializer, .. InputsOf(creation.Arguments).Where(input => StorageAt(input) is null)],
+            _ => value.ChildOperations,
+        };
+
+    private IEnumerable<IOperation?> OriginsOf(IInvocationOperation call, IParameterSymbol? parameter)
+    {
+        if (IsHelper(call.TargetMethod))
+            return [call.Instance, .. ValuesOf(new(call.TargetMethod, parameter)), .. InputsOf(call.Arguments)];
+        if (Vocabulary.Removal.IsIn(call.TargetMethod.Name))
+            return [];
+        return call.Instance is { } receiver ? [receiver] : InputsOf(call.Arguments).Take(1);
+    }
+
+    private bool IsHelper(IMethodSymbol method) =>
+        code.Shapes.HasSource(method) && code.Shapes.Of(owner).DerivesFrom(method.ContainingType);
+
+    private IEnumerable<IOperation> AssignedTo(ISymbol variable, IEnumerable<IOperation> body)
+    {
+        return body.Select(ValueIn).OfType<IOperation>();
+
+        IOperation? ValueIn(IOperation step) =>
+            step switch
+            {
+                IVariableDeclaratorOperation declared when Is(declared.Symbol) => declared.Initializer,
+                IAssignmentOperation assignment when IsIn(assignment.Target) => assignment.Value,
+                IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } argument when IsIn(argument.Value) => argument,
+                IForEachLoopOperation loop when loop.Locals.Any(Is) => loop.Collection,
+                IDeclarationPatternOperation pattern when Is(pattern.DeclaredSymbol) => TestedBy(pattern),
+                IRecursivePatternOperation pattern when Is(pattern.DeclaredSymbol) => TestedBy(pattern),
+
+                // _pages[id] = page; return page;
+                IAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } element } store when IsIn(store.Value) => element.Instance,
+
+                // _pages.Add(id, page); return page;
+                IInvocationOperation { Arguments: [_, var inserted, ..] } call when IsIn(inserted.Value) && Inserts(call) => call.Instance,
+
+                // found.Add(_pages[id]); return found;
+                IInvocationOperation { Instance: { } list, Arguments: [.., var added] } call when IsIn(list) && Inserts(call) => added.Value,
+                _ => null,
+            };
+
+        bool Is(ISymbol? other) => SymbolEqualityComparer.Default.Equals(other, variable);
+
+        bool IsIn(IOperation target) =>
+            target is IDeclarationExpressionOperation or ITupleOperation ? target.ChildOperations.Any(IsIn) : Is(VariableOf(target));
+
+        bool Inserts(IInvocationOperation call) => !IsHelper(call.TargetMethod) && Vocabulary.Insertion.IsIn(call.TargetMethod.Name);
+    }
+
+    private static IEnumerable<IOperation> InputsOf(IEnumerable<IArgumentOperation> arguments) =>
+        arguments.Where(argument => argument.Parameter?.RefKind != RefKind.Out).Select(argument => argument.Value);
+
+    private static IOperation? TestedBy(IPatternOperation pattern) =>
+        Enclosing(pattern).FirstOrDefault(test => test is IIsPatternOperation or ISwitchOperation or ISwitchExpressionOperation)?.ChildOperations.First();
+
+    private static IEnumerable<IOperation> Enclosing(IOperation inner)
+    {
+        for (var outer = inner; outer is not null; outer = outer.Parent)
+            yield return outer;
+    }
+}

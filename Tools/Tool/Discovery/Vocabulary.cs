@@ -1,0 +1,42 @@
+using System.Text.RegularExpressions;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Words that suggest the purpose of a name. They match whole words of it, so <c>pin</c> is not in <c>Mapping</c>.</summary>
+internal sealed partial class Vocabulary(string alternatives)
+{
+    private readonly Regex _pattern = new($@"\b({alternatives})s?\b");
+
+    public static Vocabulary Cache { get; } =
+        new("cache|cached|caching|lru|lfu|mru|pager|mem ?table|(buffer|page) (pool|manager|mgr)");
+
+    public static Vocabulary Eviction { get; } = new(@"evict\w*|lru|lfu|victim|least recent\w*|scavenge");
+
+    public static Vocabulary Insertion { get; } = new("add|set|put|insert|store");
+
+    /// <summary>Such a member transfers ownership, and does not lend.</summary>
+    public static Vocabulary Removal { get; } =
+        new("remove|delete|evict|victim|take|pop|dequeue|drain|rent|detach|free|clear|purge");
+
+    public static Vocabulary Release { get; } =
+        new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
+
+    /// <summary>Members that have a few bytes at most.</summary>
+    public static Vocabulary Identifier { get; } = new("hash|id|key|digest|sha|checksum|signature|salt|path|name");
+
+    public static Vocabulary Content { get; } = new("data|body|content|buffer|payload|pixel");
+
+    public static Vocabulary Bytes { get; } = new("byte|memory|mem");
+
+    public static Vocabulary Size { get; } = new("byte|memory|mem|size|length|len|weight|cost|used|usage");
+
+    /// <summary>Numbers that rise and fall by lengths, but are not the amount of memory in use.</summary>
+    public static Vocabulary OtherAmount { get; } =
+        new("pos|position|offset|index|start|end|cursor|remaining|left|available|free|disk|bit|window|credit");
+
+    public bool IsIn(string name) =>
+        _pattern.IsMatch(string.Join(' ', Word().Matches(name).Select(word => word.Value)).ToLowerInvariant());
+
+    [GeneratedRegex(@"\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
+    private static partial Regex Word();
+}

@@ -1,0 +1,82 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Init;
+
+/// <summary>Tells the user what a search for caches has found, and what to do next.</summary>
+internal static class InitAdvice
+{
+    public const string HowToAnnotate =
+        $"To check a cache, name the member that returns its bytes in {FileAddition.FileName} beside the project, "
+        + "with a line such as 'LendsMemory ; Shop.PageCache.Get'.";
+
+    private const int MaxCandidates = 5;
+
+    /// <summary>For a check that has found no annotation.</summary>
+    public static IEnumerable<string> Candidates(InitPlan plan)
+    {
+        var names = plan
+            .Proposals.Where(proposal => proposal.Kind is MemoryAttributeKind.Lends or MemoryAttributeKind.Counts)
+            .OrderBy(proposal => !proposal.IsSure)
+            .Select(proposal => MemberWords.Of(proposal.Member))
+            .Distinct()
+            .ToList();
+        var more = names.Count > MaxCandidates ? $" and {names.Count - MaxCandidates} more" : "";
+        var advice =
+            names.Count > 0
+                ? $"These look like caches or byte counters: {string.Join(", ", names.Take(MaxCandidates))}{more}. Run 'memtrace init' to annotate them."
+                : $"'memtrace init' finds no cache class here. {HowToAnnotate}";
+        return AboutLibraries(plan.LibraryCaches).Prepend(advice);
+    }
+
+    public static IEnumerable<string> AboutLibraries(IReadOnlyList<string> caches) =>
+        caches.Count > 0
+            ? [$"The code uses {string.Join(", ", caches)}. To follow those bytes, add --library-caches, or set the MSBuild property MemTraceLibraryCaches to true."]
+            : [];
+
+    public static IEnumerable<string> Changes(InitPlan plan, string folder, bool isDryRun)
+    {
+        var files = plan.Additions.SelectMany(file =>
+            file.Content.Select(line => $"  {line}".TrimEnd()).Prepend($"{Path.GetRelativePath(folder, file.Path)}:").Append(""));
+        return [.. files, Summary(plan, isDryRun), .. AboutLibraries(plan.LibraryCaches)];
+    }
+
+    /// <param name="plan">The result of the search.</param>
+    /// <param name="load">The arguments that have selected the code.</param>
+    /// <param name="isDryRun">The lines are still to be written.</param>
+    public static IEnumerable<string> NextCommands(InitPlan plan, IEnumerable<string> load, bool isDryRun)
+    {
+        var code = string.Concat(load.Select(word => $" {Quoted(word)}"));
+        var arguments = plan.LibraryCaches.Count > 0 ? $"{code} --library-caches" : code;
+        List<(string Command, string Purpose)> steps =
+        [
+            ($"map{arguments}", "See where the cached bytes end up."),
+            ($"check{arguments} --write-baseline", "Accept the current warnings."),
+            ($"check{arguments}", "Fail on each new one, as in CI."),
+        ];
+        if (isDryRun && plan.Additions.Count > 0)
+            steps.Insert(0, ($"init{code}", "Write these lines."));
+        var width = steps.Max(step => step.Command.Length);
+        return ["", "Next:", .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}")];
+    }
+
+    private static string Summary(InitPlan plan, bool isDryRun)
+    {
+        var (sure, unsure) = (plan.Proposals.Count(line => line.IsSure), plan.Proposals.Count(line => !line.IsSure));
+        var added = $"{(isDryRun ? "Would add" : "Added")} {Words.Count(sure, "line")}";
+        return (sure, unsure) switch
+        {
+            (0, 0) when plan.HasEarlierLines => "There is nothing to add.",
+            (0, 0) => $"No cache class or byte counter was found. {HowToAnnotate}",
+            (_, 0) => $"{added}. To reject one, put '# ' before it.",
+            _ => $"{added}, and {Words.Count(unsure, "unsure line")} in comments. To enable one, remove its '# '.",
+        };
+    }
+
+    /// <summary>Double quotes work in every shell. Only single quotes keep a variable or a command from being expanded.</summary>
+    private static string Quoted(string word) =>
+        word.All(letter => char.IsLetterOrDigit(letter) || @"-_./\:=".Contains(letter)) ? word
+        : word.Any("$`\"!".Contains) ? $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"
+        : $"\"{word}\"";
+}

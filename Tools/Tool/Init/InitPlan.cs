@@ -1,0 +1,60 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Tool.Discovery;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Init;
+
+/// <summary>What <c>memtrace init</c> adds to a solution. A line goes to the project that declares its member.</summary>
+internal sealed class InitPlan
+{
+    /// <param name="targets">The projects, each with all frameworks that its lines must fit.</param>
+    public InitPlan(IReadOnlyList<LoadedProject> targets)
+    {
+        var code = new SolutionCode(targets);
+        var decided = new DecidedMembers(targets.DistinctBy(project => project.Path));
+        var found = CacheSearch.Run(code);
+        Additions =
+        [
+            .. found
+                .Where(proposal => !decided.Contains(proposal))
+                .GroupBy(proposal => code.ProjectOf(proposal.Member)!, AdditionTo)
+                .Where(addition => addition.Lines.Count > 0)
+                .OrderBy(addition => addition.Path, StringComparer.Ordinal),
+        ];
+        HasEarlierLines = found.Exists(decided.Contains) || targets.Any(project => project.HasOwnAnnotations());
+        LibraryCaches = LibraryCacheFinder.Unchecked(code);
+
+        FileAddition AdditionTo(LoadedProject project, IEnumerable<Proposal> proposals)
+        {
+            var frameworks = targets.Where(target => target.Path == project.Path).Select(target => new AnnotationResolver(target.Compilation, default)).ToList();
+            return new(project, [.. proposals.Select(proposal => ProposedLine.Of(proposal, frameworks)).OfType<ProposedLine>()]);
+        }
+    }
+
+    public List<FileAddition> Additions { get; }
+
+    public IEnumerable<Proposal> Proposals => Additions.SelectMany(file => file.Lines).Select(line => line.Proposal);
+
+    public bool HasEarlierLines { get; }
+
+    /// <summary>The library caches in use that no setting covers yet.</summary>
+    public IReadOnlyList<string> LibraryCaches { get; }
+
+    /// <exception cref="BadInputException">A file cannot be opened. No file is changed then.</exception>
+    public void Write()
+    {
+        Additions.ForEach(addition => OutputFile.Prepare(addition.Path));
+        Additions.ForEach(addition => addition.Write());
+    }
+
+    /// <summary>The project as it would be after <see cref="Write"/>.</summary>
+    public LoadedProject ApplyTo(LoadedProject project)
+    {
+        if (Additions.Find(addition => addition.Project.Path == project.Path) is not { } added)
+            return project;
+
+        // The analyzer reads one file for each path, and the project may have one with comments.
+        var path = Path.ChangeExtension(added.Path, "proposed.txt");
+        return project with { Options = AddedSettings.AddFile(project.Options, path, string.Join('\n', added.Content)) };
+    }
+}

@@ -1,0 +1,103 @@
+using System.Security.Cryptography;
+using System.Text;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Map;
+
+/// <summary>The map as one page that loads nothing. A cache has one branch for each state, so many holders need no more lines.</summary>
+internal sealed class HtmlMap(MemoryMap map)
+{
+    public string Render()
+    {
+        var script = Resource("map.js");
+        var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)));
+        var states = map.Caches.SelectMany(cache => cache.Holders).Select(holder => holder.State).Distinct().OrderBy(state => state.Rank);
+        Html page = $"""
+            <!doctype html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-{hash}'">
+            <title>Memory map of {map.Name}</title>
+            <style>{Html.Raw(Resource("map.css"))}</style>
+            <main>
+              <h1>Memory map of {map.Name}</h1>
+              <p>{map.Summary}</p>
+              {map.Notes.Select(Note)}
+              <nav>{states.Select(Filter)}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
+              {map.Caches.Select(Cache)}
+              <p id="no-match" hidden>No holder matches.</p>
+              {(map.Counters.Count > 0 ? Counters() : null)}
+            </main>
+            <aside aria-live="polite"><p>Select a holder to see how the bytes get there.</p></aside>
+            <script>{Html.Raw(script)}</script>
+            </html>
+
+            """;
+        return page.ToString();
+    }
+
+    private static Html Note(string text) => $"""<p class="note">{text}</p>""";
+
+    private static Html Filter(MapState state) =>
+        $"""<label style="--state: {state.Color}"><input type="checkbox" value="{state.Name}" checked> {state.Name}</label>""";
+
+    private Html Counters() => $"<h2>Counters</h2><ul>{map.Counters.Select(Counter)}</ul>";
+
+    private Html Counter(MapCounter counter) => $"<li>{counter.Name} <small>{map.PositionOf(counter.Place)}</small></li>";
+
+    private Html Cache(MapCache cache) =>
+        $"""
+        <section>
+          <header title="{map.PositionOf(cache.Place)}"><h2>{Name(cache.Name)}</h2><small>{string.Join(", ", cache.Members)}</small></header>
+          <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch).DefaultIfEmpty(Html.Of($"<p>{MapCache.NoHolders}</p>"))}</div>
+        </section>
+        """;
+
+    private Html Branch(IGrouping<MapState, MapHolder> holders) =>
+        $"""
+        <div class="branch" data-state="{holders.Key.Name}" style="--state: {holders.Key.Color}">
+          <h3><span class="state">{holders.Count()} {holders.Key.Name}</span> <small>{holders.Key.Meaning}</small></h3>
+          <div class="holders">{holders.Select(Holder)}</div>
+        </div>
+        """;
+
+    private Html Holder(MapHolder holder) =>
+        $"""
+        <button title="{map.PositionOf(holder.Place)}">
+          {Name(holder.Name)}
+          <small>{Path.GetFileName(map.PositionOf(holder.Place))}</small>
+          {Counter(holder.Counters)}
+        </button>
+        <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>{holder.Stores.Select(Store)}</template>
+        """;
+
+    private static Html? Counter(string? name) => string.IsNullOrEmpty(name) ? null : Html.Of($"<small>Counter: {Name(name)}</small>");
+
+    private Html Store(MapStore store, int index) =>
+        $"""
+        <details style="--state: {store.State.Color}" {(index == 0 ? "open" : "")}>
+          <summary><span class="state">{store.State.Name}</span> {store.Reason} {Counter(store.Counter)}</summary>
+          <ol>{store.Steps.Select(Step)}</ol>
+        </details>
+        """;
+
+    private Html Step(Step step)
+    {
+        var (line, start, length) = Excerpt.Of(step.Place);
+        var end = Math.Min(start + length, line.Length);
+        return $"<li>{step.Text}<small>{map.PositionOf(step.Place)}</small><pre>{line[..start]}<mark>{line[start..end]}</mark>{line[end..]}</pre></li>";
+    }
+
+    /// <summary>A long name wraps before a dot.</summary>
+    private static IEnumerable<Html> Name(string name) =>
+        name.Split('.').Select((part, index) => index == 0 ? Html.Of($"{part}") : Html.Of($"<wbr>.{part}"));
+
+    /// <summary>A browser computes the hash of a script after it has normalized the line ends.</summary>
+    private static string Resource(string name)
+    {
+        using var reader = new StreamReader(typeof(HtmlMap).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
+}

@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Symbols;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Map;
+
+/// <summary>Runs the holder analysis on a solution, and groups the holders by their caches.</summary>
+internal static class MapBuilder
+{
+    public static MemoryMap Build(CompiledSolution solution, string name, string folder)
+    {
+        var input = MapInput.Of(solution.Targets);
+        var linked = SolutionHolders.Link(input.Projects);
+        ImmutableArray<Holder> holders = [];
+        var failure = Failures.Catch(() =>
+            holders = HolderAnalysis.Run(new(linked, (owner, file) => owner.GetSemanticModel(file), default), listsMinor: true));
+        var caches = CachesOf(linked, holders, new(linked, input.Projects))
+            .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))
+            .ThenByDescending(cache => cache.Holders.Count)
+            .ThenBy(cache => cache.Name, StringComparer.Ordinal)
+            .ToList();
+
+        List<string> notes = [.. solution.Notes, .. input.Notes];
+        if (failure is not null)
+            notes.Add($"The map has no holders: {failure}.");
+        else if (caches.Count == 0)
+            notes.Add($"No cache of bytes was found. {Init.InitAdvice.HowToAnnotate}");
+        return new(name, folder, caches, [.. CountersOf(linked)], notes, solution.IsComplete && failure is null);
+    }
+
+    private static IEnumerable<MapCache> CachesOf(LinkedProjects linked, ImmutableArray<Holder> holders, HolderMapper mapper)
+    {
+        var stores = holders.SelectMany(holder => holder.Stores, (holder, store) => (Holder: holder, Store: store)).ToList();
+        var sources = OwnSources(linked).Concat(stores.Select(pair => pair.Store.Source));
+        var byCache = stores.ToLookup(pair => CacheOf(pair.Store.Source), SymbolEqualityComparer.Default);
+        return from members in sources.GroupBy(CacheOf, SymbolEqualityComparer.Default)
+            let cache = members.Key!
+            let described = byCache[cache].GroupBy(pair => pair.Holder, pair => pair.Store, mapper.Describe)
+            select new MapCache(
+                cache.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat),
+                PlaceOf(cache),
+                [.. members.Select(member => (member.AssociatedSymbol ?? member).Name).Distinct().Order(StringComparer.Ordinal)],
+                [.. described.OrderBy(holder => holder.State.Rank)]
+            );
+    }
+
+    /// <summary>These are shown even without a holder. An implementation is shown as its annotated interface.</summary>
+    private static IEnumerable<IMethodSymbol> OwnSources(LinkedProjects linked) =>
+        from project in linked.Projects
+        from member in project.Contracts?.Members ?? []
+        let method = member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod
+        where method is not null && !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name)
+        where PlaceOf(member) is not null && project.SourcePorts(method).Any()
+        where !BaseMembers.Of(method).OfType<IMethodSymbol>().SelectMany(project.SourcePorts).Any()
+        select method;
+
+    private static IEnumerable<MapCounter> CountersOf(LinkedProjects linked) =>
+        (
+            from project in linked.Projects
+            from member in project.Contracts?.Members ?? []
+            where member is IFieldSymbol or IPropertySymbol && project.Contracts!.For(member).Counts
+            select new MapCounter(MemberWords.Of(member), PlaceOf(member))
+        ).Distinct().OrderBy(counter => counter.Name, StringComparer.Ordinal);
+
+    private static ISymbol CacheOf(IMethodSymbol source) =>
+        (source.IsExtensionMethod ? source.Parameters[0].Type : source.ContainingType).OriginalDefinition;
+
+    private static SourceRange? PlaceOf(ISymbol symbol) => symbol.Locations.Select(SourceRange.Of).FirstOrDefault();
+}

@@ -1,0 +1,34 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Tool.Discovery;
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Map;
+
+/// <summary>The projects with the annotations that the map uses: the user's, or else proposed ones.</summary>
+internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnlyList<string> Notes)
+{
+    public static MapInput Of(IReadOnlyList<LoadedProject> projects)
+    {
+        var wrongLines = projects.SelectMany(WrongLines).Distinct();
+        if (projects.Any(project => project.HasOwnAnnotations()))
+            return new(projects, [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))]);
+
+        var plan = new InitPlan(projects);
+        var libraries = new AddedSettings(checksPools: false, [], checksLibraryCaches: true);
+        var (sure, unsure) = (plan.Proposals.Count(line => line.IsSure), plan.Proposals.Count(line => !line.IsSure));
+        var note =
+            $"Nothing is annotated, so this map uses the library caches and the {Words.Count(sure, "line")} that 'memtrace init' would write."
+            + (unsure > 0 ? $" That command also lists {Words.Count(unsure, "unsure line")}." : "");
+        return new([.. projects.Select(project => plan.ApplyTo(project with { Options = libraries.AddTo(project.Options) }))], [.. wrongLines, note]);
+    }
+
+    /// <summary>A mistyped line would leave its cache off the map in silence.</summary>
+    private static IEnumerable<string> WrongLines(LoadedProject project) =>
+        from file in SharedAnalysis.Of(project.Compilation, project.Options).Annotations(default).Problems.Get(default)
+        from wrong in file
+        where wrong.Problem.Kind is not (AnnotationProblemKind.Unused or AnnotationProblemKind.MayExistElsewhere)
+        select $"{project.Name}: {Path.GetFileName(file.Key)}({wrong.Line.Position.Start.Line + 1}): {wrong.Problem}";
+}

@@ -1,0 +1,53 @@
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Map;
+
+/// <summary>Where the cached bytes of a solution end up. No string in it is escaped.</summary>
+/// <param name="Name">Of the solution.</param>
+/// <param name="Folder">Paths are shown relative to it.</param>
+/// <param name="Caches">Those with the most uncounted holders first.</param>
+/// <param name="Counters">The members with <c>[CountsMemory]</c>.</param>
+/// <param name="Notes">What the reader should know about the whole run.</param>
+/// <param name="IsComplete">All projects were read, and the analysis has not failed.</param>
+internal sealed record MemoryMap(string Name, string Folder, IReadOnlyList<MapCache> Caches, IReadOnlyList<MapCounter> Counters, IReadOnlyList<string> Notes, bool IsComplete)
+{
+    /// <summary>A holder of bytes from several caches counts once, with its worst state.</summary>
+    public IEnumerable<KeyValuePair<MapState, int>> Totals =>
+        Caches.SelectMany(cache => cache.Holders).OrderBy(holder => holder.State.Rank).DistinctBy(holder => (holder.Name, holder.Place)).CountBy(holder => holder.State);
+
+    /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c></summary>
+    public string Summary =>
+        $"{Words.Count(Caches.Count, "cache")}, {Words.Count(Totals.Sum(total => total.Value), "holder")}"
+        + (Totals.Any() ? $": {string.Join(", ", Totals.Select(total => $"{total.Value} {total.Key.Name}"))}." : ".");
+
+    public string PositionOf(SourceRange? place) => place?.PositionFrom(Folder) ?? "in a library";
+}
+
+/// <param name="Name">The class or interface.</param>
+/// <param name="Place">Null for a library's cache.</param>
+/// <param name="Members">Those that return its bytes.</param>
+/// <param name="Holders">The worst first.</param>
+internal sealed record MapCache(string Name, SourceRange? Place, IReadOnlyList<string> Members, IReadOnlyList<MapHolder> Holders)
+{
+    public const string NoHolders = "No holder was found.";
+}
+
+internal sealed record MapCounter(string Name, SourceRange? Place);
+
+/// <param name="Name">The field, or the task or <c>await</c> with its member.</param>
+/// <param name="Place">Its declaration or expression.</param>
+/// <param name="Stores">The ways by which it gets the bytes of one cache, the worst first.</param>
+internal sealed record MapHolder(string Name, SourceRange? Place, IReadOnlyList<MapStore> Stores)
+{
+    public MapState State => Stores[0].State;
+
+    /// <summary>Empty if no store is counted.</summary>
+    public string Counters => string.Join(", ", Stores.Select(store => store.Counter).OfType<string>().Distinct());
+}
+
+/// <param name="State">Of this store alone.</param>
+/// <param name="Reason">A sentence about the bytes.</param>
+/// <param name="Counter">The member that counts them, if there is one.</param>
+/// <param name="Steps">From the cache to the store.</param>
+internal sealed record MapStore(MapState State, string Reason, string? Counter, IReadOnlyList<Step> Steps);
