@@ -5,21 +5,18 @@ namespace MemTrace.Hosting.Tests;
 
 public sealed class BrowserTests : HostTest
 {
-    private const int DeadlineMilliseconds = 120_000;
     private const int PhoneWidth = 360;
 
     [Fact]
     public async Task Page_OnAPhone_ShowsNamesAsText_AndFollowsTheTrace()
     {
-        string? chromium = Environment.GetEnvironmentVariable("MEMTRACE_CHROMIUM");
-        Assert.SkipWhen(chromium is null, "Set MEMTRACE_CHROMIUM to the path of Chromium or Chrome.");
+        await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
         await StartAsync("Name=<b>store</b> LimitBytes=20000 StallAge=00:00:00.1");
         MemoryTrace odd = Root.Child("<b>a/b</b> & #?% 日志" + new string('x', 200));
         using EntryCache cache = CacheWithOneEntry(odd);
         using CachedEntries copy = cache.CopyRange(1, 2, filePath: "<b>Apply.cs", lineNumber: 7);
-        await using IBrowser browser = await LaunchAsync(chromium);
         IPage page = await browser.NewPageAsync();
-        page.DefaultTimeout = DeadlineMilliseconds;
+        page.DefaultTimeout = Chromium.DeadlineMilliseconds;
         ConcurrentQueue<string> errors = [];
         page.PageError += (_, error) => errors.Enqueue(error.Message);
         page.Console += (_, line) => errors.Enqueue(line.Message.Text);
@@ -68,29 +65,5 @@ public sealed class BrowserTests : HostTest
                     text
                 )
             );
-    }
-
-    private static Task<IBrowser> LaunchAsync(string path)
-    {
-        // Chromium's sandbox does not start as root.
-        string[] sandbox = Environment.IsPrivilegedProcess ? ["--no-sandbox"] : [];
-        return Puppeteer.LaunchAsync(
-            new LaunchOptions
-            {
-                ExecutablePath = path,
-                Timeout = DeadlineMilliseconds,
-                DefaultViewport = new ViewPortOptions { Width = PhoneWidth, Height = 800 },
-                Args =
-                [
-                    .. sandbox,
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--no-proxy-server",
-                    "--host-resolver-rules=\"MAP * ~NOTFOUND, EXCLUDE 127.0.0.1\"",
-                ],
-            }
-        );
     }
 }

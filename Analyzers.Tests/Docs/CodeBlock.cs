@@ -16,7 +16,7 @@ namespace MemTrace.Analyzers.Tests.Docs;
 /// <param name="Text">The code.</param>
 internal sealed partial record CodeBlock(string Page, int Line, string Heading, string Language, string Text)
 {
-    private const string ImplicitUsings = """
+    public const string ImplicitUsings = """
         global using System;
         global using System.Collections.Generic;
         global using System.IO;

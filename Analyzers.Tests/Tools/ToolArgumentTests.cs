@@ -34,6 +34,9 @@ public sealed class ToolArgumentTests : IDisposable
     [InlineData("check ~ --pool", "Usage: memtrace check [PATH] [options]")]
     [InlineData("check ~ --format xml", "--format: ")]
     [InlineData("check ~ --format xml", "'sarif'")]
+    [InlineData("map ~ --format sarif", "'html'")]
+    [InlineData("map ~ --output ~/bad", "It is a folder")]
+    [InlineData("init ~ --project C", "has no project 'C'")]
     [InlineData("check ~ --fail-on all", "'never'")]
     [InlineData("check ~ --property Release", "needs NAME=VALUE")]
     [InlineData("check ~ -p:Release", "needs NAME=VALUE")]
@@ -62,6 +65,17 @@ public sealed class ToolArgumentTests : IDisposable
 
         Assert.Equal(2, exitCode);
         Assert.Matches("A .* not checked: there is no project file\r?\nTotal", output.ToString());
+    }
+
+    [Theory]
+    [InlineData("map")]
+    [InlineData("init")]
+    public async Task A_missing_project_makes_a_result_incomplete(string command)
+    {
+        using var output = new StringWriter();
+
+        Assert.Equal(2, await Tool.Program.RunAsync([command, _folder.Path], new(output, TextWriter.Null)));
+        Assert.Contains("may lack parts of B: there is no project file", output.ToString());
     }
 
     [Fact]

@@ -9,7 +9,8 @@ namespace MemTrace.Tool;
 /// <summary>The command <c>memtrace</c>.</summary>
 internal static class Program
 {
-    private const string Usage = "Usage: memtrace map|init|check|explain|test [options]. Add --help to list the options.";
+    private const string Usage =
+        "Usage: memtrace map|init|check|explain|test [options]. Add --help to list the options.";
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {

@@ -63,6 +63,8 @@ internal sealed class SetupNotes(string solutionFolder)
     {
         var pools = _projects.Exists(project => BuildProperties.ChecksPools(project.Options));
         var libraries = _projects.Exists(project => BuildProperties.ChecksLibraryCaches(project.Options));
-        return pools && libraries ? "pooled buffers and library caches" : pools ? "pooled buffers" : "library caches";
+        return pools && libraries ? "pooled buffers and library caches"
+            : pools ? "pooled buffers"
+            : "library caches";
     }
 }

@@ -49,7 +49,8 @@ internal sealed class SolutionHolders
             finding.Rule.Id == Descriptors.MT5001CouldNotBeChecked.Id && warned.Contains(finding.Place)
         );
         var seesAnnotations = _linked.Projects.Any(linked =>
-            (linked.Contracts is not null || linked.ChecksLibraryCaches) && linked.Compilation.AssemblyName == project.Compilation.AssemblyName
+            (linked.Contracts is not null || linked.ChecksLibraryCaches)
+            && linked.Compilation.AssemblyName == project.Compilation.AssemblyName
         );
         return own with
         {

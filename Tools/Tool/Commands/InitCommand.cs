@@ -29,7 +29,12 @@ internal sealed class InitCommand : Command
     {
         var isDryRun = parsed.GetValue(_dryRun);
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
-        var compiled = await CompiledSolution.OfAsync(solution, new(checksPools: false, []), _terminal, allFrameworks: true);
+        var compiled = await CompiledSolution.OfAsync(
+            solution,
+            new(checksPools: false, []),
+            _terminal,
+            allFrameworks: true
+        );
         _terminal.ShowProgress("Searching for caches");
         var plan = new InitPlan(compiled.Targets);
         _terminal.HideProgress();

@@ -40,7 +40,11 @@ internal sealed class MapCommand : Command
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
         var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
         _terminal.ShowProgress("Following cached bytes");
-        var map = MapBuilder.Build(compiled, Path.GetFileNameWithoutExtension(solution.File.Path), sourceRoot ?? solution.File.Folder);
+        var map = MapBuilder.Build(
+            compiled,
+            Path.GetFileNameWithoutExtension(solution.File.Path),
+            sourceRoot ?? solution.File.Folder
+        );
         _terminal.HideProgress();
 
         _terminal.Output.Write(Render(map, file is null ? format : Format.Text, _terminal.HasColors));

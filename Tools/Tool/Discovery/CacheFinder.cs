@@ -5,7 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Discovery;
 
 /// <summary>An output that returns what a cache keeps. See <see cref="Proposal"/> for the two sentences.</summary>
-internal sealed record Lender(Output Output, string Reason, string? Doubt)
+internal sealed record Lender(Output Output, Payload Payload, string Reason, string? Doubt)
 {
     public INamedTypeSymbol Cache => Output.Method.ContainingType;
 
@@ -21,17 +21,25 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
 {
     public IEnumerable<Lender> Find()
     {
-        var lenders = WithoutNesting([.. code.Types.Where(type => type.TypeKind == TypeKind.Class).SelectMany(LendersOf)]);
-        if (lenders.Exists(lender => lender.IsSure))
-            return lenders;
-
-        // Without a cache of buffers, a bounded cache of strings or of any type is where the memory goes.
-        return lenders.Select(lender => lender.Output.HasKey && HasOpenSize(lender.Output.Type) && IsBoundedCache(lender.Cache) ? lender with { Doubt = null } : lender);
+        var lenders = WithoutNesting([
+            .. code.Types.Where(type => type.TypeKind == TypeKind.Class).SelectMany(LendersOf),
+        ]);
+        return lenders.Exists(lender => lender.IsSure)
+            ? lenders
+            : lenders.Select(lender => IsNextBest(lender) ? lender with { Doubt = null } : lender);
     }
 
-    private bool HasOpenSize(ITypeSymbol value) => code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
+    /// <summary>Without a cache of buffers, the memory goes to a cache of objects that lead to buffers, or to a bounded one of any values.</summary>
+    private bool IsNextBest(Lender lender) =>
+        lender.Output.HasKey
+        && signs.OfClass(lender.Cache) is { Strength: SignStrength.Strong } sign
+        && (lender.Payload == Payload.Indirect || (sign.IsBounded && HasOpenSize(lender.Output.Type)));
 
-    private bool IsBoundedCache(INamedTypeSymbol type) => signs.OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
+    private bool HasOpenSize(ITypeSymbol value) =>
+        code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
+
+    private bool IsBoundedCache(INamedTypeSymbol type) =>
+        signs.OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
 
     /// <summary>
     /// The analyzer takes a lent object for an entry, and starts no flow at that object's own lenders. So a member that returns a
@@ -45,7 +53,9 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     }
 
     private bool Returns(Lender lender, INamedTypeSymbol type) =>
-        code.Shapes.Of(lender.Output.Type).Layers.Any(value => value.Kind == ShapeKind.Object && code.Shapes.Of(type).DerivesFrom(value.Type));
+        code
+            .Shapes.Of(lender.Output.Type)
+            .Layers.Any(value => value.Kind == ShapeKind.Object && code.Shapes.Of(type).DerivesFrom(value.Type));
 
     private IEnumerable<Lender> LendersOf(INamedTypeSymbol type)
     {
@@ -59,10 +69,13 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             where MayLend(method)
             from output in Output.AllOf(method)
             let value = ValueOf(output)
-            where value.Payload != Payload.None && !code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
+            where
+                value.Payload != Payload.None && !code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
             from field in reads.Behind(output).OrderByDescending(field => signs.Of(type, field)?.Strength).Take(1)
             select Judge(output, field, value.Type, value.Payload)
-        ).OfType<Lender>().ToList();
+        )
+            .OfType<Lender>()
+            .ToList();
 
         // A private helper needs a line only in a class that uses its cache itself, such as a stream.
         var visible = lenders.FindAll(lender => IsVisible(lender.Output.Method));
@@ -75,20 +88,27 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty;
 
     private bool MayLend(IMethodSymbol method) =>
-        method is
-        {
-            IsImplicitlyDeclared: false,
-            MethodKind: MethodKind.Ordinary or MethodKind.PropertyGet or MethodKind.ExplicitInterfaceImplementation,
-            Name: not nameof(ToString),
-        }
-        && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource) && !Vocabulary.Removal.IsIn(method.Name);
+        method
+            is {
+                IsImplicitlyDeclared: false,
+                MethodKind: MethodKind.Ordinary or MethodKind.PropertyGet or MethodKind.ExplicitInterfaceImplementation,
+                Name: not nameof(ToString),
+            }
+        && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource)
+        && !Vocabulary.Removal.IsIn(method.Name);
 
     private IEnumerable<ISymbol> StorageOf(INamedTypeSymbol type)
     {
-        var fields = type.SelfAndBases().OfType<INamedTypeSymbol>().Where(code.Shapes.HasSource).SelectMany(SolutionCode.FieldsOf);
+        var fields = type.SelfAndBases()
+            .OfType<INamedTypeSymbol>()
+            .Where(code.Shapes.HasSource)
+            .SelectMany(SolutionCode.FieldsOf);
         var isCollection = code.Shapes.Of(type).Parts.Length > 0;
         return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
-            where signs.Of(type, field.Symbol) is null ? IsTableOfBuffers(field.Type) : CanStore(field.Type) || IsOwnStorage(type, field.Type)
+            where
+                signs.Of(type, field.Symbol) is null
+                    ? IsTableOfBuffers(field.Type)
+                    : CanStore(field.Type) || IsOwnStorage(type, field.Type)
             select field.Symbol.OriginalDefinition;
     }
 
@@ -102,7 +122,8 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         {
             _ when IsPool(type) => false,
             { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
-            { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name) || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
+            { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
+                || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
             { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || Shape.ArgumentsOf(type).Any(),
             _ => false,
         };
@@ -113,8 +134,10 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         && code.Shapes.Of(type) switch
         {
             { Kind: ShapeKind.Bytes, IsOutput: false } => payloads.In(type) == Payload.Buffer,
-            { Kind: ShapeKind.Object, Type: INamedTypeSymbol table } when !IsPool(table) && signs.OfClass(table) is null =>
-                SolutionCode.FieldsOf(table).Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
+            { Kind: ShapeKind.Object, Type: INamedTypeSymbol table }
+                when !IsPool(table) && signs.OfClass(table) is null => SolutionCode
+                .FieldsOf(table)
+                .Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
             _ => false,
         };
 
@@ -129,7 +152,10 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             from method in use.Type.GetMembers(output.Method.Name).OfType<IMethodSymbol>()
             where SymbolEqualityComparer.Default.Equals(method.OriginalDefinition, output.Method)
             select output.In(method).Type;
-        return substituted.Append(output.Type).Select(type => (Type: type, Payload: payloads.In(type))).MaxBy(value => value.Payload);
+        return substituted
+            .Append(output.Type)
+            .Select(type => (Type: type, Payload: payloads.In(type)))
+            .MaxBy(value => value.Payload);
     }
 
     /// <summary>Null if the evidence is too weak even for a comment.</summary>
@@ -137,19 +163,23 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     {
         var owner = output.Method.ContainingType;
         var sign = signs.Of(owner, field);
-        var needed = sign?.Strength == SignStrength.Strong ? Payload.Indirect : Payload.Buffer;
+        var forLine = IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer;
+        var forComment = sign?.Strength == SignStrength.Strong ? Payload.Possible : Payload.Indirect;
         var doubts = new List<string>();
         if (sign is null)
             doubts.Add("Enable it if that collection is a cache.");
-        if (payload < needed)
+        if (payload < forLine)
             doubts.Add("Enable it if these values are large.");
         if (!output.HasKey)
             doubts.Add("It takes no key. Enable it if the values stay in the cache.");
-        if (doubts.Count > 1 || payload < needed - 1)
+        if (doubts.Count > 1 || payload < forComment)
             return null;
 
-        var name = (ResultTypes.Awaited(value) ?? value).WithNullableAnnotation(NullableAnnotation.None).ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
-        var reason = $"'{owner.Name}' returns '{name}' from '{field.Name}'{(sign is null ? "" : $", and {sign.Text}")}.";
-        return new(output, reason, doubts.SingleOrDefault());
+        var name = (ResultTypes.Awaited(value) ?? value)
+            .WithNullableAnnotation(NullableAnnotation.None)
+            .ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+        var reason =
+            $"'{owner.Name}' returns '{name}' from '{field.Name}'{(sign is null ? "" : $", and {sign.Text}")}.";
+        return new(output, payload, reason, doubts.SingleOrDefault());
     }
 }

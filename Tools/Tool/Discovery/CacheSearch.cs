@@ -12,7 +12,10 @@ internal static class CacheSearch
     {
         var payloads = new Payloads(code);
         var counters = new CounterFinder(code, payloads).Find().ToList();
-        var signs = new CacheSigns(code, [.. counters.Where(counter => counter.IsSure).Select(counter => counter.Target)]);
+        var signs = new CacheSigns(
+            code,
+            [.. counters.Where(counter => counter.IsSure).Select(counter => counter.Target)]
+        );
         var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
         return
         [
@@ -31,7 +34,12 @@ internal static class CacheSearch
     {
         foreach (var (release, count) in new PinFinder(code).Of(lender))
         {
-            yield return new(Releases, release, $"This unpins a page: it decrements '{MemberWords.Of(count)}'.", Doubt: null);
+            yield return new(
+                Releases,
+                release,
+                $"This unpins a page: it decrements '{MemberWords.Of(count)}'.",
+                Doubt: null
+            );
             yield return new(
                 Tracks,
                 lender.Target,

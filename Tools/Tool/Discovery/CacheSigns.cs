@@ -38,7 +38,9 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     {
         var throughBases =
             from parent in generic.SelfAndBases().Skip(1).OfType<INamedTypeSymbol>()
-            where generic.Arity > 0 && parent.TypeArguments.SequenceEqual<ISymbol>(generic.TypeArguments, SymbolEqualityComparer.Default)
+            where
+                generic.Arity > 0
+                && parent.TypeArguments.SequenceEqual<ISymbol>(generic.TypeArguments, SymbolEqualityComparer.Default)
             from use in _uses[parent.OriginalDefinition]
             select (use.User, generic.Construct([.. use.Type.TypeArguments]));
         return _uses[generic].Concat(throughBases);
@@ -47,15 +49,20 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
     public CacheSign? Of(INamedTypeSymbol type, ISymbol field) => OfClass(type) ?? OfField(field) ?? OfUsers(type);
 
-    public CacheSign? OfClass(INamedTypeSymbol type) =>
-        _ofClass.GetOrCompute(type, _ =>
+    public CacheSign? OfClass(INamedTypeSymbol type) => _ofClass.GetOrCompute(type, _ =>
         {
-            var counter = counters.FirstOrDefault(counter => SymbolEqualityComparer.Default.Equals(counter.ContainingType, type));
+            var counter = counters.FirstOrDefault(counter =>
+                SymbolEqualityComparer.Default.Equals(counter.ContainingType, type)
+            );
             var behavior =
                 counter is not null ? $"counts bytes in '{counter.Name}'"
-                : type.MemberNames.Order(StringComparer.Ordinal).FirstOrDefault(Vocabulary.Eviction.IsIn) is { } eviction ? $"evicts ('{eviction}')"
+                : type.MemberNames.Order(StringComparer.Ordinal).FirstOrDefault(Vocabulary.Eviction.IsIn)
+                    is { } eviction
+                    ? $"evicts ('{eviction}')"
                 : null;
-            var isNamed = type.SelfAndBases().Append(type.ContainingType ?? type).Any(part => Vocabulary.Cache.IsIn(part.Name));
+            var isNamed = type.SelfAndBases()
+                .Append(type.ContainingType ?? type)
+                .Any(part => Vocabulary.Cache.IsIn(part.Name));
             var strength = isNamed ? SignStrength.Strong : SignStrength.Weak;
             if (behavior is not null)
                 return new(strength, behavior) { IsBounded = true };
@@ -63,7 +70,9 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
         });
 
     private static CacheSign? OfField(ISymbol field) =>
-        Vocabulary.Cache.IsIn($"{field.Name} {Slot.TypeOf(field)?.Name}") ? new(SignStrength.Weak, "calls that a cache") : null;
+        Vocabulary.Cache.IsIn($"{field.Name} {Slot.TypeOf(field)?.Name}")
+            ? new(SignStrength.Weak, "calls that a cache")
+            : null;
 
     /// <summary>A cache that exposes its tree or table has no lenders. Its callers use those of the collection.</summary>
     private CacheSign? OfUsers(INamedTypeSymbol collection) =>

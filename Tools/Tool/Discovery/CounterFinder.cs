@@ -42,8 +42,16 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
             return null;
 
         var owner = number.ContainingType;
-        var kept = SolutionCode.FieldsOf(owner).Select(field => field.Type).Append(owner).Select(PayloadOfElements).Max();
-        var (saysBytes, isInCache) = (Vocabulary.Bytes.IsIn($"{number.Name} {added}"), Vocabulary.Cache.IsIn($"{owner.Name} {number.Name}"));
+        var kept = SolutionCode
+            .FieldsOf(owner)
+            .Select(field => field.Type)
+            .Append(owner)
+            .Select(PayloadOfElements)
+            .Max();
+        var (saysBytes, isInCache) = (
+            Vocabulary.Bytes.IsIn($"{number.Name} {added}"),
+            Vocabulary.Cache.IsIn($"{owner.Name} {number.Name}")
+        );
 
         // The more clearly the class keeps buffers, the less the names need to say.
         var isSure = kept switch

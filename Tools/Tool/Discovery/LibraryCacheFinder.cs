@@ -22,7 +22,10 @@ internal static class LibraryCacheFinder
     /// <summary>Every web project references <c>IMemoryCache</c>, so a reference alone says nothing.</summary>
     private static IEnumerable<string> NamedIn(Compilation project, IEnumerable<SemanticModel> files)
     {
-        var caches = LibraryCaches.SourcesIn(project).Select(source => source.ContainingType).ToLookup(type => type.Name);
+        var caches = LibraryCaches
+            .SourcesIn(project)
+            .Select(source => source.ContainingType)
+            .ToLookup(type => type.Name);
         return from file in caches.Count > 0 ? files : []
             from name in file.SyntaxTree.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>()
             from cache in caches[name.Identifier.ValueText]

@@ -19,8 +19,16 @@ internal sealed record NumberUpdate(ExpressionSyntax Target, bool Adds, Expressi
     public static NumberUpdate? Of(SyntaxNode node) =>
         node.Kind() switch
         {
-            SyntaxKind.PreIncrementExpression or SyntaxKind.PostIncrementExpression => new(OperandOf(node), Adds: true, null),
-            SyntaxKind.PreDecrementExpression or SyntaxKind.PostDecrementExpression => new(OperandOf(node), Adds: false, null),
+            SyntaxKind.PreIncrementExpression or SyntaxKind.PostIncrementExpression => new(
+                OperandOf(node),
+                Adds: true,
+                null
+            ),
+            SyntaxKind.PreDecrementExpression or SyntaxKind.PostDecrementExpression => new(
+                OperandOf(node),
+                Adds: false,
+                null
+            ),
             _ when node is AssignmentExpressionSyntax assignment => OfAssignment(assignment),
             _ when node is InvocationExpressionSyntax call => OfInterlocked(call),
             _ => null,
@@ -45,7 +53,10 @@ internal sealed record NumberUpdate(ExpressionSyntax Target, bool Adds, Expressi
 
     private static NumberUpdate? OfInterlocked(InvocationExpressionSyntax call)
     {
-        if (call.ArgumentList.Arguments is not [var target, ..] arguments || !target.RefKindKeyword.IsKind(SyntaxKind.RefKeyword))
+        if (
+            call.ArgumentList.Arguments is not [var target, ..] arguments
+            || !target.RefKindKeyword.IsKind(SyntaxKind.RefKeyword)
+        )
             return null;
         return (call.Expression.GetLastToken().ValueText, arguments.ElementAtOrDefault(1)?.Expression) switch
         {
@@ -55,14 +66,24 @@ internal sealed record NumberUpdate(ExpressionSyntax Target, bool Adds, Expressi
             (nameof(Interlocked.CompareExchange), BinaryExpressionSyntax sum) => OfSum(target.Expression, sum),
 
             // A loop that computes the next value first does so to add under a limit.
-            (nameof(Interlocked.CompareExchange), IdentifierNameSyntax next) => new(target.Expression, Adds: true, next),
+            (nameof(Interlocked.CompareExchange), IdentifierNameSyntax next) => new(
+                target.Expression,
+                Adds: true,
+                next
+            ),
             _ => null,
         };
     }
 
     private static NumberUpdate? OfSum(ExpressionSyntax target, BinaryExpressionSyntax sum) =>
-        sum.Kind() is SyntaxKind.AddExpression or SyntaxKind.SubtractExpression ? new(target, sum.IsKind(SyntaxKind.AddExpression), sum.Right) : null;
+        sum.Kind() is SyntaxKind.AddExpression or SyntaxKind.SubtractExpression
+            ? new(target, sum.IsKind(SyntaxKind.AddExpression), sum.Right)
+            : null;
 
     private static NumberUpdate Addition(ExpressionSyntax target, ExpressionSyntax amount) =>
-        new(target, Adds: !amount.GetFirstToken().IsKind(SyntaxKind.MinusToken), amount.IsKind(SyntaxKind.UnaryMinusExpression) ? OperandOf(amount) : amount);
+        new(
+            target,
+            Adds: !amount.GetFirstToken().IsKind(SyntaxKind.MinusToken),
+            amount.IsKind(SyntaxKind.UnaryMinusExpression) ? OperandOf(amount) : amount
+        );
 }

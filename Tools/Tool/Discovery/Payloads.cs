@@ -27,7 +27,8 @@ internal sealed class Payloads(SolutionCode code)
 
     private readonly Dictionary<(Shape, int), bool> _hasBuffer = [];
 
-    public Payload In(ITypeSymbol type) => code.Shapes.Of(type).Contents().Select(part => Of(part.Shape)).DefaultIfEmpty().Max();
+    public Payload In(ITypeSymbol type) =>
+        code.Shapes.Of(type).Contents().Select(part => Of(part.Shape)).DefaultIfEmpty().Max();
 
     private Payload Of(Shape value) =>
         value switch
@@ -42,26 +43,43 @@ internal sealed class Payloads(SolutionCode code)
         };
 
     private bool HasBuffer(Shape value, int depth) =>
-        _hasBuffer.GetOrCompute((value, depth), _ => IsBuffer(value) || (depth > 0 && HasBufferInside(value.Type, depth - 1)));
+        _hasBuffer.GetOrCompute((value, depth), _ =>
+            IsBuffer(value) || (depth > 0 && HasBufferInside(value.Type, depth - 1))
+        );
 
     private bool HasBufferInside(ITypeSymbol type, int depth)
     {
         var data = DataOf(type).ToList();
-        var parts = data.Select(member => Slot.TypeOf(member)!).Concat(type.IsAbstract && code.Shapes.HasSource(type) ? code.Shapes.SubtypesOf(type) : []);
-        return data.Exists(IsNamedBuffer) || parts.SelectMany(part => code.Shapes.Of(part).Contents()).Any(part => HasBuffer(part.Shape, depth));
+        var parts = data.Select(member => Slot.TypeOf(member)!)
+            .Concat(type.IsAbstract && code.Shapes.HasSource(type) ? code.Shapes.SubtypesOf(type) : []);
+        return data.Exists(IsNamedBuffer)
+            || parts.SelectMany(part => code.Shapes.Of(part).Contents()).Any(part => HasBuffer(part.Shape, depth));
     }
 
     /// <summary><c>Stream Body</c> or <c>T[] Data</c>: the name says what the type leaves open.</summary>
     private bool IsNamedBuffer(ISymbol member) =>
-        code.Shapes.Of(Slot.TypeOf(member)!) is { Kind: ShapeKind.Bytes } or { Type: IArrayTypeSymbol { ElementType: ITypeParameterSymbol } }
+        code.Shapes.Of(Slot.TypeOf(member)!)
+            is { Kind: ShapeKind.Bytes }
+                or { Type: IArrayTypeSymbol { ElementType: ITypeParameterSymbol } }
         && Vocabulary.Content.IsIn(member.Name);
 
     /// <summary>Bytes, samples and vectors are bulk data. A list of integers is more often a list of ids.</summary>
     private static bool IsBuffer(Shape value) =>
-        value is { Kind: ShapeKind.Bytes } and (
-            { Parts: [{ Type.SpecialType: SpecialType.System_Byte or SpecialType.System_Single or SpecialType.System_Double }] }
-            or { Type.Name: nameof(MemoryStream) }
-            or { IsOutput: false, Parts: [] });
+        value
+            is { Kind: ShapeKind.Bytes }
+                and (
+                    {
+                        Parts: [
+                            {
+                                Type.SpecialType: SpecialType.System_Byte
+                                    or SpecialType.System_Single
+                                    or SpecialType.System_Double
+                            },
+                        ]
+                    }
+                    or { Type.Name: nameof(MemoryStream) }
+                    or { IsOutput: false, Parts: [] }
+                );
 
     private IEnumerable<ISymbol> DataOf(ITypeSymbol value) =>
         from type in value.SelfAndBases()

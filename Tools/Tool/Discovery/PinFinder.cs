@@ -18,7 +18,9 @@ internal sealed class PinFinder(SolutionCode code)
     public IEnumerable<Pin> Of(Output lender)
     {
         var (cache, page) = (lender.Method.ContainingType, ResultTypes.Awaited(lender.Type) ?? lender.Type);
-        var ofPage = ReleasesIn(page).Where(method => method.Parameters.IsEmpty).Select(method => (Method: method, Target: (ISymbol)method));
+        var ofPage = ReleasesIn(page)
+            .Where(method => method.Parameters.IsEmpty)
+            .Select(method => (Method: method, Target: (ISymbol)method));
         var ofCache =
             from method in ReleasesIn(cache)
             from parameter in method.Parameters
@@ -59,5 +61,6 @@ internal sealed class PinFinder(SolutionCode code)
         from call in caller.Depth < MaxCallDepth ? OperationsOf(caller.Method).OfType<IInvocationOperation>() : []
         select (call.TargetMethod.OriginalDefinition, caller.Depth + 1);
 
-    private IEnumerable<IOperation> OperationsOf(IMethodSymbol method) => code.ImplementationsOf(method).SelectMany(code.BodyOf);
+    private IEnumerable<IOperation> OperationsOf(IMethodSymbol method) =>
+        code.ImplementationsOf(method).SelectMany(code.BodyOf);
 }

@@ -36,7 +36,9 @@ internal sealed class SolutionCode
         Types =
         [
             .. Files
-                .SelectMany(file => Declarations.TypesIn(file.SyntaxTree.GetRoot()).Select(type => file.GetDeclaredSymbol(type)))
+                .SelectMany(file =>
+                    Declarations.TypesIn(file.SyntaxTree.GetRoot()).Select(type => file.GetDeclaredSymbol(type))
+                )
                 .Distinct(SymbolEqualityComparer.Default)
                 .OfType<INamedTypeSymbol>(),
         ];
@@ -68,7 +70,8 @@ internal sealed class SolutionCode
 
     /// <summary>The method itself, and those that override or implement it.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method) =>
-        Shapes.SubtypesOf(method.ContainingType)
+        Shapes
+            .SubtypesOf(method.ContainingType)
             .SelectMany(type => type.GetMembers(method.Name).OfType<IMethodSymbol>())
             .Where(other => BaseMembers.Of(other).Contains(method.OriginalDefinition, SymbolEqualityComparer.Default))
             .Prepend(method.OriginalDefinition);
@@ -81,5 +84,6 @@ internal sealed class SolutionCode
                 let body = _files.GetValueOrDefault(source.SyntaxTree)?.GetOperation(source.GetSyntax())
                 from operation in body.DescendantsAndSelf()
                 select operation,
-            ]);
+            ]
+        );
 }

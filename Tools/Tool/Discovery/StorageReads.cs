@@ -24,7 +24,10 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
         };
 
     public IEnumerable<ISymbol> Behind(Output output) =>
-        Traversal.From(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload)).Select(StorageAt).OfType<ISymbol>();
+        Traversal
+            .From(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload))
+            .Select(StorageAt)
+            .OfType<ISymbol>();
 
     private ISymbol? StorageAt(IOperation value)
     {
@@ -34,7 +37,9 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
     }
 
     private bool CanHavePayload(IOperation value) =>
-        value.Type is null || !value.Type.IsValueType || code.Shapes.Of(value.Type).Kind is not (ShapeKind.Number or ShapeKind.Empty);
+        value.Type is null
+        || !value.Type.IsValueType
+        || code.Shapes.Of(value.Type).Kind is not (ShapeKind.Number or ShapeKind.Empty);
 
     private IEnumerable<IOperation> ValuesOf(Output output) =>
         output.Parameter is { } parameter
@@ -45,15 +50,33 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
         value switch
         {
             _ when StorageAt(value) is not null => [],
-            ILocalReferenceOperation or IParameterReferenceOperation => AssignedTo(VariableOf(value)!, Enclosing(value).Last().Descendants()),
-            IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref, Parent: IInvocationOperation call } argument => OriginsOf(call, argument.Parameter),
+            ILocalReferenceOperation or IParameterReferenceOperation => AssignedTo(
+                VariableOf(value)!,
+                Enclosing(value).Last().Descendants()
+            ),
+            IArgumentOperation
+            {
+                Parameter.RefKind: RefKind.Out or RefKind.Ref,
+                Parent: IInvocationOperation call
+            } argument => OriginsOf(call, argument.Parameter),
             IInvocationOperation call => OriginsOf(call, parameter: null),
-            IPropertyReferenceOperation { Property.GetMethod: { } getter } read when IsHelper(getter) => [read.Instance, .. ValuesOf(new(getter))],
+            IPropertyReferenceOperation { Property.GetMethod: { } getter } read when IsHelper(getter) =>
+            [
+                read.Instance,
+                .. ValuesOf(new(getter)),
+            ],
             IMemberReferenceOperation read => [read.Instance],
-            IConditionalAccessInstanceOperation => [Enclosing(value).OfType<IConditionalAccessOperation>().First().Operation],
+            IConditionalAccessInstanceOperation =>
+            [
+                Enclosing(value).OfType<IConditionalAccessOperation>().First().Operation,
+            ],
 
             // An object that gets the whole collection is a reader or a service, and no entry.
-            IObjectCreationOperation creation => [creation.Initializer, .. InputsOf(creation.Arguments).Where(input => StorageAt(input) is null)],
+            IObjectCreationOperation creation =>
+            [
+                creation.Initializer,
+                .. InputsOf(creation.Arguments).Where(input => StorageAt(input) is null),
+            ],
             _ => value.ChildOperations,
         };
 
@@ -78,35 +101,44 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
             {
                 IVariableDeclaratorOperation declared when Is(declared.Symbol) => declared.Initializer,
                 IAssignmentOperation assignment when IsIn(assignment.Target) => assignment.Value,
-                IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } argument when IsIn(argument.Value) => argument,
+                IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } argument
+                    when IsIn(argument.Value) => argument,
                 IForEachLoopOperation loop when loop.Locals.Any(Is) => loop.Collection,
                 IDeclarationPatternOperation pattern when Is(pattern.DeclaredSymbol) => TestedBy(pattern),
                 IRecursivePatternOperation pattern when Is(pattern.DeclaredSymbol) => TestedBy(pattern),
 
                 // _pages[id] = page; return page;
-                IAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } element } store when IsIn(store.Value) => element.Instance,
+                IAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } element } store
+                    when IsIn(store.Value) => element.Instance,
 
                 // _pages.Add(id, page); return page;
-                IInvocationOperation { Arguments: [_, var inserted, ..] } call when IsIn(inserted.Value) && Inserts(call) => call.Instance,
+                IInvocationOperation { Arguments: [_, var inserted, ..] } call
+                    when IsIn(inserted.Value) && Inserts(call) => call.Instance,
 
                 // found.Add(_pages[id]); return found;
-                IInvocationOperation { Instance: { } list, Arguments: [.., var added] } call when IsIn(list) && Inserts(call) => added.Value,
+                IInvocationOperation { Instance: { } list, Arguments: [.., var added] } call
+                    when IsIn(list) && Inserts(call) => added.Value,
                 _ => null,
             };
 
         bool Is(ISymbol? other) => SymbolEqualityComparer.Default.Equals(other, variable);
 
         bool IsIn(IOperation target) =>
-            target is IDeclarationExpressionOperation or ITupleOperation ? target.ChildOperations.Any(IsIn) : Is(VariableOf(target));
+            target is IDeclarationExpressionOperation or ITupleOperation
+                ? target.ChildOperations.Any(IsIn)
+                : Is(VariableOf(target));
 
-        bool Inserts(IInvocationOperation call) => !IsHelper(call.TargetMethod) && Vocabulary.Insertion.IsIn(call.TargetMethod.Name);
+        bool Inserts(IInvocationOperation call) =>
+            !IsHelper(call.TargetMethod) && Vocabulary.Insertion.IsIn(call.TargetMethod.Name);
     }
 
     private static IEnumerable<IOperation> InputsOf(IEnumerable<IArgumentOperation> arguments) =>
         arguments.Where(argument => argument.Parameter?.RefKind != RefKind.Out).Select(argument => argument.Value);
 
     private static IOperation? TestedBy(IPatternOperation pattern) =>
-        Enclosing(pattern).FirstOrDefault(test => test is IIsPatternOperation or ISwitchOperation or ISwitchExpressionOperation)?.ChildOperations.First();
+        Enclosing(pattern)
+            .FirstOrDefault(test => test is IIsPatternOperation or ISwitchOperation or ISwitchExpressionOperation)
+            ?.ChildOperations.First();
 
     private static IEnumerable<IOperation> Enclosing(IOperation inner)
     {

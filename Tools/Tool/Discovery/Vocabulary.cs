@@ -18,8 +18,7 @@ internal sealed partial class Vocabulary(string alternatives)
     public static Vocabulary Removal { get; } =
         new("remove|delete|evict|victim|take|pop|dequeue|drain|rent|detach|free|clear|purge");
 
-    public static Vocabulary Release { get; } =
-        new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
+    public static Vocabulary Release { get; } = new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
 
     /// <summary>Members that have a few bytes at most.</summary>
     public static Vocabulary Identifier { get; } = new("hash|id|key|digest|sha|checksum|signature|salt|path|name");

@@ -20,7 +20,9 @@ internal sealed class DecidedMembers(IEnumerable<LoadedProject> projects)
 
     public bool Contains(Proposal proposal)
     {
-        var attributes = proposal.Target.GetAttributes().Concat((proposal.Target as IMethodSymbol)?.GetReturnTypeAttributes() ?? []);
+        var attributes = proposal
+            .Target.GetAttributes()
+            .Concat((proposal.Target as IMethodSymbol)?.GetReturnTypeAttributes() ?? []);
         return _named.Contains((proposal.Member.GetDocumentationCommentId(), proposal.ParameterIndex))
             || attributes.Any(attribute => MemoryMark.TryRead(attribute) is not null);
     }

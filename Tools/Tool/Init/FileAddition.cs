@@ -15,13 +15,17 @@ internal sealed record FileAddition(LoadedProject Project, IReadOnlyList<Propose
     /// <summary>The lines under their reasons. Each group starts with an empty line.</summary>
     public IEnumerable<string> Content =>
         from line in Lines
-        group line.Proposal.IsSure ? line.Text : $"# {line.Text}" by (line.Proposal.Reason, line.Proposal.Doubt) into same
+        group line.Proposal.IsSure ? line.Text : $"# {line.Text}" by (
+            line.Proposal.Reason,
+            line.Proposal.Doubt
+        ) into same
         let doubt = same.Key.Doubt is null ? null : $"# {same.Key.Doubt}"
         from text in new[] { "", $"# {same.Key.Reason}", doubt }.OfType<string>().Concat(same)
         select Words.Printable(text);
 
     /// <summary>Empty if there is no file.</summary>
-    public static string ReadExisting(LoadedProject project) => File.Exists(PathFor(project)) ? InputFile.Read(PathFor(project)) : "";
+    public static string ReadExisting(LoadedProject project) =>
+        File.Exists(PathFor(project)) ? InputFile.Read(PathFor(project)) : "";
 
     public void Write()
     {
@@ -33,5 +37,6 @@ internal sealed record FileAddition(LoadedProject Project, IReadOnlyList<Propose
         OutputFile.Append(Path, string.Join(newLine, lines) + newLine);
     }
 
-    private static string PathFor(LoadedProject project) => System.IO.Path.Combine(System.IO.Path.GetDirectoryName(project.Path)!, FileName);
+    private static string PathFor(LoadedProject project) =>
+        System.IO.Path.Combine(System.IO.Path.GetDirectoryName(project.Path)!, FileName);
 }

@@ -32,13 +32,19 @@ internal static class InitAdvice
 
     public static IEnumerable<string> AboutLibraries(IReadOnlyList<string> caches) =>
         caches.Count > 0
-            ? [$"The code uses {string.Join(", ", caches)}. To follow those bytes, add --library-caches, or set the MSBuild property MemTraceLibraryCaches to true."]
+            ?
+            [
+                $"The code uses {string.Join(", ", caches)}. To follow those bytes, add --library-caches, or set the MSBuild property MemTraceLibraryCaches to true.",
+            ]
             : [];
 
     public static IEnumerable<string> Changes(InitPlan plan, string folder, bool isDryRun)
     {
         var files = plan.Additions.SelectMany(file =>
-            file.Content.Select(line => $"  {line}".TrimEnd()).Prepend($"{Path.GetRelativePath(folder, file.Path)}:").Append(""));
+            file.Content.Select(line => $"  {line}".TrimEnd())
+                .Prepend($"{Path.GetRelativePath(folder, file.Path)}:")
+                .Append("")
+        );
         return [.. files, Summary(plan, isDryRun), .. AboutLibraries(plan.LibraryCaches)];
     }
 

@@ -26,8 +26,14 @@ internal sealed class InitPlan
 
         FileAddition AdditionTo(LoadedProject project, IEnumerable<Proposal> proposals)
         {
-            var frameworks = targets.Where(target => target.Path == project.Path).Select(target => new AnnotationResolver(target.Compilation, default)).ToList();
-            return new(project, [.. proposals.Select(proposal => ProposedLine.Of(proposal, frameworks)).OfType<ProposedLine>()]);
+            var frameworks = targets
+                .Where(target => target.Path == project.Path)
+                .Select(target => new AnnotationResolver(target.Compilation, default))
+                .ToList();
+            return new(
+                project,
+                [.. proposals.Select(proposal => ProposedLine.Of(proposal, frameworks)).OfType<ProposedLine>()]
+            );
         }
     }
 
@@ -55,6 +61,9 @@ internal sealed class InitPlan
 
         // The analyzer reads one file for each path, and the project may have one with comments.
         var path = Path.ChangeExtension(added.Path, "proposed.txt");
-        return project with { Options = AddedSettings.AddFile(project.Options, path, string.Join('\n', added.Content)) };
+        return project with
+        {
+            Options = AddedSettings.AddFile(project.Options, path, string.Join('\n', added.Content)),
+        };
     }
 }

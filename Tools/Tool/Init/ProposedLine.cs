@@ -8,7 +8,9 @@ namespace MemTrace.Tool.Init;
 internal sealed record ProposedLine(Proposal Proposal, string Text)
 {
     private static readonly SymbolDisplayFormat s_withParameters = SymbolDisplayFormat.CSharpErrorMessageFormat;
-    private static readonly SymbolDisplayFormat s_nameOnly = s_withParameters.RemoveMemberOptions(SymbolDisplayMemberOptions.IncludeParameters);
+    private static readonly SymbolDisplayFormat s_nameOnly = s_withParameters.RemoveMemberOptions(
+        SymbolDisplayMemberOptions.IncludeParameters
+    );
 
     /// <summary>The shortest spelling that the analyzer reads as this member alone. Null if it refuses the attribute there.</summary>
     /// <param name="proposal">The attribute.</param>
@@ -16,9 +18,16 @@ internal sealed record ProposedLine(Proposal Proposal, string Text)
     public static ProposedLine? Of(Proposal proposal, IReadOnlyList<AnnotationResolver> frameworks)
     {
         var (member, id) = (proposal.Member, proposal.Member.GetDocumentationCommentId());
-        var attribute = MemoryAttributeNames.ShortName(proposal.Kind) + (proposal.Kind == MemoryAttributeKind.Tracks ? "(None)" : "");
+        var attribute =
+            MemoryAttributeNames.ShortName(proposal.Kind)
+            + (proposal.Kind == MemoryAttributeKind.Tracks ? "(None)" : "");
         var parameter = proposal.ParameterIndex < 0 ? "" : $" ; #{proposal.Target.Name}";
-        string?[] names = [member.ToDisplayString(member is IMethodSymbol ? s_nameOnly : s_withParameters), member.ToDisplayString(s_withParameters), id];
+        string?[] names =
+        [
+            member.ToDisplayString(member is IMethodSymbol ? s_nameOnly : s_withParameters),
+            member.ToDisplayString(s_withParameters),
+            id,
+        ];
         var text = names
             .Select(name => $"{attribute} ; {name}{parameter}")
             .FirstOrDefault(line => TargetsOf(line, frameworks[0]) is [var only] && only.Annotation.Member == id);
@@ -26,7 +35,15 @@ internal sealed record ProposedLine(Proposal Proposal, string Text)
             return null;
 
         var isEverywhere = frameworks.All(framework => TargetsOf(text, framework).Count > 0);
-        return new(isEverywhere ? proposal : proposal with { Doubt = "Some target frameworks lack it. Use the attribute in source." }, text);
+        return new(
+            isEverywhere
+                ? proposal
+                : proposal with
+                {
+                    Doubt = "Some target frameworks lack it. Use the attribute in source.",
+                },
+            text
+        );
     }
 
     /// <summary>Empty for a line that the analyzer would report, and for a comment.</summary>

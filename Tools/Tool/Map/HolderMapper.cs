@@ -15,7 +15,11 @@ namespace MemTrace.Tool.Map;
 internal sealed class HolderMapper(LinkedProjects linked, IReadOnlyList<LoadedProject> projects)
 {
     public MapHolder Describe(Holder holder, IEnumerable<Store> stores) =>
-        new(NameOf(holder), SourceRange.Of(holder.Location), [.. stores.Select(store => Describe(holder, store)).OrderBy(store => store.State.Rank)]);
+        new(
+            NameOf(holder),
+            SourceRange.Of(holder.Location),
+            [.. stores.Select(store => Describe(holder, store)).OrderBy(store => store.State.Rank)]
+        );
 
     private static string NameOf(Holder holder) =>
         holder.Kind switch
@@ -53,23 +57,32 @@ internal sealed class HolderMapper(LinkedProjects linked, IReadOnlyList<LoadedPr
         );
     }
 
-    /// <summary>Where no field keeps the bytes, a baseline may name the member with MT1007.</summary>
     private bool IsAccepted(Holder holder, Store store) =>
-        IsSuppressed(Descriptors.MT1010UncountedHolder, holder.Location)
-        || (
-            store.Steps.Any(step => IsSuppressed(Descriptors.MT1007BorrowKept, step.Syntax.GetLocation()))
-            && FindingsAbout(store).Any(finding => finding.Kind == FindingKind.BorrowKept && IsSuppressed(Descriptors.MT1007BorrowKept, finding.Location))
-        );
+        IsSuppressed(Descriptors.MT1010UncountedHolder, holder.Location) || IsBorrowAccepted(store);
 
-    private bool IsSuppressed(DiagnosticDescriptor rule, Location place) => linked.IsSuppressed(Diagnostic.Create(rule, place));
+    /// <summary>Where no field keeps the bytes, a baseline may name the member with MT1007. The paths are slow, so they run last.</summary>
+    private bool IsBorrowAccepted(Store store)
+    {
+        return store.Steps.Any(step => HidesWarning(step.Syntax.GetLocation()))
+            && FindingsAbout(store)
+                .Any(finding => finding.Kind == FindingKind.BorrowKept && HidesWarning(finding.Location));
+
+        bool HidesWarning(Location place) => IsSuppressed(Descriptors.MT1007BorrowKept, place);
+    }
+
+    private bool IsSuppressed(DiagnosticDescriptor rule, Location place) =>
+        linked.IsSuppressed(Diagnostic.Create(rule, place));
 
     private StoreVerdict VerdictOfPaths(Store store)
     {
         // A doubt of the paths matches only a store that is undecided itself.
-        var found = FindingsAbout(store with { Verdict = store.Verdict with { State = HolderState.Undecided } }).ToList();
+        var found = FindingsAbout(store with { Verdict = store.Verdict with { State = HolderState.Undecided } })
+            .ToList();
         if (found.Exists(finding => finding.Kind != FindingKind.Undecided))
             return new(HolderState.Uncounted, "'memtrace check' finds their count missing or wrong");
-        return found.Count > 0 ? new(HolderState.Undecided, "'memtrace check --undecided' says why they are not followed") : store.Verdict;
+        return found.Count > 0
+            ? new(HolderState.Undecided, "'memtrace check --undecided' says why they are not followed")
+            : store.Verdict;
     }
 
     private IEnumerable<Analyzers.Rules.Finding> FindingsAbout(Store store) =>

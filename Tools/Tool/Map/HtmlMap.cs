@@ -12,7 +12,11 @@ internal sealed class HtmlMap(MemoryMap map)
     {
         var script = Resource("map.js");
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)));
-        var states = map.Caches.SelectMany(cache => cache.Holders).Select(holder => holder.State).Distinct().OrderBy(state => state.Rank);
+        var states = map
+            .Caches.SelectMany(cache => cache.Holders)
+            .Select(holder => holder.State)
+            .Distinct()
+            .OrderBy(state => state.Rank);
         Html page = $"""
             <!doctype html>
             <html lang="en">
@@ -25,7 +29,9 @@ internal sealed class HtmlMap(MemoryMap map)
               <h1>Memory map of {map.Name}</h1>
               <p>{map.Summary}</p>
               {map.Notes.Select(Note)}
-              <nav>{states.Select(Filter)}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
+              <nav>{states.Select(
+                Filter
+            )}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
               {map.Caches.Select(Cache)}
               <p id="no-match" hidden>No holder matches.</p>
               {(map.Counters.Count > 0 ? Counters() : null)}
@@ -45,43 +51,52 @@ internal sealed class HtmlMap(MemoryMap map)
 
     private Html Counters() => $"<h2>Counters</h2><ul>{map.Counters.Select(Counter)}</ul>";
 
-    private Html Counter(MapCounter counter) => $"<li>{counter.Name} <small>{map.PositionOf(counter.Place)}</small></li>";
+    private Html Counter(MapCounter counter) =>
+        $"<li>{counter.Name} <small>{map.PositionOf(counter.Place)}</small></li>";
 
     private Html Cache(MapCache cache) =>
         $"""
-        <section>
-          <header title="{map.PositionOf(cache.Place)}"><h2>{Name(cache.Name)}</h2><small>{string.Join(", ", cache.Members)}</small></header>
-          <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch).DefaultIfEmpty(Html.Of($"<p>{MapCache.NoHolders}</p>"))}</div>
-        </section>
-        """;
+            <section>
+              <header title="{map.PositionOf(cache.Place)}"><h2>{Name(cache.Name)}</h2><small>{string.Join(
+                ", ",
+                cache.Members
+            )}</small></header>
+              <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch).DefaultIfEmpty(
+                Html.Of($"<p>{MapCache.NoHolders}</p>")
+            )}</div>
+            </section>
+            """;
 
     private Html Branch(IGrouping<MapState, MapHolder> holders) =>
         $"""
-        <div class="branch" data-state="{holders.Key.Name}" style="--state: {holders.Key.Color}">
-          <h3><span class="state">{holders.Count()} {holders.Key.Name}</span> <small>{holders.Key.Meaning}</small></h3>
-          <div class="holders">{holders.Select(Holder)}</div>
-        </div>
-        """;
+            <div class="branch" data-state="{holders.Key.Name}" style="--state: {holders.Key.Color}">
+              <h3><span class="state">{holders.Count()} {holders.Key.Name}</span> <small>{holders.Key.Meaning}</small></h3>
+              <div class="holders">{holders.Select(Holder)}</div>
+            </div>
+            """;
 
     private Html Holder(MapHolder holder) =>
         $"""
-        <button title="{map.PositionOf(holder.Place)}">
-          {Name(holder.Name)}
-          <small>{Path.GetFileName(map.PositionOf(holder.Place))}</small>
-          {Counter(holder.Counters)}
-        </button>
-        <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>{holder.Stores.Select(Store)}</template>
-        """;
+            <button title="{map.PositionOf(holder.Place)}">
+              {Name(holder.Name)}
+              <small>{Path.GetFileName(map.PositionOf(holder.Place))}</small>
+              {Counter(holder.Counters)}
+            </button>
+            <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>{holder.Stores.Select(
+                Store
+            )}</template>
+            """;
 
-    private static Html? Counter(string? name) => string.IsNullOrEmpty(name) ? null : Html.Of($"<small>Counter: {Name(name)}</small>");
+    private static Html? Counter(string? name) =>
+        string.IsNullOrEmpty(name) ? null : Html.Of($"<small>Counter: {Name(name)}</small>");
 
     private Html Store(MapStore store, int index) =>
         $"""
-        <details style="--state: {store.State.Color}" {(index == 0 ? "open" : "")}>
-          <summary><span class="state">{store.State.Name}</span> {store.Reason} {Counter(store.Counter)}</summary>
-          <ol>{store.Steps.Select(Step)}</ol>
-        </details>
-        """;
+            <details style="--state: {store.State.Color}" {(index == 0 ? "open" : "")}>
+              <summary><span class="state">{store.State.Name}</span> {store.Reason} {Counter(store.Counter)}</summary>
+              <ol>{store.Steps.Select(Step)}</ol>
+            </details>
+            """;
 
     private Html Step(Step step)
     {

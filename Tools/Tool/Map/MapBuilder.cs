@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Symbols;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
@@ -20,7 +21,11 @@ internal static class MapBuilder
         var linked = SolutionHolders.Link(input.Projects);
         ImmutableArray<Holder> holders = [];
         var failure = Failures.Catch(() =>
-            holders = HolderAnalysis.Run(new(linked, (owner, file) => owner.GetSemanticModel(file), default), listsMinor: true));
+            holders = HolderAnalysis.Run(
+                new(linked, (owner, file) => owner.GetSemanticModel(file), default),
+                listsMinor: true
+            )
+        );
         var caches = CachesOf(linked, holders, new(linked, input.Projects))
             .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))
             .ThenByDescending(cache => cache.Holders.Count)
@@ -31,22 +36,38 @@ internal static class MapBuilder
         if (failure is not null)
             notes.Add($"The map has no holders: {failure}.");
         else if (caches.Count == 0)
-            notes.Add($"No cache of bytes was found. {Init.InitAdvice.HowToAnnotate}");
+            notes.Add($"No cache of bytes is known. 'memtrace init' lists any candidates. {InitAdvice.HowToAnnotate}");
         return new(name, folder, caches, [.. CountersOf(linked)], notes, solution.IsComplete && failure is null);
     }
 
-    private static IEnumerable<MapCache> CachesOf(LinkedProjects linked, ImmutableArray<Holder> holders, HolderMapper mapper)
+    /// <summary>An <c>await</c> is one holder for each value that it holds. The map shows it once.</summary>
+    private static IEnumerable<MapCache> CachesOf(
+        LinkedProjects linked,
+        ImmutableArray<Holder> holders,
+        HolderMapper mapper
+    )
     {
-        var stores = holders.SelectMany(holder => holder.Stores, (holder, store) => (Holder: holder, Store: store)).ToList();
+        var stores = holders
+            .SelectMany(holder => holder.Stores, (holder, store) => (Holder: holder, Store: store))
+            .ToList();
         var sources = OwnSources(linked).Concat(stores.Select(pair => pair.Store.Source));
         var byCache = stores.ToLookup(pair => CacheOf(pair.Store.Source), SymbolEqualityComparer.Default);
         return from members in sources.GroupBy(CacheOf, SymbolEqualityComparer.Default)
             let cache = members.Key!
-            let described = byCache[cache].GroupBy(pair => pair.Holder, pair => pair.Store, mapper.Describe)
+            let described = byCache[cache]
+                .GroupBy(
+                    pair => (pair.Holder.Kind, pair.Holder.Location),
+                    (_, same) => mapper.Describe(same.First().Holder, same.Select(pair => pair.Store))
+                )
             select new MapCache(
                 cache.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat),
                 PlaceOf(cache),
-                [.. members.Select(member => (member.AssociatedSymbol ?? member).Name).Distinct().Order(StringComparer.Ordinal)],
+                [
+                    .. members
+                        .Select(member => (member.AssociatedSymbol ?? member).Name)
+                        .Distinct()
+                        .Order(StringComparer.Ordinal),
+                ],
                 [.. described.OrderBy(holder => holder.State.Rank)]
             );
     }
@@ -67,7 +88,9 @@ internal static class MapBuilder
             from member in project.Contracts?.Members ?? []
             where member is IFieldSymbol or IPropertySymbol && project.Contracts!.For(member).Counts
             select new MapCounter(MemberWords.Of(member), PlaceOf(member))
-        ).Distinct().OrderBy(counter => counter.Name, StringComparer.Ordinal);
+        )
+            .Distinct()
+            .OrderBy(counter => counter.Name, StringComparer.Ordinal);
 
     private static ISymbol CacheOf(IMethodSymbol source) =>
         (source.IsExtensionMethod ? source.Parameters[0].Type : source.ContainingType).OriginalDefinition;

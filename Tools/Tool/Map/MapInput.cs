@@ -14,7 +14,10 @@ internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnly
     {
         var wrongLines = projects.SelectMany(WrongLines).Distinct();
         if (projects.Any(project => project.HasOwnAnnotations()))
-            return new(projects, [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))]);
+            return new(
+                projects,
+                [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))]
+            );
 
         var plan = new InitPlan(projects);
         var libraries = new AddedSettings(checksPools: false, [], checksLibraryCaches: true);
@@ -22,7 +25,10 @@ internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnly
         var note =
             $"Nothing is annotated, so this map uses the library caches and the {Words.Count(sure, "line")} that 'memtrace init' would write."
             + (unsure > 0 ? $" That command also lists {Words.Count(unsure, "unsure line")}." : "");
-        return new([.. projects.Select(project => plan.ApplyTo(project with { Options = libraries.AddTo(project.Options) }))], [.. wrongLines, note]);
+        return new(
+            [.. projects.Select(project => plan.ApplyTo(project with { Options = libraries.AddTo(project.Options) }))],
+            [.. wrongLines, note]
+        );
     }
 
     /// <summary>A mistyped line would leave its cache off the map in silence.</summary>

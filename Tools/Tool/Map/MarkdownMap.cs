@@ -6,7 +6,16 @@ namespace MemTrace.Tool.Map;
 internal sealed class MarkdownMap(MemoryMap map)
 {
     public string Render() =>
-        string.Join("\n\n", [$"# Memory map of {Escape(map.Name)}", map.Summary, .. map.Notes.Select(Escape), .. map.Caches.SelectMany(Cache), .. Counters()]) + "\n";
+        string.Join(
+            "\n\n",
+            [
+                $"# Memory map of {Escape(map.Name)}",
+                map.Summary,
+                .. map.Notes.Select(Escape),
+                .. map.Caches.SelectMany(Cache),
+                .. Counters(),
+            ]
+        ) + "\n";
 
     private IEnumerable<string> Cache(MapCache cache)
     {
@@ -21,19 +30,29 @@ internal sealed class MarkdownMap(MemoryMap map)
         yield return string.Join('\n', ["```mermaid", .. MermaidDiagram.Of(cache), "```"]);
         yield return Table(
             ["State", "Holder", "Counter", "Place"],
-            cache.Holders.Select(holder => new[] { holder.State.Name, holder.Name, holder.Counters, map.PositionOf(holder.Place) })
+            cache.Holders.Select(holder =>
+                new[] { holder.State.Name, holder.Name, holder.Counters, map.PositionOf(holder.Place) }
+            )
         );
         yield return $"<details><summary>Chains</summary>\n\n{string.Join('\n', cache.Holders.SelectMany(Chain))}\n\n</details>";
     }
 
     private IEnumerable<string> Chain(MapHolder holder) =>
         holder
-            .Stores[0].Steps.Select((step, index) => $"  {index + 1}. {Escape($"{map.PositionOf(step.Place)}: {step.Text}")}")
+            .Stores[0]
+            .Steps.Select((step, index) => $"  {index + 1}. {Escape($"{map.PositionOf(step.Place)}: {step.Text}")}")
             .Prepend($"- **{Escape(holder.Name)}**. {Escape(holder.Stores[0].Reason)}");
 
     private IEnumerable<string> Counters() =>
         map.Counters.Count > 0
-            ? ["## Counters", Table(["Counter", "Place"], map.Counters.Select(counter => new[] { counter.Name, map.PositionOf(counter.Place) }))]
+            ?
+            [
+                "## Counters",
+                Table(
+                    ["Counter", "Place"],
+                    map.Counters.Select(counter => new[] { counter.Name, map.PositionOf(counter.Place) })
+                ),
+            ]
             : [];
 
     private static string Table(string[] heads, IEnumerable<string[]> rows)

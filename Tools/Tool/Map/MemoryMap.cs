@@ -10,11 +10,22 @@ namespace MemTrace.Tool.Map;
 /// <param name="Counters">The members with <c>[CountsMemory]</c>.</param>
 /// <param name="Notes">What the reader should know about the whole run.</param>
 /// <param name="IsComplete">All projects were read, and the analysis has not failed.</param>
-internal sealed record MemoryMap(string Name, string Folder, IReadOnlyList<MapCache> Caches, IReadOnlyList<MapCounter> Counters, IReadOnlyList<string> Notes, bool IsComplete)
+internal sealed record MemoryMap(
+    string Name,
+    string Folder,
+    IReadOnlyList<MapCache> Caches,
+    IReadOnlyList<MapCounter> Counters,
+    IReadOnlyList<string> Notes,
+    bool IsComplete
+)
 {
     /// <summary>A holder of bytes from several caches counts once, with its worst state.</summary>
     public IEnumerable<KeyValuePair<MapState, int>> Totals =>
-        Caches.SelectMany(cache => cache.Holders).OrderBy(holder => holder.State.Rank).DistinctBy(holder => (holder.Name, holder.Place)).CountBy(holder => holder.State);
+        Caches
+            .SelectMany(cache => cache.Holders)
+            .OrderBy(holder => holder.State.Rank)
+            .DistinctBy(holder => (holder.Name, holder.Place))
+            .CountBy(holder => holder.State);
 
     /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c></summary>
     public string Summary =>
@@ -28,7 +39,12 @@ internal sealed record MemoryMap(string Name, string Folder, IReadOnlyList<MapCa
 /// <param name="Place">Null for a library's cache.</param>
 /// <param name="Members">Those that return its bytes.</param>
 /// <param name="Holders">The worst first.</param>
-internal sealed record MapCache(string Name, SourceRange? Place, IReadOnlyList<string> Members, IReadOnlyList<MapHolder> Holders)
+internal sealed record MapCache(
+    string Name,
+    SourceRange? Place,
+    IReadOnlyList<string> Members,
+    IReadOnlyList<MapHolder> Holders
+)
 {
     public const string NoHolders = "No holder was found.";
 }

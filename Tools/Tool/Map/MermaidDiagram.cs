@@ -12,18 +12,31 @@ internal static class MermaidDiagram
     public static IEnumerable<string> Of(MapCache cache)
     {
         var named = cache.Holders.Take(MaxHolders).Select(holder => (Label: holder.Name, holder.State));
-        var rest = cache.Holders.Skip(MaxHolders).CountBy(holder => holder.State).Select(more => (Label: $"{more.Value} more", State: more.Key));
+        var rest = cache
+            .Holders.Skip(MaxHolders)
+            .CountBy(holder => holder.State)
+            .Select(more => (Label: $"{more.Value} more", State: more.Key));
         var states = cache.Holders.Select(holder => holder.State).Distinct();
         return
         [
             "flowchart LR",
             $"  source[(\"{Escape(cache.Name)}\")]",
-            .. named.Concat(rest).Select((node, index) => $"  source -->|{node.State.Name}| h{index}[\"{Escape(node.Label)}\"]:::{node.State.Name}"),
+            .. named
+                .Concat(rest)
+                .Select(
+                    (node, index) =>
+                        $"  source -->|{node.State.Name}| h{index}[\"{Escape(node.Label)}\"]:::{node.State.Name}"
+                ),
             .. states.Select(state => $"  classDef {state.Name} fill:{state.Color},stroke:{state.Color},color:#fff"),
         ];
     }
 
     /// <summary>Mermaid reads HTML and Markdown in a label, so each sign becomes an entity code.</summary>
     private static string Escape(string text) =>
-        string.Concat(Words.Printable(text).EnumerateRunes().Select(sign => Rune.IsLetterOrDigit(sign) || sign.Value is ' ' or '.' ? $"{sign}" : $"#{sign.Value};"));
+        string.Concat(
+            Words
+                .Printable(text)
+                .EnumerateRunes()
+                .Select(sign => Rune.IsLetterOrDigit(sign) || sign.Value is ' ' or '.' ? $"{sign}" : $"#{sign.Value};")
+        );
 }

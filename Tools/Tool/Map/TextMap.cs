@@ -8,7 +8,16 @@ namespace MemTrace.Tool.Map;
 internal sealed class TextMap(MemoryMap map, bool hasColors)
 {
     public string Render() =>
-        string.Join('\n', [.. map.Caches.SelectMany(Cache), .. Counters(), Paint(Bold, map.Summary), .. map.Notes.Select(Words.Printable), ""]);
+        string.Join(
+            '\n',
+            [
+                .. map.Caches.SelectMany(Cache),
+                .. Counters(),
+                Paint(Bold, map.Summary),
+                .. map.Notes.Select(Words.Printable),
+                "",
+            ]
+        );
 
     private IEnumerable<string> Cache(MapCache cache) =>
         Tree(
@@ -17,20 +26,33 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
         );
 
     private IEnumerable<string> Counters() =>
-        map.Counters.Count > 0 ? Tree(Paint(Bold, "Counters"), [.. map.Counters.Select(counter => new[] { At(counter.Name, counter.Place) })]) : [];
+        map.Counters.Count > 0
+            ? Tree(
+                Paint(Bold, "Counters"),
+                [.. map.Counters.Select(counter => new[] { At(counter.Name, counter.Place) })]
+            )
+            : [];
 
     /// <summary>Only a holder that needs attention gets its reason and chain.</summary>
     private IEnumerable<string> Holder(MapHolder holder)
     {
         var counters = holder.Counters is "" ? "" : $" (counter: {holder.Counters})";
-        yield return $"{Paint(holder.State.Style, $"{holder.State.Name,-9}")}  {At(holder.Name + counters, holder.Place)}";
+        yield return $"{Paint(holder.State.Style, $"{holder.State.Name, -9}")}  {At(holder.Name + counters, holder.Place)}";
         if (!holder.State.NeedsAttention)
             yield break;
 
-        var worst = holder.Stores[0];
-        var chain = worst.Steps.Select(step => $"{Path.GetFileName(step.Place.Path)}:{step.Place.Line}").ToList();
-        yield return $"  {Words.Printable(worst.Reason)}";
-        yield return $"  {Paint(Faint, string.Join(" > ", chain.Where((line, index) => index == 0 || line != chain[index - 1])))}";
+        yield return $"  {Words.Printable(holder.Stores[0].Reason)}";
+        yield return $"  {Paint(Faint, string.Join(" > ", ShortChain(holder.Stores[0])))}";
+    }
+
+    /// <summary>The lines that the bytes pass. A long chain keeps its two ends, so that it fits on a line.</summary>
+    private static List<string> ShortChain(MapStore store)
+    {
+        var all = store.Steps.Select(step => $"{Path.GetFileName(step.Place.Path)}:{step.Place.Line}").ToList();
+        var lines = all.Where((line, index) => index == 0 || line != all[index - 1]).ToList();
+        return lines is [var first, var second, .. { Count: > 1 } middle, var last]
+            ? [first, second, $"{middle.Count} more", last]
+            : lines;
     }
 
     private static IEnumerable<string> Tree(string root, List<IEnumerable<string>> children)
@@ -49,7 +71,9 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
         return [root, .. branches, ""];
     }
 
-    private string At(string name, SourceRange? place) => $"{Words.Printable(name)}  {Paint(Faint, map.PositionOf(place))}";
+    private string At(string name, SourceRange? place) =>
+        $"{Words.Printable(name)}  {Paint(Faint, map.PositionOf(place))}";
 
-    private string Paint(string style, string text) => hasColors ? Apply(style, Words.Printable(text)) : Words.Printable(text);
+    private string Paint(string style, string text) =>
+        hasColors ? Apply(style, Words.Printable(text)) : Words.Printable(text);
 }

@@ -10,7 +10,11 @@ namespace MemTrace.Tool.Projects;
 
 /// <summary>What the command line adds to a project's own settings.</summary>
 /// <exception cref="BadInputException">An annotation file cannot be read, or has a name that the analyzer ignores.</exception>
-internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annotationFiles, bool checksLibraryCaches = false)
+internal sealed class AddedSettings(
+    bool checksPools,
+    IEnumerable<string> annotationFiles,
+    bool checksLibraryCaches = false
+)
 {
     private readonly ImmutableArray<AdditionalText> _annotations = [.. annotationFiles.Select(Read)];
 
@@ -19,13 +23,16 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
 
     /// <summary>Adds an annotation file that is not on disk.</summary>
     public static AnalyzerOptions AddFile(AnalyzerOptions own, string path, string text) =>
-        own.WithAdditionalFiles(own.AdditionalFiles.Add(new TextFile(path, SourceText.From(text))));
+        new(own.AdditionalFiles.Add(new TextFile(path, SourceText.From(text))), own.AnalyzerConfigOptionsProvider);
 
     /// <summary>Null if the project's own value applies. The tool follows references once for the whole solution, and not in each executable.</summary>
     private string? ValueOf(string key)
     {
-        var isTurnedOn = (checksPools && Is(BuildProperties.Pools)) || (checksLibraryCaches && Is(BuildProperties.LibraryCaches));
-        return isTurnedOn ? bool.TrueString : Is(BuildProperties.FollowReferences) ? bool.FalseString : null;
+        var isTurnedOn =
+            (checksPools && Is(BuildProperties.Pools)) || (checksLibraryCaches && Is(BuildProperties.LibraryCaches));
+        return isTurnedOn ? bool.TrueString
+            : Is(BuildProperties.FollowReferences) ? bool.FalseString
+            : null;
 
         bool Is(string property) => AnalyzerConfigOptions.KeyComparer.Equals(key, property);
     }
@@ -48,7 +55,8 @@ internal sealed class AddedSettings(bool checksPools, IEnumerable<string> annota
         public override SourceText GetText(CancellationToken cancellationToken = default) => text;
     }
 
-    private sealed class Provider(AnalyzerConfigOptionsProvider own, AddedSettings added) : AnalyzerConfigOptionsProvider
+    private sealed class Provider(AnalyzerConfigOptionsProvider own, AddedSettings added)
+        : AnalyzerConfigOptionsProvider
     {
         public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(own.GlobalOptions, added);
 

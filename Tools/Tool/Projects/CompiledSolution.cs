@@ -7,9 +7,18 @@ namespace MemTrace.Tool.Projects;
 /// <param name="Targets">The projects that have loaded and are not exempt.</param>
 /// <param name="Notes">What the reader should know about the load, with each problem.</param>
 /// <param name="IsComplete">No project has a problem.</param>
-internal sealed record CompiledSolution(IReadOnlyList<LoadedProject> Targets, IReadOnlyList<string> Notes, bool IsComplete)
+internal sealed record CompiledSolution(
+    IReadOnlyList<LoadedProject> Targets,
+    IReadOnlyList<string> Notes,
+    bool IsComplete
+)
 {
-    public static async Task<CompiledSolution> OfAsync(LoadedSolution solution, AddedSettings settings, Terminal terminal, bool allFrameworks)
+    public static async Task<CompiledSolution> OfAsync(
+        LoadedSolution solution,
+        AddedSettings settings,
+        Terminal terminal,
+        bool allFrameworks
+    )
     {
         List<LoadedProject> targets = [];
         List<string> problems = [];

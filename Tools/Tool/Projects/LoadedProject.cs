@@ -19,9 +19,16 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
     public IReadOnlyList<string> BuildMessages { get; init; } = [];
 
     /// <summary>Whether it sees an attribute or an annotation line. The settings for pools and library caches do not count.</summary>
-    public bool HasOwnAnnotations() => SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
+    public bool HasOwnAnnotations() =>
+        SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
 
     /// <summary>What the rules about paths find in one of its files.</summary>
     public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
-        SharedAnalysis.Of(Compilation, Options).Findings(Compilation.GetSemanticModel(file), AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file), cancellation);
+        SharedAnalysis
+            .Of(Compilation, Options)
+            .Findings(
+                Compilation.GetSemanticModel(file),
+                AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file),
+                cancellation
+            );
 }

@@ -12,12 +12,12 @@ internal sealed record ProjectProblem(string Summary, IReadOnlyList<string> Deta
     /// <summary>A command of the SDK has failed. By itself, that does not say whether any code is left unchecked.</summary>
     public bool IsCommandFailure { get; init; }
 
-    public static ProjectProblem OfCompiler(List<Diagnostic> errors) => new("some code does not compile", [.. Describe(errors)]);
+    public static ProjectProblem OfCompiler(List<Diagnostic> errors) =>
+        new("some code does not compile", [.. Describe(errors)]);
 
     private static IEnumerable<string> Describe(List<Diagnostic> errors) =>
         errors
             .OrderBy(error => error.Location.SourceTree?.FilePath, StringComparer.Ordinal)
             .ThenBy(error => error.Location.SourceSpan.Start)
             .Select(error => CSharpDiagnosticFormatter.Instance.Format(error, CultureInfo.InvariantCulture));
-
 }

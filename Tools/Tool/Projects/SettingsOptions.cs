@@ -29,5 +29,6 @@ internal sealed class SettingsOptions
     public Option[] All => [Pools, LibraryCaches, Annotations];
 
     /// <exception cref="BadInputException">An annotation file cannot be used.</exception>
-    public AddedSettings Read(ParseResult parsed) => new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? [], parsed.GetValue(LibraryCaches));
+    public AddedSettings Read(ParseResult parsed) =>
+        new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? [], parsed.GetValue(LibraryCaches));
 }

@@ -1,0 +1,118 @@
+using MemTrace.Tool.Init;
+
+namespace MemTrace.Analyzers.Tests.Tools.Init;
+
+public sealed class CacheSearchTests
+{
+    [Theory]
+    [InlineData("Page Get(int id) => _pages[id];", "Get")]
+    [InlineData("Page this[int id] => _pages[id];", "this[int]")]
+    [InlineData("bool TryGet(int id, out Page? page) => _pages.TryGetValue(id, out page);", "TryGet ; #page")]
+    [InlineData("byte[]? Get(int id) => _pages.GetValueOrDefault(id)?.Data;", "Get")]
+    [InlineData("Page? Get(int id) => _pages[id] is { } page ? page : null;", "Get")]
+    [InlineData("Task<Page> Get(int id) => Task.FromResult(Find(id)); private Page Find(int id) => _pages[id];", "Get")]
+    [InlineData("IEnumerable<Page> From(int id) { foreach (var (_, page) in _pages) yield return page; }", "From")]
+    [InlineData("Page Load(int id) { var page = new Page([]); _pages.Add(id, page); return page; }", "Load")]
+    [InlineData("Page Get(int id) => _pages[id]; public Page Get(string text) => new([]);", "Get(int)")]
+    [InlineData("int Read(int id) => Find(id).Data[0]; private Page Find(int id) => _pages[id];", "Find")]
+    public void MemberThatReturnsFromTheStorage_Lends(string member, string name) =>
+        Assert.Equal([$"LendsMemory ; PageCache.{name}"], LinesOf(Class("PageCache", member)));
+
+    [Theory]
+    [InlineData("Page Create(int id) => new(new byte[_pages[id].Data.Length]);")]
+    [InlineData("Page? Next(int id) => _pages.Remove(id, out var page) ? page : null;")]
+    [InlineData("Page Get(int id) => Get(id + 1);")]
+    public void MemberThatReturnsSomethingElse_GetsNoLine(string member) =>
+        Assert.Empty(LinesOf(Class("PageCache", member)));
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("void EvictAll() => _pages.Clear();", "LendsMemory ; Table.Get")]
+    public void ClassWithAnotherName_NeedsASign(string sign, params string[] lines) =>
+        Assert.Equal(lines, LinesOf(Class("Table", "Page Get(int id) => _pages[id]; " + sign)));
+
+    [Theory]
+    [InlineData("UserCache", "Account")]
+    [InlineData("TextCache", "string", "# LendsMemory ; TextCache.Get")]
+    [InlineData("Table", "byte[]", "# LendsMemory ; Table.Get")]
+    [InlineData("FileCache", "System.IO.Stream", "LendsMemory ; FileCache.Get")]
+    public void ValueAndName_DecideHowSureALineIs(string name, string value, params string[] lines) =>
+        Assert.Equal(
+            lines,
+            LinesOf(
+                $$"""
+                public record Account(int Id, string Name);
+                public class {{name}}(Dictionary<int, {{value}}> values) { public {{value}} Get(int id) => values[id]; }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData("byte[]", "")]
+    [InlineData("int", "# ")]
+    public void GenericCache_IsJudgedByItsUses_AndAnnotatedAtItsInterface(string value, string prefix) =>
+        Assert.Equal(
+            [$"{prefix}LendsMemory ; ILookup<T>.Get"],
+            LinesOf(
+                $$"""
+                public interface ILookup<T> { T Get(int id); }
+                public class Lru<T>(Dictionary<int, T> values) : ILookup<T> { public T Get(int id) => values[id]; }
+                public class Server { public ILookup<{{value}}>? Files; }
+                """
+            )
+        );
+
+    [Fact]
+    public void MemberThatReturnsAShard_GetsNoLine() =>
+        Assert.Equal(
+            ["LendsMemory ; Shard.Get"],
+            LinesOf(
+                """
+                public class BlobCache(Shard[] shards) { public Shard For(int id) => shards[id]; }
+                public class Shard(Dictionary<int, byte[]> blobs)
+                {
+                    private readonly Dictionary<int, byte[]> _lru = blobs;
+                    public byte[] Get(int id) => _lru[id];
+                }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData("_used += size; _used -= size;", "CountsMemory ; Outbox._used")]
+    [InlineData("Interlocked.Add(ref _used, size); Interlocked.Add(ref _used, -size);", "CountsMemory ; Outbox._used")]
+    [InlineData("_used = _used + size; _used = Math.Max(0, _used - size);", "CountsMemory ; Outbox._used")]
+    [InlineData("_used += size;")]
+    [InlineData("_used++; _used -= size;")]
+    [InlineData("_position += size; _position -= size;")]
+    public void Counter_RisesAndFallsBySizes(string updates, params string[] lines) =>
+        Assert.Equal(lines, LinesOf(Class("Outbox", $"long _used, _position; void Change(int size) {{ {updates} }}")));
+
+    [Theory]
+    [InlineData("public void Release() => Interlocked.Decrement(ref Users);", "", "Page.Release")]
+    [InlineData("", "public void Unpin(Page page) => page.Users--;", "Pager.Unpin ; #page")]
+    public void PinnedPage_GetsItsRelease(string inPage, string inCache, string release) =>
+        Assert.Equal(
+            ["LendsMemory ; Pager.Pin", $"ReleasesMemory ; {release}", "# TracksMemory(None) ; Pager.Pin"],
+            LinesOf(
+                $$"""
+                public class Page { public byte[] Data = []; public int Users; {{inPage}} }
+                public class Pager(Page[] pages)
+                {
+                    public Page Pin(int id) { pages[id].Users++; return pages[id]; }
+                    {{inCache}}
+                }
+                """
+            )
+        );
+
+    private static string Class(string name, string member) =>
+        $"public record Page(byte[] Data); public class {name} {{ private readonly Dictionary<int, Page> _pages = []; public {member} }}";
+
+    private static string[] LinesOf(string source) =>
+        [
+            .. new InitPlan([CacheSources.Load(source)])
+                .Additions.SelectMany(file => file.Content)
+                .Where(line => line.Contains(" ; ", StringComparison.Ordinal)),
+        ];
+}

@@ -1,0 +1,87 @@
+using System.Text;
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Projects;
+using MemTrace.Tour.Sdk;
+using static MemTrace.Analyzers.Tests.Tools.CacheSources;
+
+namespace MemTrace.Analyzers.Tests.Tools.Init;
+
+public sealed class InitPlanTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    private string FilePath => Path.Combine(_folder.Path, FileAddition.FileName);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    public void Write_KeepsTheUsersTextAndEncoding_AndAddsNothingTwice(string encoding)
+    {
+        File.WriteAllText(FilePath, "# Größe\r\n# No line end", Encoding.GetEncoding(encoding));
+
+        PlanFor(PageCache).Write();
+        PlanFor(PageCache).Write();
+
+        Assert.Equal(
+            """
+            # Größe
+            # No line end
+
+            # 'PageCache' returns 'Page' from '_pages', and is named like a cache.
+            LendsMemory ; PageCache.Get
+
+            """.ReplaceLineEndings("\r\n"),
+            File.ReadAllText(FilePath)
+        );
+    }
+
+    [Theory]
+    [InlineData("# LendsMemory ; PageCache.Get")]
+    [InlineData("// [LendsMemory]; PageCache.Get(int)")]
+    [InlineData("TracksMemory ; M:PageCache.Get(System.Int32)")]
+    public void MemberWithALine_IsLeftAlone(string line)
+    {
+        File.WriteAllText(FilePath, line);
+        Assert.Empty(PlanFor(PageCache).Additions);
+    }
+
+    [Fact]
+    public void MemberWithAnAttribute_IsLeftAlone() =>
+        Assert.Empty(PlanFor(PageCache.Replace("public Page Get", "[TracksMemory] public Page Get")).Additions);
+
+    [Fact]
+    public void FileThatCannotBeWritten_GivesItsCause()
+    {
+        Directory.CreateDirectory(FilePath);
+        Assert.Contains("It is a folder", Assert.Throws<BadInputException>(PlanFor(PageCache).Write).Message);
+    }
+
+    [Fact]
+    public void MemberThatAFrameworkLacks_IsAComment() =>
+        Assert.Contains("frameworks", Assert.Single(PlanFor(PageCache, "public class PageCache;").Proposals).Doubt);
+
+    [Fact]
+    public void CacheInATestProject_GetsNoLine() =>
+        Assert.Empty(new InitPlan([Load(PageCache, "Tests", Load("", "xunit.core"))]).Additions);
+
+    [Theory]
+    [InlineData(PageCache, "PageCache.Get. Run 'memtrace init'")]
+    [InlineData("", "LendsMemory ; ")]
+    public void AdviceForACheck_NamesTheCandidates_OrShowsALine(string source, string advice) =>
+        Assert.Contains(advice, Assert.Single(InitAdvice.Candidates(PlanFor(source))));
+
+    [Theory]
+    [InlineData("src/Shop.sln", "src/Shop.sln")]
+    [InlineData("My Shop", "\"My Shop\"")]
+    [InlineData("$Shop", "'$Shop'")]
+    public void NextCommands_RepeatThePath(string path, string shown) =>
+        Assert.Contains(
+            $"memtrace check {shown} --write-baseline",
+            string.Concat(InitAdvice.NextCommands(PlanFor(PageCache), [path], isDryRun: false))
+        );
+
+    private InitPlan PlanFor(params string[] frameworks) =>
+        new([.. frameworks.Select(source => Load(source) with { Path = Path.Combine(_folder.Path, "App.csproj") })]);
+}

@@ -1,0 +1,35 @@
+using MemTrace.Analyzers.Tests.Docs;
+using MemTrace.Analyzers.Tests.Support;
+
+namespace MemTrace.Analyzers.Tests.Tools.Init;
+
+[Collection(nameof(InstalledTool))]
+public sealed class InstalledFirstUseTests(InstalledTool tool)
+{
+    [Fact]
+    public async Task TheReadme_LeadsToABuildThatFailsOnlyOnANewQueue()
+    {
+        LongTests.SkipUnlessEnabled();
+        tool.WriteProject("First/Core");
+        tool.WriteProject("First/Server", items: """<ProjectReference Include="../Core/Core.csproj" />""");
+        tool.Write("First/Core/PageCache.cs", CacheSources.PageCache);
+        tool.Write("First/Server/Sender.cs", CacheSources.Sender);
+        tool.WriteSolution("First");
+
+        Assert.Contains(
+            "uncounted  Sender._outbox",
+            await tool.MemTraceAsync(0, "map", "First", "--format", "html", "--output", "First/map.html")
+        );
+        Assert.StartsWith("<!doctype html>", File.ReadAllText(tool.PathOf("First/map.html")));
+        Assert.Contains("Would add 1 line", await tool.MemTraceAsync(0, "init", "First", "--dry-run", "--no-restore"));
+        Assert.Contains("Added 1 line", await tool.MemTraceAsync(0, "init", "First", "--no-restore"));
+        await tool.MemTraceAsync(0, "check", "First", "--write-baseline", "--no-restore");
+
+        string[] enforce = [.. CodeBlock.Under("README.md", "Install")[2].Trim().Split(' ')[1..], "First"];
+        tool.Write("First/Directory.Build.props", CodeBlock.Under("docs/install.md", "A whole solution")[0]);
+        await tool.DotNetAsync(0, enforce);
+
+        tool.Write("First/Server/Retry.cs", CacheSources.Sender.Replace("Sender", "Retry"));
+        Assert.Contains("error MT1010: 'Retry._outbox'", await tool.DotNetAsync(1, enforce));
+    }
+}

@@ -1,0 +1,134 @@
+using MemTrace.Analyzers.Tests.Holders;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Projects;
+using static MemTrace.Analyzers.Tests.Tools.CacheSources;
+
+namespace MemTrace.Analyzers.Tests.Tools.Map;
+
+public sealed class MapBuilderTests
+{
+    [Fact]
+    public void Tree_HasUncountedHoldersFirst_AndNamesCounters()
+    {
+        var map = MapOf(
+            Load(
+                HolderRun.Cache
+                    + """
+                    public class Sender(ICache cache)
+                    {
+                        [CountsMemory] long _bytes;
+                        readonly Queue<byte[]> _sent = [];
+                        [System.Diagnostics.CodeAnalysis.SuppressMessage("", "MT1010")]
+                        Page? _last;
+                        Page? _lost;
+                        void Send() { var data = cache.Get(1).Data; _sent.Enqueue(data); _bytes += data.Length; }
+                        void Keep() => _last = cache.Get(2);
+                        void Lose() => Put(cache.Get(3));
+                        void Put(Page page) => _lost = page;
+                    }
+                    """
+            )
+        );
+
+        Assert.Equal(
+            """
+            ICache (Bytes, Get)  App.cs(3,18)
+            ├─ uncounted  Sender._lost  App.cs(17,11)
+            │    Bytes from 'ICache.Get': nothing counts them.
+            │    App.cs:20 > App.cs:21
+            ├─ accepted   Sender._last  App.cs(16,11)
+            └─ counted    Sender._sent (counter: Sender._bytes)  App.cs(14,28)
+
+            Counters
+            └─ Sender._bytes  App.cs(13,25)
+
+            1 cache, 3 holders: 1 uncounted, 1 accepted, 1 counted.
+
+            """,
+            new TextMap(map, hasColors: false).Render()
+        );
+    }
+
+    [Fact]
+    public void WithoutAnnotations_ItUsesTheProposedLines_AndSaysSo()
+    {
+        var core = Load(PageCache, "Core");
+
+        var map = MapOf(core, Load(Sender, "App", core));
+
+        Assert.Equal("1 cache, 1 holder: 1 uncounted.", map.Summary);
+        Assert.Contains("the 1 line that 'memtrace init' would write", Assert.Single(map.Notes));
+    }
+
+    [Fact]
+    public void WithAnnotations_ItAddsNone() =>
+        Assert.Equal(
+            "1 cache, 0 holders.",
+            MapOf(Load(PageCache + Sender + "public interface IOther { [LendsMemory] byte[] Get(); }")).Summary
+        );
+
+    [Fact]
+    public void MistypedLine_IsNamed()
+    {
+        var project = Load(PageCache);
+        var options = AddedSettings.AddFile(project.Options, FileAddition.FileName, "LendsMemory ; PageCache.Gett");
+
+        Assert.Matches(@"Annotations.txt\(1\): .*Did you mean", MapOf(project with { Options = options }).Notes[0]);
+    }
+
+    [Theory]
+    [InlineData("", "uncounted")]
+    [InlineData("""[System.Diagnostics.CodeAnalysis.SuppressMessage("", "MT1007")]""", "accepted")]
+    public void SuppressedMT1007_AcceptsItsHolder(string attribute, string state)
+    {
+        var source =
+            $"public class Reader(ICache cache) {{ byte[]? _last; {attribute} public void Read() => _last = cache.Bytes(1); }}";
+        Assert.Equal($"1 cache, 1 holder: 1 {state}.", MapOf(Load(HolderRun.Cache + source)).Summary);
+    }
+
+    [Fact]
+    public void TrackedCopy_GetsTheVerdictOfThePaths() =>
+        Assert.Equal(
+            "1 cache, 1 holder: 1 uncounted.",
+            MapOf(
+                Load(
+                    """
+                    public record Page(byte[] Data);
+                    public interface IPages { [TracksMemory] Page Copy(); }
+                    public class Reader(IPages pages) { Page? _last; public void Read() => _last = pages.Copy(); }
+                    """
+                )
+            ).Summary
+        );
+
+    [Fact]
+    public async Task LibraryCache_IsMapped_AndCheckedWithItsOption()
+    {
+        var library = Load(
+            "namespace Microsoft.Extensions.Caching.Distributed; public interface IDistributedCache { byte[] Get(string key); }",
+            "Microsoft.Extensions.Caching.Abstractions"
+        );
+        var project = Load(
+            """
+            using Microsoft.Extensions.Caching.Distributed;
+            public class Reader(IDistributedCache files) { byte[]? _last; public void Read() => _last = files.Get("a"); }
+            """ + PageCache,
+            "App",
+            library
+        );
+        var withOption = project with
+        {
+            Options = new AddedSettings(checksPools: false, [], checksLibraryCaches: true).AddTo(project.Options),
+        };
+
+        var result = new SolutionHolders([withOption]).AddTo(await TargetResult.CheckAsync(withOption), withOption);
+
+        Assert.Equal("2 caches, 1 holder: 1 uncounted.", MapOf(project).Summary);
+        Assert.Equal(["IDistributedCache"], new InitPlan([project]).LibraryCaches);
+        Assert.Empty(new InitPlan([withOption]).LibraryCaches);
+        Assert.True(result.IsAnnotated);
+        Assert.Equal("MT1010", Assert.Single(result.Findings).Rule.Id);
+    }
+}
