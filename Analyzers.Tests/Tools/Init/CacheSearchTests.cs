@@ -8,7 +8,7 @@ public sealed class CacheSearchTests
     [InlineData("Page Get(int id) => _pages[id];", "Get")]
     [InlineData("Page this[int id] => _pages[id];", "this[int]")]
     [InlineData("bool TryGet(int id, out Page? page) => _pages.TryGetValue(id, out page);", "TryGet ; #page")]
-    [InlineData("byte[]? Get(int id) => _pages.GetValueOrDefault(id)?.Data;", "Get")]
+    [InlineData("byte[]? Get(int id) => _pages.GetValueOrDefault(id)?.Data?.ToArray();", "Get")]
     [InlineData("Page? Get(int id) => _pages[id] is { } page ? page : null;", "Get")]
     [InlineData("Task<Page> Get(int id) => Task.FromResult(Find(id)); private Page Find(int id) => _pages[id];", "Get")]
     [InlineData("IEnumerable<Page> From(int id) { foreach (var (_, page) in _pages) yield return page; }", "From")]

@@ -48,6 +48,13 @@ public sealed class InitPlanTests : IDisposable
     }
 
     [Fact]
+    public void AdviceForACheck_PointsToLinesInComments()
+    {
+        File.WriteAllText(FilePath, "# LendsMemory ; PageCache.Get");
+        Assert.Contains("are comments", Assert.Single(InitAdvice.Candidates(PlanFor(PageCache))));
+    }
+
+    [Fact]
     public void MemberWithAnAttribute_IsLeftAlone() =>
         Assert.Empty(PlanFor(PageCache.Replace("public Page Get", "[TracksMemory] public Page Get")).Additions);
 

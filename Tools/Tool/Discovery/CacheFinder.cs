@@ -38,9 +38,6 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     private bool HasOpenSize(ITypeSymbol value) =>
         code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
 
-    private bool IsBoundedCache(INamedTypeSymbol type) =>
-        signs.OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
-
     /// <summary>
     /// The analyzer takes a lent object for an entry, and starts no flow at that object's own lenders. So a member that returns a
     /// shard gets no line, and neither do the members of an entry.
@@ -59,7 +56,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
 
     private IEnumerable<Lender> LendersOf(INamedTypeSymbol type)
     {
-        var storage = StorageOf(type).ToHashSet(SymbolEqualityComparer.Default);
+        var storage = new StorageFinder(code, payloads, signs).In(type).ToHashSet(SymbolEqualityComparer.Default);
         if (storage.Count == 0)
             return [];
 
@@ -69,8 +66,8 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             where MayLend(method)
             from output in Output.AllOf(method)
             let value = ValueOf(output)
-            where
-                value.Payload != Payload.None && !code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
+            let returnsAnotherCache = code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
+            where value.Payload != Payload.None && !returnsAnotherCache
             from field in reads.Behind(output).OrderByDescending(field => signs.Of(type, field)?.Strength).Take(1)
             select Judge(output, field, value.Type, value.Payload)
         )
@@ -87,6 +84,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     private static bool IsVisible(IMethodSymbol method) =>
         method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty;
 
+    /// <summary>An explicit implementation of a library's interface would need its line on that interface, for all its users.</summary>
     private bool MayLend(IMethodSymbol method) =>
         method
             is {
@@ -96,53 +94,6 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             }
         && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource)
         && !Vocabulary.Removal.IsIn(method.Name);
-
-    private IEnumerable<ISymbol> StorageOf(INamedTypeSymbol type)
-    {
-        var fields = type.SelfAndBases()
-            .OfType<INamedTypeSymbol>()
-            .Where(code.Shapes.HasSource)
-            .SelectMany(SolutionCode.FieldsOf);
-        var isCollection = code.Shapes.Of(type).Parts.Length > 0;
-        return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
-            where
-                signs.Of(type, field.Symbol) is null
-                    ? IsTableOfBuffers(field.Type)
-                    : CanStore(field.Type) || IsOwnStorage(type, field.Type)
-            select field.Symbol.OriginalDefinition;
-    }
-
-    private bool IsTableOfBuffers(ITypeSymbol type) =>
-        code.Shapes.Of(type).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
-        && value.Kind == ShapeKind.Bytes
-        && payloads.In(value.Type) == Payload.Buffer;
-
-    private bool CanStore(ITypeSymbol type) =>
-        code.Shapes.Of(type) switch
-        {
-            _ when IsPool(type) => false,
-            { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
-            { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
-                || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
-            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || Shape.ArgumentsOf(type).Any(),
-            _ => false,
-        };
-
-    /// <summary>A bounded cache may keep its values in one slab, or in a table class that shows no sign itself.</summary>
-    private bool IsOwnStorage(INamedTypeSymbol cache, ITypeSymbol type) =>
-        IsBoundedCache(cache)
-        && code.Shapes.Of(type) switch
-        {
-            { Kind: ShapeKind.Bytes, IsOutput: false } => payloads.In(type) == Payload.Buffer,
-            { Kind: ShapeKind.Object, Type: INamedTypeSymbol table }
-                when !IsPool(table) && signs.OfClass(table) is null => SolutionCode
-                .FieldsOf(table)
-                .Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
-            _ => false,
-        };
-
-    /// <summary>A pool does not keep what it returns.</summary>
-    private static bool IsPool(ITypeSymbol type) => type.Name.EndsWith("Pool", StringComparison.Ordinal);
 
     /// <summary>For a generic class, the largest value that it is used with.</summary>
     private (ITypeSymbol Type, Payload Payload) ValueOf(Output output)
@@ -163,7 +114,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     {
         var owner = output.Method.ContainingType;
         var sign = signs.Of(owner, field);
-        var forLine = IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer;
+        var forLine = signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer;
         var forComment = sign?.Strength == SignStrength.Strong ? Payload.Possible : Payload.Indirect;
         var doubts = new List<string>();
         if (sign is null)

@@ -49,6 +49,9 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
     public CacheSign? Of(INamedTypeSymbol type, ISymbol field) => OfClass(type) ?? OfField(field) ?? OfUsers(type);
 
+    public bool IsBoundedCache(INamedTypeSymbol type) =>
+        OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
+
     public CacheSign? OfClass(INamedTypeSymbol type) => _ofClass.GetOrCompute(type, _ =>
         {
             var counter = counters.FirstOrDefault(counter =>

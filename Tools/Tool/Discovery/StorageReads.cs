@@ -68,7 +68,10 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
             IMemberReferenceOperation read => [read.Instance],
             IConditionalAccessInstanceOperation =>
             [
-                Enclosing(value).OfType<IConditionalAccessOperation>().First().Operation,
+                Enclosing(value)
+                    .OfType<IConditionalAccessOperation>()
+                    .First(access => Enclosing(value).Contains(access.WhenNotNull))
+                    .Operation,
             ],
 
             // An object that gets the whole collection is a reader or a service, and no entry.

@@ -26,7 +26,9 @@ internal static class InitAdvice
         var advice =
             names.Count > 0
                 ? $"These look like caches or byte counters: {string.Join(", ", names.Take(MaxCandidates))}{more}. Run 'memtrace init' to annotate them."
-                : $"'memtrace init' finds no cache class here. {HowToAnnotate}";
+            : plan.HasEarlierLines
+                ? $"The lines in {FileAddition.FileName} are comments, or no project reads them. Enable the lines for your caches."
+            : $"'memtrace init' finds no cache class here. {HowToAnnotate}";
         return AboutLibraries(plan.LibraryCaches).Prepend(advice);
     }
 

@@ -1,0 +1,56 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Symbols;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Finds the fields in which a class may keep cached values. Without a sign of a cache, only a dictionary of buffers counts.</summary>
+internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheSigns signs)
+{
+    public IEnumerable<ISymbol> In(INamedTypeSymbol type)
+    {
+        var fields = type.SelfAndBases()
+            .OfType<INamedTypeSymbol>()
+            .Where(code.Shapes.HasSource)
+            .SelectMany(SolutionCode.FieldsOf);
+        var isCollection = code.Shapes.Of(type).Parts.Length > 0;
+        return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
+            where
+                signs.Of(type, field.Symbol) is null
+                    ? IsTableOfBuffers(field.Type)
+                    : CanStore(field.Type) || IsOwnStorage(type, field.Type)
+            select field.Symbol.OriginalDefinition;
+    }
+
+    private bool IsTableOfBuffers(ITypeSymbol type) =>
+        code.Shapes.Of(type).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
+        && value.Kind == ShapeKind.Bytes
+        && payloads.In(value.Type) == Payload.Buffer;
+
+    private bool CanStore(ITypeSymbol type) =>
+        code.Shapes.Of(type) switch
+        {
+            _ when IsPool(type) => false,
+            { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
+            { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
+                || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
+            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || Shape.ArgumentsOf(type).Any(),
+            _ => false,
+        };
+
+    /// <summary>A bounded cache may keep its values in one slab, or in a table class that shows no sign itself.</summary>
+    private bool IsOwnStorage(INamedTypeSymbol cache, ITypeSymbol type) =>
+        signs.IsBoundedCache(cache)
+        && code.Shapes.Of(type) switch
+        {
+            { Kind: ShapeKind.Bytes, IsOutput: false } => payloads.In(type) == Payload.Buffer,
+            { Kind: ShapeKind.Object, Type: INamedTypeSymbol table }
+                when !IsPool(table) && signs.OfClass(table) is null => SolutionCode
+                .FieldsOf(table)
+                .Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
+            _ => false,
+        };
+
+    /// <summary>A pool does not keep what it returns.</summary>
+    private static bool IsPool(ITypeSymbol type) => type.Name.EndsWith("Pool", StringComparison.Ordinal);
+}
