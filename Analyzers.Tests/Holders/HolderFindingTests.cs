@@ -45,6 +45,21 @@ public sealed class HolderFindingTests
         );
 
     [Fact]
+    public Task EntryThatGoesBackIntoACachingDecorator_GetsNoWarning() =>
+        CheckAsync(
+            """
+            public void Move(Caching pages) => pages.Update(2, pages.Get(1));
+            public class Caching(ICache inner)
+            {
+                private sealed class Slot { public Page? Page; }
+                private readonly Dictionary<int, Slot> _slots = [];
+                [LendsMemory] public Page Get(int id) => _slots[id].Page ?? inner.Get(id);
+                public void Update(int id, Page page) => _slots[id] = new() { Page = page };
+            }
+            """
+        );
+
+    [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
         CheckAsync(
             """

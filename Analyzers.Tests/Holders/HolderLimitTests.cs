@@ -57,7 +57,7 @@ public sealed class HolderLimitTests
 
     [Theory]
     [InlineData(WorkList.MaxCalls, "nothing counts them")]
-    [InlineData(WorkList.MaxCalls + 1, "they pass through more than 16 calls")]
+    [InlineData(WorkList.MaxCalls + 1, "they pass through more than 12 calls")]
     public void LongChainOfCalls_IsNeverSilent(int calls, string reason)
     {
         var relays = Enumerable

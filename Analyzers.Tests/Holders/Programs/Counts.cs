@@ -702,3 +702,56 @@ namespace CountedBufferGrows.Correct
         private void Grow(int size) => Array.Resize(ref _buffer, size);
     }
 }
+
+namespace BodyOutlivesTheReservationBesideIt.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Outbox(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<(byte[] Body, IDisposable Room)> _parcels = [];
+        private byte[]? _last; // uncounted
+
+        public void Add(int id)
+        {
+            var body = cache.Get(id).Data.ToArray();
+            if (trace.TryReserve(body.Length, out var room))
+                _parcels.Enqueue((body, room));
+        }
+
+        public void Send()
+        {
+            var parcel = _parcels.Dequeue();
+            using (parcel.Room)
+                _last = parcel.Body;
+        }
+    }
+}
+
+// The report on the other branch says nothing about the index, so the paths decide.
+namespace IndexBesideAnOwnedDictionary.Correct
+{
+    public sealed class Table(Cache cache, Trace trace)
+    {
+        [OwnsMemory]
+        private readonly Dictionary<int, Batch> _batches = [];
+        private readonly List<Batch> _order = [];
+
+        public void Put(int key)
+        {
+            var batch = cache.Take();
+            if (!_batches.TryAdd(key, batch))
+            {
+                trace.Report(batch);
+                return;
+            }
+            _order.Add(batch);
+        }
+    }
+}

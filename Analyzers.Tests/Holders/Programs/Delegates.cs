@@ -468,3 +468,26 @@ namespace WaitingClosureCountsTooLate.Faulty
         }
     }
 }
+
+namespace OnlyTheStoredQueryKeepsItsLambda.Undecided
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        string Get(int id);
+    }
+
+    public sealed class Review(ICache cache)
+    {
+        private readonly List<IEnumerable<string>> _queries = []; // undecided
+        private readonly List<string> _found = [];
+
+        public void Check(string[] words)
+        {
+            var text = cache.Get(1);
+            var query = words.Where(word => text.Contains(word)).Distinct();
+            _queries.Add(query);
+            _found.AddRange(query);
+        }
+    }
+}

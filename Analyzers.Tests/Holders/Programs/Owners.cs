@@ -155,3 +155,118 @@ namespace CarrierIsEmptiedOrRemoved.Correct
         }
     }
 }
+
+// A variable without a value is no long-lived object, so the record only carries the bytes.
+namespace CarrierIsDeclaredBeforeItIsCreated.Correct
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        byte[] Get(int id);
+    }
+
+    public sealed class Record
+    {
+        public byte[] Body = [];
+    }
+
+    public sealed class Printer(ICache cache)
+    {
+        public void Print(int id, Stream output)
+        {
+            Record record;
+            switch (id)
+            {
+                case 0:
+                    return;
+                default:
+                    record = new Record();
+                    break;
+            }
+            record.Body = cache.Get(id).ToArray();
+            output.Write(record.Body);
+        }
+    }
+}
+
+namespace EntryRegistersWithItsPool.Correct
+{
+    public sealed class Pool
+    {
+        public HashSet<Page> Recent { get; } = [];
+    }
+
+    public sealed class Page(Pool pool)
+    {
+        public byte[] Data { get; } = new byte[4096];
+
+        public void Touch() => pool.Recent.Add(this);
+
+        public void Evict() => pool.Recent.Remove(this);
+    }
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        public void Read(int id) => cache.Get(id).Touch();
+    }
+}
+
+// The doubt about the first holder must not hide the second.
+namespace CopyIsTakenFromAnUndecidedHolder.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Sender(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<Page> _waiting = []; // undecided
+        private readonly List<byte[]> _sent = []; // uncounted
+
+        public void Add(int id, int size)
+        {
+            _waiting.Enqueue(cache.Get(id));
+            trace.Add(size);
+        }
+
+        public void Send() => _sent.Add(_waiting.Dequeue().Data.ToArray());
+    }
+}
+
+namespace CountEndsBeforeTheSend.Undecided
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        byte[] Get(int id);
+    }
+
+    public sealed class Sender(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _waiting = [];
+
+        public void Add(int id)
+        {
+            var copy = cache.Get(id).ToArray();
+            _waiting.Enqueue(copy);
+            trace.Add(copy.Length);
+        }
+
+        public async Task SendAsync(Stream peer)
+        {
+            var next = _waiting.Dequeue();
+            trace.Subtract(next.Length);
+            await peer.WriteAsync(next); // undecided
+        }
+    }
+}

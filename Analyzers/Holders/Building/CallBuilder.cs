@@ -155,7 +155,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         if (isDelegate)
             InvokeDelegate(call);
         else if (!hasSource && !isDescribed)
-            new LibraryCall(call, writer, member.Places, extent).Build();
+            new LibraryCall(call, writer, extent).Build();
 
         if ((!hasSource || call.Method.IsAbstract) && !isDescribed && !call.Method.IsLibrary())
         {
@@ -215,6 +215,9 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         if (!startsWork && !(mayRun && method.ReturnType.IsTask()))
             return;
 
+        if (isLibrary && method.HasTag("races"))
+            DropUnnamedTasks(call);
+
         var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];
 
         // A receiver that is this object, or that is in a field, stays alive without the task.
@@ -235,6 +238,13 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
         if (method.IsNested())
             writer.Link(member.CapturesOf(method), task, EdgeKind.Capture);
+    }
+
+    /// <summary><c>await Task.WhenAny(SendAsync(copy), timeout);</c>: no variable has the send, so nothing can wait for it later.</summary>
+    private void DropUnnamedTasks(FlowCall race)
+    {
+        foreach (var task in race.Arguments.Where(argument => argument?.ResultOf is not null))
+            member.Statements.Drop(task);
     }
 
     private void InvokeDelegate(FlowCall call)

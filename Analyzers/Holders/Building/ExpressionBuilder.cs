@@ -65,6 +65,10 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             ),
             ISwitchExpressionOperation choice => Switch(choice),
             IIsPatternOperation test => member.Places.Match(test.Pattern, member.Evaluate(test.Value)),
+            IIncrementOrDecrementOperation step when member.Places.CounterAt(step.Target) is { } counter => writer.Sink(
+                step.Kind == OperationKind.Increment ? SinkKind.Add : SinkKind.Subtract,
+                counter: counter
+            ),
             IBinaryOperation binary => Binary(binary),
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } minus => Derive(minus, EdgeKind.Negate),
             IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Text(
@@ -85,12 +89,26 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     public List<Node?> EvaluateAll(IEnumerable<IOperation> operations) => [.. operations.Select(member.Evaluate)];
 
     /// <summary>The result of a binary operator or a compound assignment.</summary>
-    public Node? Combine(BinaryOperatorKind kind, IMethodSymbol? method, Node? left, Node? right, ITypeSymbol? type)
+    public Node? Combine(BinaryOperatorKind kind, IMethodSymbol? method, Node? left, Node? right, IOperation operation)
     {
+        var type = operation.Type;
         if (method is not null && writer.Graph.Shapes.HasSource(method))
             return member.Calls.Implicit(method, null, left, right).Results[0];
         if (type?.SpecialType == SpecialType.System_String)
             return Text([left, right]);
+        if (kind is BinaryOperatorKind.Multiply or BinaryOperatorKind.LeftShift)
+        {
+            var factor = operation
+                .ChildOperations.Select(operand => operand.ConstantValue.Value)
+                .Max(constant => constant as long? ?? constant as int?);
+            var product = writer.Link(
+                left,
+                writer.Value(type),
+                EdgeKind.Scale,
+                factor: kind == BinaryOperatorKind.Multiply ? factor : null
+            );
+            return writer.Link(right, product, EdgeKind.Scale, factor: factor);
+        }
         return writer.Link(
             right,
             writer.Link(left, writer.Value(type)),
@@ -105,7 +123,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         while (chain.Peek().LeftOperand is IBinaryOperation inner)
             chain.Push(inner);
         return chain.Aggregate(member.Evaluate(chain.Peek().LeftOperand), (left, binary) =>
-            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary.Type)
+            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary)
         );
     }
 

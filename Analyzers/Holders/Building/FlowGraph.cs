@@ -108,6 +108,19 @@ internal sealed class FlowGraph
         return _fieldEdges.ListAt(field).FindAll(edge => edge.Kind == kind);
     }
 
+    /// <summary>All that is assigned to a field, or added to its collection.</summary>
+    public IEnumerable<Node> ValuesOf(Slot field)
+    {
+        var reads = Shapes.Of(field.Type!).Kind is ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Delegate
+            ? []
+            : UsesOf(field, EdgeKind.Load);
+        return
+        [
+            .. UsesOf(field, EdgeKind.Write).Select(write => write.From),
+            .. reads.SelectMany(read => read.To.Insertions()),
+        ];
+    }
+
     private void BuildUsers(ISymbol member)
     {
         foreach (var user in _searched.Add(member.OriginalDefinition) ? _users.Of(member.OriginalDefinition) : [])

@@ -35,7 +35,8 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         EdgeKind kind = EdgeKind.Move,
         Slot? slot = null,
         Extent extent = Extent.Whole,
-        bool isPossible = false
+        bool isPossible = false,
+        long? factor = null
     )
     {
         if (from is null || to is null || (from == to && kind == EdgeKind.Move))
@@ -45,6 +46,7 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
             Slot = slot,
             Extent = extent,
             IsPossible = isPossible,
+            Factor = factor,
         };
         from.Out.Add(edge);
         to.In.Add(edge);
@@ -60,7 +62,12 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         return to;
     }
 
-    public Node? Load(Node? owner, Slot slot, ITypeSymbol? type) => Link(owner, Value(type), EdgeKind.Load, slot);
+    /// <summary>A constructor reads back what it has written: <c>_samples = copy; trace.Add(_samples.Length);</c>.</summary>
+    public Node? Load(Node? owner, Slot slot, ITypeSymbol? type)
+    {
+        var written = Function.IsConstructor && owner == This ? owner?.In.FindLast(write => write.Slot == slot) : null;
+        return Link(written?.From, Link(owner, Value(type), EdgeKind.Load, slot));
+    }
 
     /// <summary>A write of a constant gets an edge too, because it empties the field.</summary>
     public void Store(Node? value, Node? owner, ISymbol field) =>

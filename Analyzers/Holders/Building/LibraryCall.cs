@@ -6,12 +6,15 @@ namespace MemTrace.Analyzers.Holders.Building;
 
 /// <summary>What a member without source does with buffers, by its signature and by the rows of <c>Payload.models</c>.</summary>
 /// <remarks>A .NET member that gets payload copies it into its destination or its result. For other libraries, that is only possible.</remarks>
-internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilder places, Extent extent)
+internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent extent)
 {
     private readonly IMethodSymbol _method = call.Method;
     private readonly bool _isKnown = IsSystem(call.Method.ContainingType) || call.Method.HasTag("encodes");
 
     private Node? Self => call.IsConstructor ? null : call.Arguments[call.Self];
+
+    private bool WritesReceiver =>
+        Self?.Shape.IsBuffer == true && (_method.HasTag("writes") || _method.HasTag("appends"));
 
     private ShapeTable Shapes => writer.Graph.Shapes;
 
@@ -36,6 +39,12 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             writer.LinkAll(call.Arguments.Skip(1), lazy, EdgeKind.Capture);
 
         PassState();
+        // pages.Clone() has the same objects in a new array, and its signature does not say so.
+        if (Self?.Shape.Kind == ShapeKind.Container && _method.HasTag("clones"))
+        {
+            writer.Link(Self, call.Results[0], EdgeKind.Collect);
+            return;
+        }
 
         // builder.Clear().Append(text) returns its receiver each time.
         var isFluent = Self is { Shape.IsOutput: true } && Self.Shape == call.Results[0]?.Shape;
@@ -91,7 +100,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
         if (_method.HasTag("encodes"))
             return writer.Link(argument, writer.Untyped(), EdgeKind.Flatten);
         if (_method.HasTag("formats"))
-            return argument.Shape.Holds(ShapeKind.Bytes) ? null : argument;
+            return argument.Shape.Holds(ShapeKind.Bytes) && !_method.IsGenericMethod ? null : argument;
 
         var declared = Shapes.Of(DeclaredAt(port));
         var isContent = call.IsConstructor && declared.Type.SpecialType == SpecialType.System_Object;
@@ -120,8 +129,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
                 || Shapes.Of(parameter.Type).IsOutput
                 || (isArray && fillsArray)
             select (int?)parameter.Ordinal + 1;
-        var writesReceiver = Self?.Shape.IsBuffer == true && (_method.HasTag("writes") || _method.HasTag("appends"));
-        return writesReceiver ? call.Self : candidates.LastOrDefault();
+        return WritesReceiver ? call.Self : candidates.LastOrDefault();
     }
 
     private void MoveElements(Node? destination)
@@ -141,11 +149,10 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, PlaceBuilde
             port == call.Arguments.Length - 1
             || DeclaredAt(port) is ITypeParameterSymbol
             || argument.Shape.Kind == ShapeKind.Bytes;
-        if (Self!.Shape.IsBuffer && !argument.Shape.IsBuffer && isValue && _method.HasTag("inserts"))
-        {
-            places.StoreElement(argument, Self);
-        }
-        else if (_method.HasTag("keeps"))
+        var addsValue = _method.HasTag("inserts") || (WritesReceiver && _method.Parameters.Length == 1);
+        if (Self!.Shape.IsBuffer && isValue && addsValue)
+            ElementCopies.Add(writer, argument, Self);
+        if (_method.HasTag("keeps"))
         {
             var kept =
                 argument.Shape.Kind == ShapeKind.Delegate

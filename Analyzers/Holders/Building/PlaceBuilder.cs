@@ -2,7 +2,6 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -66,7 +65,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 compound.OperatorMethod,
                 member.Evaluate(target),
                 value,
-                compound.Type
+                compound
             );
         if (assignment is not ICoalesceAssignmentOperation)
             return Assign(target, value);
@@ -127,30 +126,12 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         return value;
     }
 
-    /// <summary>A loop that moves the elements of one buffer into another of the same kind copies that buffer.</summary>
     public void StoreElement(Node? value, Node? values)
     {
-        if (values?.Shape.IsBuffer != true)
-        {
+        if (values?.Shape.IsBuffer == true)
+            ElementCopies.Add(writer, value, values);
+        else
             writer.Link(value ?? writer.Untyped(), values, EdgeKind.Write);
-            return;
-        }
-
-        var isRepeated = writer
-            .Syntax.Ancestors()
-            .Any(outer => outer is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax);
-        if (value is null || !isRepeated)
-            return;
-        var inputs = Traversal.From([value], node =>
-            node.Shape.IsBuffer ? [] : node.In.Where(edge => edge.IsAlias).Select(edge => edge.From)
-        );
-        writer.LinkAll(
-            inputs.Where(input =>
-                input != values && input.Shape.IsBuffer && input.Shape.Parts.SequenceEqual(values.Shape.Parts)
-            ),
-            values,
-            EdgeKind.Fill
-        );
     }
 
     /// <summary>Defines the variables of a pattern. The test itself has no node.</summary>

@@ -42,6 +42,22 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                 );
         }
 
+        // checks.Select(check => check.Run(text)) keeps its lambda, and the query that it is built on.
+        if (call.Results[0] is { Shape.IsQuery: true } query && _open.IsExtensionMethod)
+        {
+            foreach (
+                var part in call.Arguments.Where(argument =>
+                    argument?.Shape is { Kind: ShapeKind.Delegate } or { IsQuery: true }
+                )
+            )
+                writer.Link(
+                    writer.Link(part, writer.Untyped(), EdgeKind.Load, Slot.Captured),
+                    query,
+                    EdgeKind.Capture,
+                    isPossible: true
+                );
+        }
+
         // An immutable collection returns a new one, and stays as it is.
         var self = call.Self == 0 ? _open.ContainingType : _open.Parameters[0].Type;
         if (call.Method.HasTag("inserts") && !SymbolFacts.Same(self, _open.ReturnType))
@@ -59,6 +75,8 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         // In Span<T>.ToArray(), a T is one byte. What happens to a whole buffer is the job of LibraryCall.
         if (argument is null || (argument.Shape.IsBuffer && declared is not ITypeParameterSymbol))
             return;
+        if (argument.Shape.IsQuery && declared is not ITypeParameterSymbol)
+            argument = writer.Link(argument, writer.Untyped(), EdgeKind.Await)!;
         foreach (var (path, variable) in VariablesIn(declared))
             _inputs.Add(
                 (

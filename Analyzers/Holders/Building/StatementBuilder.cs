@@ -120,8 +120,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         member.Places.Assign(loop.LoopControlVariable, member.Places.ElementOf(elements, info.ElementType));
 
         // A lazy sequence has only its current element.
-        var isLazy = collection?.Shape.Type.Name is "IEnumerable" or "IAsyncEnumerable";
-        _enumerated.Push(isLazy ? null : collection);
+        _enumerated.Push(collection?.Shape.IsLazy == true ? null : collection);
         member.Evaluate(loop.Body);
         _enumerated.Pop();
     }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Lowering;
@@ -76,6 +77,10 @@ internal sealed class UserSearch(FlowGraph graph)
                 member,
                 project
             ),
+            SimpleNameSyntax { Parent: InvocationExpressionSyntax } bare => MeaningsOf(bare, project)
+                .Any(callee =>
+                    callee.ContainingType is { } owner && graph.Shapes.Of(owner).DerivesFrom(member.ContainingType)
+                ),
             SimpleNameSyntax => member.IsStatic || MayHave(access?.Expression, member, project),
 
             // The declaration of a field stands for its initializer.
@@ -115,22 +120,47 @@ internal sealed class UserSearch(FlowGraph graph)
         || graph.Shapes.Of(type).DerivesFrom(member.ContainingType)
         || ExtensionBlocks.Receiver(member) is not null;
 
-    private ITypeSymbol? DeclaredTypeOf(ExpressionSyntax? receiver, SourceProject project)
+    /// <summary>The type of <c>_log.Open(name).Pages</c>, from declarations alone. Null if overloads or type arguments decide it.</summary>
+    private ITypeSymbol? DeclaredTypeOf(ExpressionSyntax? value, SourceProject project)
     {
-        var named = receiver switch
+        var types = value switch
         {
-            IdentifierNameSyntax { Identifier.ValueText: var name } => graph
-                .ModelOf(project, receiver.SyntaxTree)
-                .LookupSymbols(receiver.SpanStart, name: name),
-            MemberAccessExpressionSyntax access => DeclaredTypeOf(access.Expression, project)
-                ?.GetMembers(access.Name.Identifier.ValueText),
-            _ => null,
+            ThisExpressionSyntax =>
+            [
+                graph
+                    .ModelOf(project, value.SyntaxTree)
+                    .GetDeclaredSymbol(value.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? (SyntaxNode)value)
+                    as ITypeSymbol,
+            ],
+            InvocationExpressionSyntax call => MeaningsOf(call.Expression, project)
+                .Select(callee => (callee as IMethodSymbol)?.ReturnType),
+            _ => MeaningsOf(value, project).Select(named => named as ITypeSymbol ?? Slot.TypeOf(named)),
         };
+        var candidates = types.ToList();
         return
-            named is [var only] && (only as ITypeSymbol ?? Slot.TypeOf(only)) is { TypeKind: not TypeKind.Error } type
-            ? type
+            candidates is [{ TypeKind: not (TypeKind.Error or TypeKind.TypeParameter) } first, ..]
+            && candidates.TrueForAll(other => SymbolEqualityComparer.Default.Equals(other, first))
+            ? first
             : null;
     }
+
+    /// <summary>The symbols that a name may mean. None if that is not known.</summary>
+    private ImmutableArray<ISymbol> MeaningsOf(ExpressionSyntax? name, SourceProject project) =>
+        name switch
+        {
+            SimpleNameSyntax simple => graph
+                .ModelOf(project, name.SyntaxTree)
+                .LookupSymbols(name.SpanStart, name: simple.Identifier.ValueText),
+            MemberAccessExpressionSyntax access when DeclaredTypeOf(access.Expression, project) is { } owner => graph
+                .ModelOf(project, name.SyntaxTree)
+                .LookupSymbols(
+                    name.SpanStart,
+                    owner,
+                    access.Name.Identifier.ValueText,
+                    includeReducedExtensionMethods: name.Parent is InvocationExpressionSyntax
+                ),
+            _ => [],
+        };
 
     /// <summary>Initializers and the arguments for a base class belong to the constructors.</summary>
     private static IEnumerable<IMethodSymbol> MethodsAround(SyntaxNode use, SemanticModel model)

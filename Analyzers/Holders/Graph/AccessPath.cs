@@ -58,6 +58,10 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
             .ContainingType.SelfAndBases()
             .Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
 
+    /// <summary>Whether one class declares both fields.</summary>
+    public bool IsBeside(Slot other) =>
+        SymbolEqualityComparer.Default.Equals(Field!.ContainingType, other.Field!.ContainingType);
+
     public static Slot Of(ISymbol field) =>
         new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
 

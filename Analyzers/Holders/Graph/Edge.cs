@@ -13,6 +13,9 @@ internal sealed record Edge(Node From, Node To, EdgeKind Kind, SyntaxNode Syntax
     /// <summary>How much of a buffer takes this edge.</summary>
     public Extent Extent { get; init; }
 
+    /// <summary>For <see cref="EdgeKind.Scale"/>, the other operand if that is a constant.</summary>
+    public long? Factor { get; init; }
+
     /// <summary>A write to <see cref="To"/> changes the object of <see cref="From"/>, or an element of it.</summary>
     public bool IsAlias => Kind is EdgeKind.Move or EdgeKind.Await or EdgeKind.View;
 }
@@ -25,7 +28,7 @@ internal enum EdgeKind
     /// <summary><c>to = from.ToList()</c>: the same elements in another container. A slot is left out, as by <c>with</c>.</summary>
     Collect,
 
-    /// <summary><c>to = await from</c>: the result, without what the task had while it ran.</summary>
+    /// <summary><c>to = await from</c>: the result, without what the task had while it ran. Also the elements of a query.</summary>
     Await,
 
     /// <summary><c>to = from.Slot</c></summary>
@@ -58,8 +61,11 @@ internal enum EdgeKind
     /// <summary><c>to(from)</c>. The slot is the position of the argument.</summary>
     Invoke,
 
-    /// <summary><c>to = from.Length</c>, <c>to = 2 * from</c>: a number that is computed from it.</summary>
+    /// <summary><c>to = from.Length</c>: a number that is computed from it.</summary>
     Measure,
+
+    /// <summary><c>to = 2 * from</c></summary>
+    Scale,
 
     /// <summary><c>to = -from</c></summary>
     Negate,

@@ -29,6 +29,26 @@ internal sealed class Node(Shape shape, FlowFunction function)
     public HashSet<Node> Aliases() =>
         Traversal.From([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
 
+    /// <summary>The values that are added to this collection: <c>items.Add(value)</c>, <c>items[topic].Add(value)</c>.</summary>
+    public IEnumerable<Node> Insertions() =>
+        from alias in Traversal.From([this], node =>
+            node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null })
+                .Select(edge => edge.To)
+        )
+        from insertion in alias.In
+        where insertion is { Kind: EdgeKind.Write, Slot: null }
+        select insertion.From;
+
+    /// <summary>For a new array, the numbers and the other buffers that its length is computed from.</summary>
+    public IEnumerable<Node> LengthTerms() =>
+        Traversal
+            .From(Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To), term =>
+                term.Shape.Kind == ShapeKind.Number
+                    ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From)
+                    : []
+            )
+            .Where(term => term != this);
+
     /// <summary>This node, and those that its object can come from by assignments.</summary>
     public HashSet<Node> Origins() =>
         Traversal.From([this], node => node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));

@@ -35,7 +35,24 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     /// <summary>What is written to it stays in memory.</summary>
     public bool Grows => HasTag("grows") || HasTag("accumulates");
 
-    public bool KeepsDelegate => HasTag("defers");
+    public bool KeepsDelegate => IsQuery || HasTag("defers");
+
+    /// <summary>It may compute each element when that is asked for.</summary>
+    public bool IsLazy => type.Name is "IEnumerable" or "IAsyncEnumerable";
+
+    /// <summary>A lazy sequence whose elements capture nothing. So what it captures stays behind when it is enumerated.</summary>
+    public bool IsQuery =>
+        IsLazy && Parts is [{ Kind: ShapeKind.Object or ShapeKind.Number or ShapeKind.Empty or ShapeKind.Text }];
+
+    /// <summary>The bytes of one element of a buffer. One if that is not known.</summary>
+    public byte ElementSize =>
+        (Kind == ShapeKind.Text ? SpecialType.System_Char : Parts.FirstOrDefault()?.Type.SpecialType) switch
+        {
+            SpecialType.System_Char or SpecialType.System_Int16 or SpecialType.System_UInt16 => 2,
+            SpecialType.System_Int32 or SpecialType.System_UInt32 or SpecialType.System_Single => 4,
+            SpecialType.System_Int64 or SpecialType.System_UInt64 or SpecialType.System_Double => 8,
+            _ => 1,
+        };
 
     /// <summary>The elements of a container, or the positions of a tuple.</summary>
     public Shape[] Parts => _parts ??= [.. PartsOf(type).Select(table.Of)];
@@ -43,6 +60,13 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     /// <summary>This shape, and those of the elements that it stands for.</summary>
     public Shape[] Layers =>
         _layers ??= [.. Traversal.From([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
+
+    /// <summary>What an object of a type in source can be at run time.</summary>
+    public Shape[] SelfAndSubtypes =>
+        field ??=
+            Kind == ShapeKind.Object && !type.IsSealed
+                ? [this, .. table.SubtypesOf(type).Where(other => !SymbolFacts.Same(other, type)).Select(table.Of)]
+                : [this];
 
     public static IEnumerable<ITypeSymbol> ArgumentsOf(ITypeSymbol? type) =>
         type switch
@@ -90,7 +114,10 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
                     )
             );
 
-    private bool IsRelatedTo(Shape other) => DerivesFrom(other.Type) || other.DerivesFrom(type);
+    /// <summary>Two interfaces of the project are related if a class implements both.</summary>
+    private bool IsRelatedTo(Shape other) =>
+        other.DerivesFrom(type)
+        || (other.Kind == ShapeKind.Object ? SelfAndSubtypes : [this]).Any(own => own.DerivesFrom(other.Type));
 
     private bool HasTag(string tag) =>
         Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
@@ -111,7 +138,7 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     private ShapeKind Classify() =>
         type switch
         {
-            _ when NumericTypes.IsNumeric(type) => ShapeKind.Number,
+            _ when NumericTypes.IsNumeric(type) || type.SpecialType == SpecialType.System_Char => ShapeKind.Number,
             { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } =>
                 ShapeKind.Any,
             { TypeKind: TypeKind.Delegate } or { SpecialType: SpecialType.System_Delegate } => ShapeKind.Delegate,

@@ -23,7 +23,7 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
                 solver.Add(step, origin, step.Fact, edge);
         }
 
-        foreach (var inserted in InsertedInto(node).Where(MayHaveDelegate))
+        foreach (var inserted in node.Insertions().Where(MayHaveDelegate))
             solver.Add(step, inserted, step.Fact);
         if (node.ResultOf is var (call, output))
             solver.Enter(step, call, callee => callee.Outputs[output]);
@@ -44,25 +44,11 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
     private IEnumerable<Node> OriginsBy(Edge edge) =>
         edge switch
         {
-            { Kind: EdgeKind.Load, Slot: { Field: not null } field } =>
-            [
-                .. graph.UsesOf(field, EdgeKind.Write).Select(write => write.From),
-                .. graph.UsesOf(field, EdgeKind.Load).SelectMany(read => InsertedInto(read.To)),
-            ],
+            { Kind: EdgeKind.Load, Slot: { Field: not null } field } => graph.ValuesOf(field),
             { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap } =>
             [
                 edge.From,
             ],
             _ => [],
         };
-
-    /// <summary>The delegates of <c>handlers.Add(handler)</c> and <c>handlers[topic].Add(handler)</c>.</summary>
-    private static IEnumerable<Node> InsertedInto(Node collection) =>
-        from alias in Traversal.From([collection], node =>
-            node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null })
-                .Select(edge => edge.To)
-        )
-        from insertion in alias.In
-        where insertion is { Kind: EdgeKind.Write, Slot: null }
-        select insertion.From;
 }

@@ -29,6 +29,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>Set if the payload was written into the node's object. The fact then travels back to where that object comes from.</summary>
     public Write? Write { get; init; }
 
+    /// <summary>For a size, the bytes that each unit stands for: 2 for the length of a string. Zero after any other multiplication.</summary>
+    public byte Unit { get; init; }
+
     public bool IsSize => Content is Content.Size or Content.NegatedSize;
 
     /// <summary>A short view still keeps its whole buffer alive, so only a copy can be minor.</summary>
@@ -36,6 +39,8 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
 
     /// <summary>A delegate will return the payload, and does not keep it.</summary>
     public bool IsDeferred => Path?.Slots.Contains(Slot.Returned) == true;
+
+    public Fact AsEntry(Shape entry) => this with { Content = Content.Entry, Entry = entry };
 }
 
 internal enum Content

@@ -12,7 +12,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     {
         var kind = KindIn(value);
         var mayBeEntry = kind == ShapeKind.Bytes || !fact.NeedsBuffer;
-        var found = Find(value, fact, kind, part => mayBeEntry && shapes.Has(part, kind));
+        var found = Find(value, fact, kind, part => mayBeEntry && MayHave(part, kind));
 
         // Of the strings in a pair, the first is the key.
         return kind == ShapeKind.Bytes ? found : found.Reverse().Take(1);
@@ -45,11 +45,26 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         {
             { Write: not null } => [fact],
             { Path: null, Content: Content.Unknown } when !node.Holds(ShapeKind.Any) => In(node, fact),
+            { Path: null, Entry: { } entry } when CastOf(entry, node) is { } target => Cast(fact, target),
+            { Path: null, Content: Content.Bytes } when node is { Kind: ShapeKind.Object, IsOutput: true } =>
+            [
+                fact.AsEntry(node),
+            ],
             _ when Fits(fact, node) => [fact],
 
             // A batch of entries is read as a sequence.
             { Path: null, Entry.Parts: [var element] } when node.MayBe(element.Type) => In(element, fact),
             _ => [],
+        };
+
+    /// <summary>Whether a library that reads the value gets the payload. A stream class of the project delivers the payload that it has.</summary>
+    public bool IsReadable(Fact fact, Shape value) =>
+        fact switch
+        {
+            { Path: null, Content: Content.Bytes or Content.Text } => true,
+            { Path: null, Entry: { } entry } => entry.IsOutput,
+            { Path.Head.Field: { } field } => value.IsOutput && shapes.Of(field.ContainingType).IsOutput,
+            _ => false,
         };
 
     /// <summary>The fact for bytes that become the buffer in a value of that shape.</summary>
@@ -60,17 +75,48 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         return fact with { Content = isText ? Content.Text : Content.Bytes, Path = path, Entry = null };
     }
 
+    /// <summary>The type that an entry is cast to, as in <c>(Page)cache.Lookup(id)</c>. Null if the node's type says nothing new.</summary>
+    private static Shape? CastOf(Shape entry, Shape node)
+    {
+        var target = node.Layers[^1];
+        var isOtherType =
+            target is { Kind: ShapeKind.Object, Type: INamedTypeSymbol { IsGenericType: false } }
+            && !entry.DerivesFrom(target.Type);
+        return isOtherType && target.MayBe(entry.Type) ? target : null;
+    }
+
+    /// <summary>An entry whose declared type shows no payload can be cast to a class with some, or to one without.</summary>
+    private IEnumerable<Fact> Cast(Fact fact, Shape target) =>
+        shapes.Has(fact.Entry!, KindIn(fact.Entry!)) ? [fact]
+        : MayHave(target, KindIn(fact.Entry!)) ? [fact with { Entry = target }]
+        : [];
+
+    /// <summary>A cache can lend its entries as a marker interface, so the classes that implement it count too.</summary>
+    private bool MayHave(Shape value, ShapeKind buffer) =>
+        shapes.Has(value, buffer)
+        || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
+
     /// <summary>Strings are payload only where nothing else can be.</summary>
     private ShapeKind KindIn(Shape value) =>
-        shapes.Has(value, ShapeKind.Bytes) ? ShapeKind.Bytes
+        MayHave(value, ShapeKind.Bytes) ? ShapeKind.Bytes
         : shapes.Has(value, ShapeKind.Any, depth: 1) ? ShapeKind.Any
         : ShapeKind.Text;
 
-    private static IEnumerable<Fact> Find(Shape value, Fact fact, ShapeKind kind, Func<Shape, bool> isEntry)
+    private IEnumerable<Fact> Find(Shape value, Fact fact, ShapeKind kind, Func<Shape, bool> isEntry)
     {
         foreach (var (path, part) in value.Contents())
         {
-            if (part.Type is ITypeParameterSymbol || (part.Kind == kind && kind == ShapeKind.Any))
+            // TPage Get<TPage>() where TPage : Page
+            var bounds = (part.Type as ITypeParameterSymbol)?.ConstraintTypes.Select(shapes.Of);
+            if (
+                bounds?.FirstOrDefault(one => one.Kind == ShapeKind.Object && shapes.Has(one, ShapeKind.Bytes)) is
+                { } bound
+            )
+                yield return fact.AsEntry(bound) with
+                {
+                    Path = path,
+                };
+            else if (part.Type is ITypeParameterSymbol || (part.Kind == kind && kind == ShapeKind.Any))
                 yield return fact with
                 {
                     Content = Content.Unknown,
@@ -83,11 +129,9 @@ internal sealed class PayloadTypes(ShapeTable shapes)
                     Path = path,
                 };
             else if (part.Kind is ShapeKind.Object or ShapeKind.Library && isEntry(part))
-                yield return fact with
+                yield return fact.AsEntry(part) with
                 {
-                    Content = Content.Entry,
                     Path = path,
-                    Entry = part,
                 };
         }
     }

@@ -55,6 +55,9 @@ internal sealed class SourceScope(IMethodSymbol source) : Scope
 
     /// <summary>The path engine knows only the members that have an attribute or an annotation line.</summary>
     public required bool IsAnnotated { get; init; }
+
+    /// <summary>The flow starts inside the cache, where it subtracts an entry of the storage that the source returns from.</summary>
+    public bool IsEviction { get; init; }
 }
 
 /// <summary>The flow from the reads of a field that holds payload.</summary>

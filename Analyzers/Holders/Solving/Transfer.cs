@@ -10,7 +10,9 @@ internal sealed class Transfer(PayloadTypes types)
         if (fact.IsSize)
             return OfSize(edge, fact);
         if (edge.To.Shape.Kind == ShapeKind.Number)
-            return IsMeasured(edge, fact) ? [new(Content.Size) { Acquisition = fact.Acquisition }] : [];
+            return IsMeasured(edge, fact)
+                ? [new(Content.Size) { Acquisition = fact.Acquisition, Unit = edge.From.Shape.ElementSize }]
+                : [];
 
         var next = fact with { IsPossible = fact.IsPossible || edge.IsPossible };
         var head = fact.Path?.Head;
@@ -43,9 +45,7 @@ internal sealed class Transfer(PayloadTypes types)
             ],
             EdgeKind.Invoke => [Invocation(edge, next)],
             EdgeKind.Member when fact is { Path: null, Entry: not null } => types.InMember(edge.To.Shape, next),
-            EdgeKind.View
-            or EdgeKind.Copy
-            or EdgeKind.Fill when fact is { Path: null, Content: Content.Bytes or Content.Text } =>
+            EdgeKind.View or EdgeKind.Copy or EdgeKind.Fill when types.IsReadable(fact, edge.From.Shape) =>
             [
                 OfBuffer(edge, next),
             ],
@@ -89,6 +89,7 @@ internal sealed class Transfer(PayloadTypes types)
         {
             EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
             EdgeKind.Measure => [size with { Path = null }],
+            EdgeKind.Scale => [size with { Unit = (byte)(edge.Factor == size.Unit ? 1 : 0) }],
             EdgeKind.Negate =>
             [
                 size with

@@ -23,18 +23,31 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             .Count(path => path.Head.Field is not null);
         var storesDelegate = write.Holder is not null && step.Fact.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
-        if (node.Allocation == Allocation.Static || storesDelegate || isLongLived)
+        var isInCache = write.Place is { Head: var outermost } && solver.IsStorage(outermost);
+        if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
         {
             Keep(step);
             return;
         }
+
+        // _jobs.Dequeue().Owner.Keep(copy): the job is dropped, but others may refer to its owner too.
+        if (
+            owners > 0
+            && write.OwnField is not null
+            && node is { Allocation: Allocation.Fixed, Shape.Kind: ShapeKind.Object }
+        )
+            Keep(
+                GetsNewObject(write.Place!.Head)
+                    ? new(step.Scope, node, step.Fact with { IsPossible = true }, step)
+                    : step
+            );
 
         var isFollowed = FollowEdges(step, write) | FollowResult(step);
         if (node.Allocation != Allocation.None)
             Carry(step, write);
         else if (Array.IndexOf(node.Function.Inputs, node) is >= 0 and var port)
             LeaveOrKeep(step, write, port);
-        else if (!isFollowed && write.OwnField is not null)
+        else if (!isFollowed && write.OwnField is not null && node.ResultOf is not null)
             Keep(step); // An object from a library, such as a service from a container.
     }
 
@@ -71,6 +84,20 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         return isFollowed;
     }
 
+    /// <summary><c>new Job(new Draft())</c>: nothing else may refer to the object in that field.</summary>
+    private bool GetsNewObject(Slot field) =>
+        field.Field is not null
+        && graph
+            .ValuesOf(field)
+            .SelectMany(value => value.Origins())
+            .SelectMany(ArgumentsFor)
+            .Any(value => value?.Allocation == Allocation.New);
+
+    private IEnumerable<Node?> ArgumentsFor(Node value) =>
+        value.Function.IsConstructor && Array.IndexOf(value.Function.Inputs, value) is > 0 and var port
+            ? graph.CallersOf(value.Function.Symbol).Select(call => call.Arguments[port])
+            : [value];
+
     private static bool CanBeChanged(Node node, Write write) =>
         write.Place?.Head.Field is not { } field
         || node.Shape.Holds(ShapeKind.Any)
@@ -96,12 +123,29 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         if (load.To.Shape.Contents().Any(content => content.Shape is { IsBuffer: true, Grows: true }))
             return stored;
         var assigned = graph
-            .UsesOf(load.Slot, EdgeKind.Write)
-            .SelectMany(store => store.From.Origins())
-            .Where(value => value.Shape.IsBuffer)
+            .ValuesOf(load.Slot)
+            .SelectMany(value => value.Origins())
+            .Where(value => value.Shape.IsBuffer && !IsCountedWhole(value))
             .ToList();
-        return assigned.Exists(value => value.Shape.Grows || IsMadeToFit(value)) ? stored : fact with { Write = write };
+        // _slabs.Add(new byte[SlabSize]): the list may grow for these bytes, or be a pool.
+        var getsMoreBuffers =
+            !load.To.Shape.IsBuffer
+            && assigned.Exists(value =>
+                value is { Allocation: not Allocation.None, Function.IsConstructor: false, Shape.IsOutput: false }
+            );
+        return assigned.Exists(value => value.Shape.Grows || IsMadeToFit(value)) ? stored
+            : getsMoreBuffers ? stored with { Extent = fact.IsMinor ? fact.Extent : Extent.Fixed }
+            : fact with { Write = write };
     }
+
+    /// <summary><c>var slab = new byte[size]; _bytes += slab.Length;</c>: what is copied into it needs no further count.</summary>
+    private static bool IsCountedWhole(Node array) =>
+        !array.Shape.Grows
+        && Traversal
+            .From([array], node =>
+                node.Out.Where(edge => edge.IsAlias || edge.To.Shape.Kind == ShapeKind.Number).Select(edge => edge.To)
+            )
+            .Any(use => use.Sink?.Kind == SinkKind.Add);
 
     /// <summary><c>_buffer = new byte[needed]</c> after construction, with a length that comes from an argument or from other bytes.</summary>
     private static bool IsMadeToFit(Node array)
@@ -115,13 +159,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             }
         )
             return false;
-        var lengths = array.Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To);
-        var terms = Traversal.From(lengths, term =>
-            term.Shape.Kind == ShapeKind.Number
-                ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From)
-                : []
-        );
-        return terms.Any(term => term != array && (term.Shape.IsBuffer || term.Function.Inputs.Contains(term)));
+        return array.LengthTerms().Any(term => term.Shape.IsBuffer || term.Function.Inputs.Contains(term));
     }
 
     private void Carry(Step step, Write write)

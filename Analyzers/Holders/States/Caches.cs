@@ -17,11 +17,37 @@ internal sealed class Caches(
     IReadOnlyCollection<Shape> entries
 )
 {
-    private HashSet<Slot>? _storage;
+    /// <summary>Each collection in which a cache has its entries, with a member that lends them.</summary>
+    public IEnumerable<(Slot Storage, IMethodSymbol Lender)> Lenders =>
+        from stored in Storage
+        where IsInCache(stored.Key) && graph.Shapes.Of(stored.Key.Type!).Kind == ShapeKind.Container
+        from source in stored
+            .Where(one => graph.Shapes.ProjectOf(one.Method)?.ContractOf(one.Method).At(one.Port).Lends == true)
+            .Take(1)
+        select (stored.Key, source.Method);
 
-    /// <summary>The fields that the sources return from.</summary>
-    private HashSet<Slot> Storage =>
-        _storage ??= [.. sources.SelectMany(source => StorageOf(source.Method, source.Port))];
+    /// <summary>The fields that the sources return from, each with those sources.</summary>
+    private ILookup<Slot, (IMethodSymbol Method, int Port)> Storage =>
+        field ??= sources
+            .SelectMany(source => StorageOf(source.Method, source.Port), (source, slot) => (source, slot))
+            .ToLookup(pair => pair.slot, pair => pair.source);
+
+    /// <summary>The classes that have a source and its storage. A class that only forwards a source is no cache.</summary>
+    private HashSet<ISymbol> Classes =>
+        field ??= new(
+            Storage.Select(stored => stored.Key.Field!.ContainingType).Where(DeclaresSource),
+            SymbolEqualityComparer.Default
+        );
+
+    public bool IsStorage(Slot slot) => Storage.Contains(slot) && IsInCache(slot);
+
+    /// <summary>For an insertion into a .NET collection of a cache that is not its storage, that storage. Otherwise null.</summary>
+    public Slot? StorageBeside(Arrival arrival) =>
+        arrival is { Step.Fact.Write.Kind: WriteKind.Insert, Field: { Type: INamedTypeSymbol type } list }
+        && IsSystem(type)
+        && !Storage.Contains(list)
+            ? Lenders.Select(one => one.Storage).FirstOrDefault(list.IsBeside)
+            : null;
 
     /// <summary>Whether the bytes become an entry, or stay one.</summary>
     public bool Stores(Arrival arrival)
@@ -35,25 +61,19 @@ internal sealed class Caches(
             return true;
         if (IsInEntry(field))
             return getsEntry || ReplacesPayload(arrival);
-        if (getsEntry && (slots.Exists(IsInCache) || IsEndOfList(field)))
+        // _pool.Recent.Add(this): an entry registers with an object that it refers to.
+        var isBehindEntry = fact.Write.Place!.Slots.Any(IsInEntry);
+        if (getsEntry && (slots.Exists(IsInCache) || isBehindEntry || IsEndOfList(field)))
             return true;
 
         // The storage of a generic cache is reached through the field that has the cache.
         var isLibraryCache = !graph.Shapes.HasSource(field.Type!) && DeclaresSource(field.Type!);
-        return isLibraryCache || slots.Exists(slot => IsInCache(slot) && Storage.Contains(slot));
+        return isLibraryCache || slots.Exists(IsStorage);
     }
 
-    /// <summary>Whether a field is in a class that has a source and its storage. A class that only forwards a source is no cache.</summary>
+    /// <summary>Whether a field is in a cache, or in a class that is nested in one.</summary>
     public bool IsInCache(Slot slot) =>
-        slot.Field is { } field
-        && Storage
-            .Select(stored => stored.Field!.ContainingType)
-            .Any(cache =>
-                (
-                    SymbolFacts.Same(cache, field.ContainingType)
-                    || SymbolFacts.Same(cache, field.ContainingType.ContainingType)
-                ) && DeclaresSource(cache)
-            );
+        slot.Field?.ContainingType is { } owner && (Classes.Contains(owner) || Classes.Contains(owner.ContainingType));
 
     private bool IsInEntry(Slot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
 

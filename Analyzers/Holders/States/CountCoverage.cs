@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Lowering;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -16,12 +15,20 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
 
         bool Covers(Count count)
         {
+            if (OriginalOf(count, chain) is not null || CountTiming.IsRefused(count, chain))
+                return false;
             if (chain.Arrival.Kind == HolderKind.Await)
-                return !count.IsEnd;
-            if (IsInsideTask(count, chain))
-                return true;
-            var outlastsStore = count.Kind == CountKind.Lasting && !RunsLater(count, chain);
-            return outlastsStore && !along.Exists(inner => StandsFor(count, inner)) && OwnerOf(count, chain) is null;
+                return !count.IsEnd
+                    && !CountTiming.MissesAwait(count, chain)
+                    && !CountTiming.BeginsAfterAwait(count, chain);
+            if (CountTiming.RunsAfterWait(count, chain))
+                return false;
+            return CountTiming.IsInsideTask(count, chain)
+                || (
+                    count.Kind == CountKind.Lasting
+                    && !along.Exists(inner => IsCallOf(count, inner))
+                    && OwnerOf(count, chain) is null
+                );
         }
     }
 
@@ -37,7 +44,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         var pins =
             from sibling in counts.HasReleases ? stores.SiblingsOf(chain) : []
             let other = sibling.Arrival.Field!
-            where SymbolFacts.Same(other.Field!.ContainingType, field.Field!.ContainingType)
+            where other.IsBeside(field)
             where IsSpanOrMemory(field.Type!) || IsEmptiedWith(field, other)
             select other;
         return pins.Prepend(field)
@@ -59,6 +66,35 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         return origin == field || IsSubtracted(field) || isNeverSubtracted || isIndex;
     }
 
+    /// <summary><c>_bytes -= next.Length; await SendAsync(next);</c></summary>
+    public bool IsSubtractedBefore(Chain wait) =>
+        counts
+            .Along(wait)
+            .Exists(count =>
+                count is { Kind: CountKind.Subtraction, IsConditional: false }
+                && count.Function == wait.Store.Function
+                && StatementOrder.AlwaysPrecedes(count.Syntax, wait.Store.Syntax)
+            );
+
+    /// <summary>
+    /// The store of the bytes that a count measures, if the chain has a further copy of them. One count does not cover both:
+    /// <c>_bytes += text.Length; _texts.Add(text); _folded.Add(text.ToUpper());</c>.
+    /// </summary>
+    public Chain? OriginalOf(Count count, Chain chain)
+    {
+        if (count.IsEnd || chain.Arrival.Field is null || chain.SameBytes.Contains(count.Bytes))
+            return null;
+        var isCountedTwice = counts
+            .Along(chain)
+            .Exists(other => !other.IsEnd && other.Bytes == count.Bytes && other.Syntax != count.Syntax);
+        var originals =
+            from other in isCountedTwice ? [] : stores.Beside(null, count.Bytes)
+            where other.Fact.IsCopy && other.SameBytes.Contains(count.Bytes)
+            where CountTiming.Coexist(other, chain) && removals.After(other) is null
+            select other;
+        return originals.FirstOrDefault();
+    }
+
     /// <summary>The other store that a count is for. The count ends when the bytes leave that holder, while this one keeps them.</summary>
     public Chain? OwnerOf(Count count, Chain chain)
     {
@@ -66,16 +102,19 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         return stores
             .Beside(field, count.Bytes)
             .FirstOrDefault(other =>
-                IsOnOtherBranch(count, chain)
-                || IsMadeByCache(other)
+                CountTiming.IsOnOtherBranch(count, chain)
+                || IsMadeByCallee(other)
                 || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
             );
 
         // if (urgent) { Add(size); _urgent.Enqueue(copy); } else { Add(size); _outbox.Enqueue(copy); }
         bool HaveOwnCounts(Chain other) => NearestCount(chain, count) == count && NearestCount(other, count) != count;
 
-        bool IsMadeByCache(Chain other) =>
-            stores.IsCached(other) && EntersCountingCall(other) && !EntersCountingCall(chain);
+        // _outbox.Add(copy); _log.Append(copy); the callee counts what it keeps, and no further copy.
+        bool IsMadeByCallee(Chain other) =>
+            (stores.IsCached(other) || !chain.SameBytes.Contains(count.Bytes))
+            && EntersCountingCall(other)
+            && !EntersCountingCall(chain);
 
         bool EntersCountingCall(Chain one) =>
             one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
@@ -87,7 +126,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     /// <summary>Whether the holder may drop the bytes before a count of them ends. Only paths could tell.</summary>
     public bool MayEndDuringCount(Chain chain)
     {
-        var along = counts.Along(chain);
+        var along = counts
+            .Along(chain)
+            .FindAll(count => !CountTiming.RunsAfterWait(count, chain) && !CountTiming.IsRefused(count, chain));
 
         // _queue.Enqueue(job); await job.Done; the function that has the count waits for a consumer.
         var waits = chain.Frames.Any(frame =>
@@ -102,7 +143,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         // _current = _queue.Peek(); the bytes stay counted where they are.
         var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !along.Exists(count => count.IsEnd);
         var reached = along.Where(count =>
-            !IsOnOtherBranch(count, chain) && !along.Exists(inner => StandsFor(count, inner))
+            !CountTiming.IsOnOtherBranch(count, chain)
+            && OriginalOf(count, chain) is null
+            && !along.Exists(inner => IsCallOf(count, inner))
         );
         var staysCounted = isPeeked || reached.Any(count => count.Kind == CountKind.Lasting);
         var mayTakeOverCount = along.Exists(count => count.Kind == CountKind.Scoped) && IsSubtracted(field);
@@ -123,36 +166,31 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             ?? like;
     }
 
-    private static bool IsOnOtherBranch(Count count, Chain chain) =>
-        chain.Frames.Any(frame =>
-            frame.Function == count.Function && StatementOrder.AreExclusive(frame.Syntax, count.Syntax)
-        );
-
     /// <summary>The chain enters the helper that counts. Only the count inside it shows which store it is for.</summary>
-    private static bool StandsFor(Count call, Count inner) =>
+    private static bool IsCallOf(Count call, Count inner) =>
         inner is { Kind: CountKind.Lasting, Bytes.Scope: CalleeScope helper }
         && inner.Function != call.Function
         && helper.Callers.Exists(caller => caller.Call.Syntax == call.Syntax);
 
-    /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
-    private static bool RunsLater(Count count, Chain chain) =>
-        chain.Arrival.Kind == HolderKind.Field
-        && chain.Links.Any(link =>
-            link is { Step.Edge.Kind: EdgeKind.Capture, Syntax: IdentifierNameSyntax variable }
-            && StatementOrder.FunctionOf(variable) is AnonymousFunctionExpressionSyntax closure
-            && closure.Contains(count.Syntax)
-        );
-
-    /// <summary>A task has its own count, or ends the one that it was given.</summary>
-    private static bool IsInsideTask(Count count, Chain chain) =>
-        chain.Links.Any(link => link.Step.Edge?.Kind == EdgeKind.Capture && link.Syntax.Contains(count.Syntax));
-
-    private bool IsSubtracted(Slot field) => counts.OfContent(field).Any(count => count.IsEnd);
+    /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
+    private bool IsSubtracted(Slot field) =>
+        counts
+            .OfContent(field)
+            .GroupBy(count => count.Syntax)
+            .Any(call =>
+                call.Any(count =>
+                    count.IsEnd && !(count.IsConditional && call.Any(other => other.Kind == CountKind.Lasting))
+                )
+            );
 
     /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
-    private bool IsEmptiedWith(Slot field, Slot counted) =>
+    public bool IsEmptiedWith(Slot field, Slot counted) =>
         removals.Of(counted).Where(counts.Subtracts).ToList() is { Count: > 0 } removers
-        && removals.Of(field).IsSupersetOf(removers);
+        && removers.TrueForAll(remover =>
+            removals
+                .Of(field)
+                .Any(own => own == remover || own.Calls.Exists(call => SymbolFacts.Same(call.Method, remover.Symbol)))
+        );
 
     private bool IsEmptiedAtSubtraction(Slot field) => removals.Of(field).Any(counts.Subtracts);
 }

@@ -38,6 +38,9 @@ internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode
 {
     /// <summary>The counter that has the bytes, or the member that reports or releases them. Null if no single count decided.</summary>
     public ISymbol? Counter { get; init; }
+
+    /// <summary>The holder has the bytes, and gets no warning for them. So a flow must go on through it.</summary>
+    public bool MayBeCounted { get; init; } = State == HolderState.Counted;
 }
 
 /// <summary>A later state is worse.</summary>

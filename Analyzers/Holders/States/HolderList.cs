@@ -100,6 +100,8 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
     private static string? TextOf(Link link) =>
         link switch
         {
+            { Role: LinkRole.Start, Step.Scope: SourceScope { IsEviction: true } } =>
+                "the cache takes the bytes from its storage",
             { Role: LinkRole.Start, Step.Scope: SourceScope start } =>
                 $"the bytes come from '{MemberWords.Of(start.Source)}'",
             { Role: LinkRole.Start, Step.Scope: HolderScope read } => $"they are read from '{read.Holder.Field!.Name}'",

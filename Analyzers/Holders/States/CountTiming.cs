@@ -1,0 +1,91 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Compares when a count is in force with when a holder has the bytes.</summary>
+internal static class CountTiming
+{
+    /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c>. The paths decide this for a tracked copy.</summary>
+    public static bool MissesAwait(Count count, Chain wait)
+    {
+        // A variable is often read after the wait only for its length.
+        var isArgument =
+            wait.Arrival.Step.Edge is { } held
+            && (
+                held.Slot == Slot.Captured
+                || held.From.ArgumentOf.Exists(use => use.Port > 0 && wait.Store.Syntax.Contains(use.Call.Syntax))
+            );
+        if (count.End is not { } end || wait.Fact.IsTracked || !isArgument)
+            return false;
+        var scope = end is LocalDeclarationStatementSyntax ? end.Parent! : end;
+        if (count.Function == wait.Store.Function)
+            return StatementOrder.IsBefore(scope, wait.Store.Syntax);
+
+        var outlivesCaller = wait.Store.Function.Symbol is { IsAsync: true, ReturnsVoid: true };
+        var isCalledLater = wait.Frames.Any(frame =>
+            frame.Function == count.Function && StatementOrder.IsBefore(scope, frame.Syntax)
+        );
+        return outlivesCaller || isCalledLater || HasReturned(count.Function, wait);
+    }
+
+    /// <summary><c>await turn; _bytes += copy.Length;</c></summary>
+    public static bool BeginsAfterAwait(Count count, Chain wait) =>
+        wait.Arrival.Kind == HolderKind.Await
+        && !count.IsEnd
+        && count.Function == wait.Store.Function
+        && StatementOrder.IsBefore(wait.Store.Syntax, count.Syntax);
+
+    /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
+    public static bool RunsAfterWait(Count count, Chain chain) =>
+        chain.Arrival.Kind == HolderKind.Field
+        && !count.IsEnd
+        && !chain.Fact.IsTracked
+        && Captures(chain).LastOrDefault()?.Step.Node is { Lambda: { } closure }
+        && count.Function == closure;
+
+    /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that returns false has counted nothing.</summary>
+    public static bool IsRefused(Count count, Chain chain)
+    {
+        var isTry = count.Function.Calls.Exists(call =>
+            call.Syntax == count.Syntax
+            && SymbolFacts.Same(call.Method, count.Counter)
+            && call.Method.Name.StartsWith("Try", StringComparison.Ordinal)
+        );
+        var refusal = count.Syntax.Parent switch
+        {
+            PrefixUnaryExpressionSyntax { Parent: IfStatementSyntax negated } => negated.Statement,
+            IfStatementSyntax test => test.Else?.Statement,
+            _ => null,
+        };
+        return isTry && !count.IsEnd && chain.Frames.Any(frame => refusal?.Contains(frame.Syntax) == true);
+    }
+
+    /// <summary><c>if (urgent) _urgent.Add(copy); else _bytes += copy.Length;</c></summary>
+    public static bool IsOnOtherBranch(Count count, Chain chain) =>
+        chain.Frames.Any(frame =>
+            frame.Function == count.Function && StatementOrder.AreExclusive(frame.Syntax, count.Syntax)
+        );
+
+    /// <summary>A task has its own count, or ends the one that it was given.</summary>
+    public static bool IsInsideTask(Count count, Chain chain) =>
+        Captures(chain).Any(link => link.Syntax.Contains(count.Syntax));
+
+    /// <summary>Whether one call leaves both stores in place. Two values in one place may be alternatives: <c>Keep(packs ? Pack(copy) : copy)</c>.</summary>
+    public static bool Coexist(Chain one, Chain other)
+    {
+        var (first, second) = (one.Store, other.Store);
+        return first.Function == second.Function
+            && (first.Syntax != second.Syntax || one.Fact.Path != other.Fact.Path)
+            && !StatementOrder.AreExclusive(first.Syntax, second.Syntax);
+    }
+
+    /// <summary>The function has returned the bytes, and so has ended its own counts. An iterator that yields them has not.</summary>
+    private static bool HasReturned(FlowFunction function, Chain chain) =>
+        chain.Links.Any(link => link.Step.Node == function.Outputs[0] && link.Syntax is not YieldStatementSyntax);
+
+    private static IEnumerable<Link> Captures(Chain chain) =>
+        chain.Links.Where(link => link.Step.Edge?.Kind == EdgeKind.Capture);
+}
