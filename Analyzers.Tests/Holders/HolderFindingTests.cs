@@ -60,6 +60,39 @@ public sealed class HolderFindingTests
         );
 
     [Fact]
+    public Task EntryAcrossAnAwait_IsCountedByTheSizeOfItsPayload() =>
+        CheckAsync(
+            """
+            public interface IFile { string Name { get; } ReadOnlyMemory<byte> Body(); }
+            public interface IFiles { [LendsMemory] IFile Open(); }
+            public async Task<string> SendAsync(IFiles files, MemoryTrace trace, Stream peer)
+            {
+                var file = files.Open();
+                if (!trace.TryReserve(file.Body().Length, out var room))
+                    return "";
+                using (room)
+                {
+                    await peer.WriteAsync(file.Body());
+                    return file.Name;
+                }
+            }
+            """
+        );
+
+    [Fact]
+    public Task GenericServiceFromALibrary_IsAHolder() =>
+        CheckAsync(
+            """
+            public void Read() => ((History<byte[]>)AppContext.GetData("history")!).Add(cache.Get(1).Data.ToArray());
+            public class History<T>
+            {
+                private readonly List<T> _items = []; // MT1010
+                public void Add(T item) => _items.Add(item);
+            }
+            """
+        );
+
+    [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
         CheckAsync(
             """

@@ -23,11 +23,19 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         if (writer.Graph.Projects.WhyNotFollowed(_method.ContainingAssembly) is { } reason)
             writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Unchecked, reason));
         else if (_method.HasTag("replies"))
-            writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Reply));
+            BuildReply();
         else if (_method.HasTag("forwards"))
             writer.Link(Self ?? call.Arguments.ElementAtOrDefault(1), call.ValueAt(0));
         else if (!_method.HasTag("consumes") && !_method.HasTag("allocates") && !_method.ContainingType.IsException())
             BuildFlows();
+    }
+
+    /// <summary>The object that stands for a reply has its body, wherever that object is kept.</summary>
+    private void BuildReply()
+    {
+        writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Reply));
+        if (call.ValueAt(0) is { Shape.Kind: ShapeKind.Library } reply)
+            writer.LinkAll(call.Arguments.Skip(1), reply, EdgeKind.View);
     }
 
     private void BuildFlows()

@@ -47,7 +47,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             Carry(step, write);
         else if (Array.IndexOf(node.Function.Inputs, node) is >= 0 and var port)
             LeaveOrKeep(step, write, port);
-        else if (!isFollowed && write.OwnField is not null && node.ResultOf is not null)
+        else if (!isFollowed && write.Holder is not null && node.ResultOf is not null)
             Keep(step); // An object from a library, such as a service from a container.
     }
 

@@ -9,7 +9,7 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, FindingKind.BorrowKept)
 {
-    /// <summary>A suppression at the holder accepts each store into it, and a cache may keep its own entries.</summary>
+    /// <summary>A suppression at the holder accepts each store into it.</summary>
     private protected override Finding? Shown(
         Finding finding,
         SharedAnalysis analysis,
@@ -18,7 +18,7 @@ public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, 
     {
         var holders = analysis.Holders(cancellationToken);
         return holders.HolderOf(finding) is not { } holder ? finding
-            : holders.IsAccepted(holder) || holders.IsCachedAgain(finding) ? null
+            : holders.IsAccepted(holder) || holders.Refutes(finding) ? null
             : finding with { Properties = finding.Properties.SetItems(HolderDiagnostic.PropertiesOf(holder)) };
     }
 }
