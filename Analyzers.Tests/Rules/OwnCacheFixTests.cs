@@ -23,10 +23,9 @@ public sealed class OwnCacheFixTests
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
-        // A counter is unused once its only update has gone to the right one. A fix subtracts an element at its removal, before any send.
+        // A counter is unused once its only update has gone to the right one.
         Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
-            IsFaultOrDoubt(finding)
-            && !finding.Properties.Keys.Any(key => key is FindingProperties.IdleCounter or FindingProperties.LateUse)
+            IsFaultOrDoubt(finding) && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)
         );
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);

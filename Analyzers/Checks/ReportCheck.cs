@@ -86,9 +86,6 @@ internal sealed class ReportCheck : Check
         if (missing == Portion.None)
             return;
 
-        // Only the paths that were left out may show that another number stands for the size.
-        if (path.Explorer.Options.SeeksProof && path.State.Totals.HasFlag(TotalFlags.Adjusted) && !end.Copy.IsPayload)
-            return;
         var isPartial =
             missing != end.Copy.Origin.Source.Portion
             || (end.Progress & Progress.Reported) != 0

@@ -62,7 +62,4 @@ internal enum DoubtKind
 
     /// <summary>A counter is compared with nothing.</summary>
     IdleCounter,
-
-    /// <summary>Bytes go to a task after their subtraction.</summary>
-    LateUse,
 }

@@ -22,9 +22,8 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     /// <summary>Starts over with another state. Only the results of one instance are comparable.</summary>
     public void Read(State state)
     {
-        (_state, Essence, Place, _hasCheckedCopy) = (state, 0, 0, state.HasCheckedCopy || !state.HeldAmounts.IsEmpty);
+        (_state, Essence, _hasCheckedCopy) = (state, 0, state.HasCheckedCopy);
         _symbols.Clear();
-        Statuses.Clear();
         Details.Clear();
         VisitStack(state.Frame);
         Visit(state.Statics, 2);
@@ -50,12 +49,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     public ulong Essence { get; private set; }
 
     public List<Detail> Details { get; } = [];
-
-    /// <summary>The part of the essence that says where the path is.</summary>
-    public ulong Place { get; private set; }
-
-    /// <summary>What has happened to each copy, whatever refers to it.</summary>
-    public List<ulong> Statuses { get; } = [];
 
     /// <summary>The copies that no live value refers to.</summary>
     public List<Symbol> Unreachable { get; } = [];
@@ -89,8 +82,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
         if (!_state.Totals.HasFlag(TotalFlags.Adjusted))
             Details.Add(new(2, DetailKind.NoAdjustment, _state));
         Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)(_state.Totals & ~TotalFlags.Adjusted);
-        foreach (var held in _state.HeldAmounts)
-            Essence += Mix(Mix(Id(held.Site), (ulong)held.Since), Visit(held.Amount, 9).Hash);
         if (!ReferenceEquals(_state.Tally, Tally.Empty))
             CompleteTally();
         CompleteHeap();
@@ -213,7 +204,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     {
         if (frame.Caller is { } caller)
             VisitStack(caller);
-        Place = Mix(Mix(Place, Id(frame.Function)), (ulong)frame.Position);
         VisitFrame(frame, Mix(1, (ulong)frame.Depth), isRunning: true);
     }
 
@@ -376,8 +366,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
             Details.Add(new(Mix(name + 2, shape), DetailKind.Shape, symbol));
         var status = Status(symbol, content, name);
         Essence += status == 0 ? 0 : Mix(name, status);
-        if (content.Obligation is not null)
-            Statuses.Add(status);
         return holdsCopies
             || status != 0
             || (

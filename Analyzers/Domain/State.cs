@@ -35,7 +35,6 @@ internal sealed class State(Frame frame)
     /// <summary>Whether an exception could leave bytes in a trace for ever. A rented buffer that it drops is only collected.</summary>
     public bool HasCountedBytes =>
         !Tally.Drifts.IsEmpty
-        || !HeldAmounts.IsEmpty
         || Copies.Any(copy => ObligationOf(copy) is { Origin.Source.IsRented: false, NeedsRelease: true });
 
     /// <summary>New lists of copies. Their lengths are chosen before the next instruction runs.</summary>
@@ -51,8 +50,6 @@ internal sealed class State(Frame frame)
     public bool IsDisposed { get; set; }
 
     public TotalFlags Totals { get; set; }
-
-    public ImmutableArray<HeldAmount> HeldAmounts { get; set; } = [];
 
     public Tally Tally { get; set; } = Tally.Empty;
 

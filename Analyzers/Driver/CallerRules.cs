@@ -75,7 +75,7 @@ internal sealed class CallerRules(MemberChecks members)
     /// <summary>A parameter with an attribute is a promise to every caller, and an element of a channel belongs to its reader.</summary>
     private static bool NeedsNoCaller(Suspect suspect) =>
         suspect.Check.Body is null
-        || suspect.Verdict.Origin?.Source is { Kind: AcquisitionKind.Parameter } or { IsHeldAmount: true }
+        || suspect.Verdict.Origin?.Source.Kind == AcquisitionKind.Parameter
         || (!IsLeftToCaller(suspect.Verdict) && HappensForAnyCaller(suspect.Verdict));
 
     private static bool HappensForAnyCaller(Verdict verdict) =>

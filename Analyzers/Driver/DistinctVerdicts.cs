@@ -107,7 +107,7 @@ internal static class DistinctVerdicts
     private static bool IsImplied(FoundVerdict doubt) =>
         doubt.Check?.Outcome.RanOutOfBudget == true
             ? doubt.Verdict.Doubt!.Kind != DoubtKind.OutOfBudget
-            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source: { IsForeign: true, IsHeldAmount: false } };
+            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source.IsForeign: true };
 
     /// <summary>A copy with a fault needs no note that something else about it is undecided.</summary>
     private static bool Covers(FoundVerdict fault, FoundVerdict doubt) =>

@@ -223,14 +223,14 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         }
     }
 
-    /// <summary>That takes a subtraction, and either an addition or an <c>await</c>.</summary>
+    /// <summary>That takes a subtraction, and at least one more update.</summary>
     private static bool MayMisuseNumber(Function body)
     {
         var updates = body
             .Code.Where(instruction => instruction.Data is Accounting { Form: ArgumentForm.Number })
             .ToList();
         return updates.Exists(update => update.Op == OpCode.Release || update.Get<Accounting>().Counter is not null)
-            && (updates.Count > 1 || body.IsAsync);
+            && updates.Count > 1;
     }
 
     private bool HasToDoWithCopies(Instruction instruction) =>

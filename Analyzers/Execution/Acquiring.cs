@@ -72,7 +72,9 @@ internal static class Acquiring
         var state = path.State;
         if (!path.Copies.Sources.Contains(origin.Source))
             path.Copies.Sources.Add(origin.Source);
-        var isOutOfFocus = path.Explorer.Options.Counter is not null || !IsInFocus(path, origin.Source, layout);
+        var isOutOfFocus =
+            path.Explorer.Options.Counter is not null
+            || (path.Explorer.Options.Focus is { } focus && focus != origin.Source);
         if (isOutOfFocus || (layout is CopyLayout && IsUndecidedAlready(path, origin)))
             return new Symbol(SymbolSource.Input, layout.Type)
             {
@@ -115,14 +117,6 @@ internal static class Acquiring
 
         return symbol;
     }
-
-    /// <summary>Payload is copied only where its lender is followed too.</summary>
-    private static bool IsInFocus(PathRun path, Acquisition source, Layout layout) =>
-        path.Explorer.Options.Focus is not { } focus
-        || focus == source
-        || (focus.Loan is Loan.Payload or Loan.Parsed && (source.Loan == Loan.Borrow || MayLend(layout)));
-
-    private static bool MayLend(Layout layout) => layout is not CopyLayout copy || !(copy.IsPlain || copy.IsPooled);
 
     private static bool IsOnlyCounted(Layout layout) =>
         ((layout as ListLayout)?.Element ?? layout)

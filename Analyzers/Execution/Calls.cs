@@ -158,7 +158,6 @@ internal static class Calls
             && (!callee.HasOnlySafeCalls || path.Instruction.Type?.Has(TypeTraits.Task) == true)
         )
             Exceptions.MayThrow(path, callee);
-        path.Effort.HasGoneFar |= callee.Kind != CalleeKind.Inline && path.Explorer.Options.Reach == Reach.Far;
         Enter(path, body, arguments, isOptional, isForeign: callee.Kind == CalleeKind.Source);
         return true;
     }

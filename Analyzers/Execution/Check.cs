@@ -52,9 +52,6 @@ internal abstract class Check
     /// <summary>Something has happened to an element of a collection that a counter measures.</summary>
     public virtual void OnElement(PathRun path, ElementChange change) { }
 
-    /// <summary>An instruction is about to run while the path has a <see cref="HeldAmount"/>.</summary>
-    public virtual void OnStep(PathRun path) { }
-
     /// <summary>All paths have ended.</summary>
     public virtual void OnExplored(Exploration exploration) { }
 

@@ -11,12 +11,6 @@ internal sealed class Effort
 
     public bool RanOutOfBudget => Took(Shortcuts.OutOfBudget);
 
-    /// <summary>No path within the bounds was left out.</summary>
-    public bool HasSeenAllPaths => !Took(Shortcuts.OutOfBudget | Shortcuts.Pruned);
-
-    /// <summary>A callee has run that an exploration with <see cref="Reach.Near"/> may skip.</summary>
-    public bool HasGoneFar { get; set; }
-
     /// <summary>For each comparison of a known number with a literal, that literal, or null once the number has reached it.</summary>
     public Dictionary<Site, double?> Limits { get; } = [];
 
@@ -55,7 +49,4 @@ internal enum Shortcuts
 
     /// <summary>What a path had seen of the content of a field was forgotten.</summary>
     ForgotContent = 256,
-
-    /// <summary>A search for proof has left out paths.</summary>
-    Pruned = 512,
 }

@@ -35,9 +35,6 @@ internal sealed record ExecutionOptions
     /// <summary>Paths merge whatever they have seen of the buffers in owned fields. That can prove such content clean, but not faulty.</summary>
     public bool IsRough { get; init; }
 
-    /// <summary>Paths are left out where others would be merged. That can prove a fault, but not that there is none.</summary>
-    public bool SeeksProof { get; init; }
-
     /// <summary>The member may misuse a plain number, so a path matters even without a copy.</summary>
     public bool ChecksNumbers { get; init; }
 
@@ -97,7 +94,7 @@ internal sealed record ExecutionOptions
 
 internal enum Reach
 {
-    /// <summary>Only small callees run. One that only works on the content of an existing owner is left to its own check.</summary>
+    /// <summary>A callee that keeps a counter right by itself does not run. Only the check of a counter uses this.</summary>
     Near,
 
     /// <summary>All callees run that are not too large.</summary>

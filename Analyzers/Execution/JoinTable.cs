@@ -11,9 +11,6 @@ internal sealed class JoinTable(Explorer explorer)
     private readonly Dictionary<ulong, PathNode> _nodes = [];
     private readonly Dictionary<ulong, Group> _groups = [];
 
-    /// <summary>How often a search for proof has seen each status of a copy at each place.</summary>
-    private readonly Dictionary<(ulong Place, ulong Status), int> _seen = [];
-
     public void Arrive(PathRun path)
     {
         foreach (var check in path.Checks)
@@ -22,42 +19,15 @@ internal sealed class JoinTable(Explorer explorer)
             return;
 
         OwnedLists.LeaveElements(path);
-        StoredCopies.EndAtLoopHead(path);
         if (explorer.Options.IsScreening)
             Slicing.DropUnneededValues(path);
         var print = explorer.Options.IsRough ? Lifetimes.CollectRoughly(path) : Lifetimes.Collect(path);
         print.Complete();
         path.Effort.Steps += (print.Details.Count + path.State.Heap.Count) / 4;
         if (_nodes.TryGetValue(print.Whole, out var known))
-        {
             path.MergeInto(known);
-            return;
-        }
-
-        if (explorer.Options.SeeksProof)
-            Select(path, print);
         else
             Generalize(path, print);
-    }
-
-    /// <summary>Keeps a path as it is if it has a copy in a status that few others had here, and otherwise cuts it off.</summary>
-    private void Select(PathRun path, Fingerprint print)
-    {
-        var isNew = false;
-        foreach (var status in print.Statuses.Append(0ul).Distinct())
-        {
-            _seen.TryGetValue((print.Place, status), out var count);
-            _seen[(print.Place, status)] = count + 1;
-            isNew |= count < explorer.Options.StatesPerJoin;
-        }
-        if (!isNew)
-        {
-            path.Effort.Take(Shortcuts.Pruned);
-            path.Cut();
-            return;
-        }
-        _nodes[print.Whole] = path.StartNode();
-        explorer.Pending.Add(path);
     }
 
     private void Generalize(PathRun path, Fingerprint print)

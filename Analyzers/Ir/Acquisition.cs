@@ -36,9 +36,6 @@ internal sealed record Acquisition(AcquisitionKind Kind, Site Site, string Name,
     /// <summary>The value comes from other code. Only its release shows that it is a copy.</summary>
     public bool IsForeign { get; init; }
 
-    /// <summary>It stands for a number that one member adds and subtracts. No caller follows that number.</summary>
-    public bool IsHeldAmount { get; init; }
-
     /// <summary>Its copies are the elements of a channel. Each belongs to the member that reads it.</summary>
     public bool IsChannel => this is { Kind: AcquisitionKind.Field, Layout.Type.IsChannel: true };
 

@@ -90,14 +90,11 @@ internal static class FindingBuilder
                 Reason = ": " + exposed.Reason,
                 Properties = finding.Properties.Add(FindingProperties.LacksTracks, "true"),
             },
-            { Doubt: { Kind: DoubtKind.IdleCounter or DoubtKind.LateUse } minor } => finding with
+            { Doubt: { Kind: DoubtKind.IdleCounter } idle } => finding with
             {
                 Kind = FindingKind.Undecided,
-                Reason = ": " + minor.Reason,
-                Properties = finding.Properties.Add(
-                    minor.Kind == DoubtKind.LateUse ? FindingProperties.LateUse : FindingProperties.IdleCounter,
-                    "true"
-                ),
+                Reason = ": " + idle.Reason,
+                Properties = finding.Properties.Add(FindingProperties.IdleCounter, "true"),
             },
             { Doubt: { } doubt } => finding with
             {

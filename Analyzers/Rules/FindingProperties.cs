@@ -48,9 +48,6 @@ internal static class FindingProperties
     /// <summary>Present if a counter is undecided because it measures no collection and gets no copy.</summary>
     public const string IdleCounter = "idleCounter";
 
-    /// <summary>Present if bytes are undecided because they go to a task after their subtraction.</summary>
-    public const string LateUse = "lateUse";
-
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }

@@ -30,7 +30,7 @@ internal static class CounterVerdicts
 
         Mismatch Weigh(List<Mismatch> same)
         {
-            if (exploration.Effort.HasSeenAllPaths && check.IsNeverCounted(same[0]))
+            if (!exploration.Effort.RanOutOfBudget && check.IsNeverCounted(same[0]))
                 return same[0];
             HashSet<PathNode> events =
             [

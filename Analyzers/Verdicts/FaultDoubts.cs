@@ -107,7 +107,6 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ? fault with
             {
                 Doubt = elsewhere,
-                IsLostFromSight = true,
             }
             : null;
 
@@ -127,7 +126,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         violation.Kind is ViolationKind.Unreported or ViolationKind.Unreleased;
 
     /// <summary>Something was left undone, or was done to an element that may be another one.</summary>
-    public static bool IsOmission(Violation violation) =>
+    private static bool IsOmission(Violation violation) =>
         IsLoss(violation)
         || violation
             is { Kind: ViolationKind.NotDisposed }
@@ -177,7 +176,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private bool HasSeenAll()
     {
         return run.Copies.Abandoned.Count == 0
-            && run.Effort.HasSeenAllPaths
+            && !run.Effort.RanOutOfBudget
             && Gaps.FirstUnreached(run, MayDealWithCopy) is null;
 
         bool MayDealWithCopy(Instruction instruction, Function _) =>

@@ -36,7 +36,7 @@ internal static class Gaps
             : null;
 
     /// <summary>A source that has made a copy to which nothing has happened on any path.</summary>
-    public static Acquisition? Unfinished(Run run)
+    private static Acquisition? Unfinished(Run run)
     {
         HashSet<Acquisition> finished = [.. run.Copies.Settled.Keys, .. run.Copies.Finished];
         return run.Copies.Abandoned.Count > 0

@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Verdicts;
 
 /// <summary>The verdicts for one entry function.</summary>
 /// <param name="Verdicts">A clean copy has none.</param>
-/// <param name="Runs">The explorations that they come from. There are several if each source of copies was followed alone.</param>
+/// <param name="Runs">The exploration that they come from. There is none if the analysis has failed.</param>
 internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 {
     /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>

@@ -17,9 +17,6 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>It is undecided only because it assumes something about its owner.</summary>
     public bool NeedsHistory { get; init; }
 
-    /// <summary>On some path, the copy goes to code that is not understood.</summary>
-    public bool IsLostFromSight { get; init; }
-
     /// <summary>It is certain whatever a caller passes, so no caller need confirm it. Any other fault is latent.</summary>
     public bool IsManifest { get; init; }
 
@@ -88,7 +85,6 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
         new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin)
         {
             Doubt = doubt,
-            IsLostFromSight = true,
         };
 }
 

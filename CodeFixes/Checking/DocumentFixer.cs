@@ -187,14 +187,12 @@ internal sealed class DocumentFixer(
 
     /// <summary>
     /// A fix reports a number only where it cannot report the copy (MT1009). And a release that an exception can skip is better than
-    /// none (MT2002). A counter that has lost its only, wrong update is just unused. An element that is sent after its removal
-    /// is counted up to there. So these do not count against it.
+    /// none (MT2002). A counter that has lost its only, wrong update is just unused. So these do not count against it.
     /// </summary>
     private static bool IsAdvice(Diagnostic added) =>
         added.Id == Descriptors.MT1009ReportedAsNumber.Id
         || added.Id == Descriptors.MT2002NotReleasedOnException.Id
-        || added.Properties.ContainsKey(FindingProperties.IdleCounter)
-        || added.Properties.ContainsKey(FindingProperties.LateUse);
+        || added.Properties.ContainsKey(FindingProperties.IdleCounter);
 
     /// <summary>A flow ends at its first uncounted holder, and a warning hides the holders of its bytes. So a good fix can reveal one.</summary>
     private static bool IsOtherHolder(List<FixSite> batch, Diagnostic added) =>

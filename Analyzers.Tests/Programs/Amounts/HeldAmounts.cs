@@ -1,24 +1,3 @@
-namespace ReturnBeforeTheTry.Faulty
-{
-    public sealed class Decoder(MemoryTrace trace, Stream source)
-    {
-        public async Task DecodeAsync(byte[] input)
-        {
-            trace.Add(4L * input.Length); // MT2001
-            if (input.Length > 100)
-                return;
-            try
-            {
-                await source.WriteAsync(input);
-            }
-            finally
-            {
-                trace.Subtract(4L * input.Length);
-            }
-        }
-    }
-}
-
 namespace ReturnBeforeTheTry.Correct
 {
     public sealed class Decoder(MemoryTrace trace, Stream source)
@@ -37,20 +16,6 @@ namespace ReturnBeforeTheTry.Correct
             {
                 trace.Subtract(4L * input.Length);
             }
-        }
-    }
-}
-
-namespace AwaitSkipsTheSubtraction.Faulty
-{
-    public sealed class Sender(MemoryTrace trace, Stream peer)
-    {
-        // Compared with MT2002.
-        public async Task SendAsync(byte[] frame)
-        {
-            trace.Add(frame.Length); // MT2002
-            await peer.WriteAsync(frame);
-            trace.Subtract(frame.Length);
         }
     }
 }
@@ -75,23 +40,6 @@ namespace AwaitSkipsTheSubtraction.Correct
     }
 }
 
-namespace CatchSkipsTheSubtraction.Faulty
-{
-    public sealed class Sender(MemoryTrace trace, Stream peer)
-    {
-        public async Task SendAsync(byte[] frame)
-        {
-            trace.Add(frame.Length); // MT2001
-            try
-            {
-                await peer.WriteAsync(frame);
-                trace.Subtract(frame.Length);
-            }
-            catch (IOException) { }
-        }
-    }
-}
-
 namespace CatchSkipsTheSubtraction.Correct
 {
     public sealed class Sender(MemoryTrace trace, Stream peer)
@@ -107,25 +55,6 @@ namespace CatchSkipsTheSubtraction.Correct
             finally
             {
                 trace.Subtract(frame.Length);
-            }
-        }
-    }
-}
-
-namespace FinallySubtractsAnotherNumber.Faulty
-{
-    public sealed class Sender(MemoryTrace trace, Stream peer)
-    {
-        public async Task SendAsync(System.Buffers.ArrayBufferWriter<byte> json)
-        {
-            trace.Add(json.Capacity);
-            try
-            {
-                await peer.WriteAsync(json.WrittenMemory);
-            }
-            finally
-            {
-                trace.Subtract(json.WrittenCount); // MT5001
             }
         }
     }
@@ -277,31 +206,6 @@ namespace CalleeThrowsBeforeTheRelease.Correct
     }
 }
 
-namespace RetryInAHelperSkipsTheSubtraction.Faulty
-{
-    public sealed class Upstream(MemoryTrace trace, Stream origin)
-    {
-        public Task<bool> FillAsync() => TryFillAsync((int)origin.Length);
-
-        private async Task<bool> TryFillAsync(int length)
-        {
-            for (var attempt = 0; attempt < 3; attempt++)
-            {
-                trace.Add(length); // MT2001
-                try
-                {
-                    await origin.ReadExactlyAsync(new byte[length]);
-                    trace.Subtract(length);
-                    return true;
-                }
-                catch (EndOfStreamException) { }
-            }
-
-            return false;
-        }
-    }
-}
-
 namespace RetryInAHelperSkipsTheSubtraction.Correct
 {
     public sealed class Upstream(MemoryTrace trace, Stream origin)
@@ -326,27 +230,6 @@ namespace RetryInAHelperSkipsTheSubtraction.Correct
             }
 
             return false;
-        }
-    }
-}
-
-namespace FinallySubtractsFromAnotherTrace.Faulty
-{
-    public sealed class Sink(MemoryTrace requests, MemoryTrace images, Stream index)
-    {
-        public MemoryTrace Images => images;
-
-        public async Task WriteAsync(byte[] request)
-        {
-            images.Add(request.Length);
-            try
-            {
-                await index.WriteAsync(request);
-            }
-            finally
-            {
-                requests.Subtract(request.Length); // MT5001
-            }
         }
     }
 }

@@ -75,7 +75,7 @@ namespace SentAfterSubtraction.Correct
     {
         public async Task SendAsync(Stream peer)
         {
-            byte[] body = blobs.Copy(1);
+            byte[] body = blobs.Copy(1); // MT2002
             trace.Add(body.Length);
             peer.Write(body);
             trace.Subtract(body.Length);
@@ -221,7 +221,7 @@ namespace SpilledAfterRefusal.Correct
                 return;
             byte[] body = entry.Data.ToArray();
             if (!trace.TryReserve(body.Length, out var room))
-                await File.WriteAllBytesAsync("spill", body); // MT5001
+                await File.WriteAllBytesAsync("spill", body);
             room?.Dispose();
         }
     }

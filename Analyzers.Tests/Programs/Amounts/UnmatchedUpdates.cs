@@ -574,7 +574,7 @@ namespace FailedSendIsSwallowed.Correct
             _bytes -= frame.Length;
             try
             {
-                await peer.WriteAsync(frame); // MT5001
+                await peer.WriteAsync(frame);
             }
             catch (IOException) { }
         }

@@ -14,7 +14,7 @@ internal static class EngineDetails
         (Shortcuts.Widened | Shortcuts.ForgotContent, "merged paths"),
         (Shortcuts.Sampled, "gave collections up to two elements"),
         (Shortcuts.Summarized, "left callees to their summaries"),
-        (Shortcuts.Cut | Shortcuts.CutAtIndex | Shortcuts.Pruned, "cut off paths"),
+        (Shortcuts.Cut | Shortcuts.CutAtIndex, "cut off paths"),
         (Shortcuts.OutOfBudget, "ran out of steps"),
     ];
 
