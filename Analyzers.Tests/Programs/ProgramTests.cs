@@ -4,6 +4,9 @@ namespace MemTrace.Analyzers.Tests.Programs;
 
 public sealed class ProgramTests
 {
+    /// <summary>Even these suggestions need a comment at their line.</summary>
+    private static readonly string[] s_allowedInCorrectCode = ["MT1009", "MT2002", "MT2007", "MT5001"];
+
     public static IEnumerable<TheoryDataRow<string>> Names =>
         StoredProgram.All.Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
 
@@ -21,7 +24,7 @@ public sealed class ProgramTests
         if (program.IsFaulty)
             Assert.NotEmpty(findings);
         else
-            Assert.All(findings, finding => Assert.Equal("MT5001", finding.Id));
+            Assert.All(findings, finding => Assert.Contains(finding.Id, s_allowedInCorrectCode));
         ProgramCoverage.AssertOneVerdictForEachPlace(program, probe.Compilation, probe.Options);
     }
 }

@@ -46,11 +46,13 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
     public static StoredProgram Named(string name) => ByName[name];
 
     /// <summary>
-    /// To stay short, many programs report a byte count, await without a <c>finally</c>, or leave <c>Dispose</c> unguarded. So these
-    /// rules are compared only where a program expects one of their findings.
+    /// To stay short, many faulty programs also report a byte count, await without a <c>finally</c>, or leave <c>Dispose</c> unguarded.
+    /// So these rules are compared there only if the program expects one of their findings. A correct program ignores nothing.
     /// </summary>
     public bool Ignores(Diagnostic finding) =>
-        finding.Id is "MT1009" or "MT2002" or "MT2007" && !Source.Contains(finding.Id, StringComparison.Ordinal);
+        IsFaulty
+        && finding.Id is "MT1009" or "MT2002" or "MT2007"
+        && !Source.Contains(finding.Id, StringComparison.Ordinal);
 
     public Task<ImmutableArray<Diagnostic>> AnalyzeAsync(params DiagnosticAnalyzer[] others) =>
         AllAnalyzers.RunAsync(

@@ -105,7 +105,7 @@ namespace ResetAfterADrainAndAReplacement.Correct
 
         public void Reset(Stream peer)
         {
-            while (_ready.TryDequeue(out var item))
+            while (_ready.TryDequeue(out var item)) // MT2002
                 peer.Write(item);
             _held = new();
             _bytes = 0;

@@ -11,7 +11,7 @@ namespace Stale_SizeReadAgainAfterTrim.Correct
                 batch.Trim();
                 bytes = batch.TotalBytes;
             }
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -332,7 +332,7 @@ namespace Stale_SizeReadAfterTrim.Correct
             var batch = cache.Take();
             batch.Trim();
             var bytes = batch.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -420,7 +420,7 @@ namespace Stale_ReadAfterTrim.Correct
             var batch = cache.Take();
             var before = batch.TotalBytes;
             batch.Trim();
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
             Console.WriteLine($"trimmed {before - batch.TotalBytes} bytes");
         }
     }
@@ -451,7 +451,7 @@ namespace LazySelectAfterTrim.Correct
             var sizes = all.Select(b => b.TotalBytes);
             foreach (var b in all)
                 b.Trim();
-            trace.Add(sizes.Sum());
+            trace.Add(sizes.Sum()); // MT1009
         }
     }
 }
@@ -484,7 +484,7 @@ namespace TrimOnlyWhenLarge.Correct
                 batch.Trim();
                 bytes = batch.TotalBytes;
             }
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             Sink.Use(batch);
         }
     }
@@ -523,7 +523,7 @@ namespace FreshAfterTrimInHelper.Correct
             var b = cache.Take();
             Compact(b);
             var n = b.TotalBytes;
-            trace.Add(n);
+            trace.Add(n); // MT1009
         }
     }
 }
@@ -561,7 +561,7 @@ namespace TrimOnOneBranchReread.Correct
                 batch.Trim();
                 size = batch.TotalBytes;
             }
-            trace.Add(size);
+            trace.Add(size); // MT1009
         }
     }
 }
@@ -667,7 +667,7 @@ namespace StaleOnlyLogged.Correct
             var before = b.TotalBytes;
             b.Trim();
             Console.WriteLine(before - b.TotalBytes);
-            trace.Add(b.TotalBytes);
+            trace.Add(b.TotalBytes); // MT1009
         }
     }
 }

@@ -531,7 +531,7 @@ namespace ListIsSwappedOut.Correct
         public void Flush(Stream file)
         {
             var rows = _rows;
-            _rows = [];
+            _rows = []; // MT2002
             foreach (var row in rows)
             {
                 file.Write(row);

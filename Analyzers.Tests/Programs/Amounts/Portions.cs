@@ -78,7 +78,7 @@ namespace Property_TotalBytesPerBatchOfMany.Correct
             long bytes = 0;
             foreach (var batch in cache.TakeMany())
                 bytes += batch.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -286,7 +286,7 @@ namespace Sum_ExtensionOfPortionsAdded.Correct
         public void M(Cache cache, Trace trace)
         {
             var batch = cache.Take();
-            trace.Add(batch.Held() + batch.Orphaned());
+            trace.Add(batch.Held() + batch.Orphaned()); // MT1009
         }
     }
 }
@@ -385,7 +385,7 @@ namespace Sum_TotalThroughLocals.Correct
             long dangling = batch.DanglingBytes;
             var shared = batch.NonDanglingBytes;
             var bytes = dangling + shared;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -413,7 +413,7 @@ namespace Sum_ConditionalIsWholeEitherWay.Correct
         public void M(Cache cache, Trace trace, bool old)
         {
             var batch = cache.Take();
-            trace.Add(old ? batch.TotalBytes : batch.DanglingBytes + batch.NonDanglingBytes);
+            trace.Add(old ? batch.TotalBytes : batch.DanglingBytes + batch.NonDanglingBytes); // MT1009
         }
     }
 }

@@ -264,7 +264,7 @@ namespace ReportedCopyIsDisposedBesideNumbers.Correct
         public void Count()
         {
             var lease = cache.Rent();
-            trace.Add(lease.TotalBytes);
+            trace.Add(lease.TotalBytes); // MT1009
             trace.Subtract(lease.TotalBytes);
         }
 

@@ -381,7 +381,7 @@ namespace ElementIsClaimedAndSettledByTwoHelpers.Correct
             if (_letters.Count == 0)
                 return null;
             var claimed = _letters[0];
-            _letters.RemoveAt(0);
+            _letters.RemoveAt(0); // MT2002
             return claimed;
         }
 

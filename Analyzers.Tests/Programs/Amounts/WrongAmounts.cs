@@ -66,7 +66,7 @@ namespace TrimThroughDelegate_SizeReadAfter.Correct
             Action compact = batch.Trim;
             compact();
             var bytes = batch.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -93,7 +93,7 @@ namespace SubtractedWhereItShouldBeAdded.Correct
         public long Pull(long at)
         {
             var batch = cache.Take(at, at + 10);
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
             return batch.FirstIndex;
         }
     }
@@ -140,7 +140,7 @@ namespace ArithmeticOfParts_AddsDangling.Correct
         {
             var batch = cache.Take();
             var (dangling, attached) = (batch.DanglingBytes, batch.NonDanglingBytes);
-            trace.Add(attached + dangling);
+            trace.Add(attached + dangling); // MT1009
         }
     }
 }
@@ -162,7 +162,7 @@ namespace Aggregate_SumOfBytes.Correct
 {
     class C(Cache cache, Trace trace, Sink sink)
     {
-        public void M() => trace.Add(cache.TakeMany().Aggregate(0L, (sum, b) => sum + b.TotalBytes));
+        public void M() => trace.Add(cache.TakeMany().Aggregate(0L, (sum, b) => sum + b.TotalBytes)); // MT1009
     }
 }
 
@@ -183,7 +183,7 @@ namespace KilobytesReported.Correct
             var batch = cache.Take();
             var kb = batch.TotalBytes / 1024;
             log.WriteLine($"exporting {kb} KiB");
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
         }
     }
 }
@@ -213,7 +213,7 @@ namespace EstimateByAverageSize.Correct
         {
             var batch = cache.Take(from, to);
             var size = batch.TotalBytes;
-            trace.Add(size);
+            trace.Add(size); // MT1009
             return batch.Count;
         }
     }
@@ -302,7 +302,7 @@ namespace SizeOfEach.Correct
                 next = cache.Take(5, 9);
             long size = old.TotalBytes;
             old = next;
-            trace.Add(size);
+            trace.Add(size); // MT1009
             trace.Report(old);
         }
     }
@@ -424,7 +424,7 @@ namespace LinqRecordSizes.Correct
         public void M(Cache[] caches, Trace t)
         {
             var rows = (from c in caches let b = c.Take() select new Row(b.FirstIndex, b.TotalBytes)).ToList();
-            t.Add(rows.Sum(r => r.Bytes));
+            t.Add(rows.Sum(r => r.Bytes)); // MT1009
         }
     }
 }
@@ -450,7 +450,7 @@ namespace Amount_NarrowedChecked.Correct
         public void M(Cache cache, Trace trace)
         {
             var batch = cache.Take();
-            trace.Add(checked((int)batch.TotalBytes));
+            trace.Add(checked((int)batch.TotalBytes)); // MT1009
         }
     }
 }

@@ -973,7 +973,7 @@ namespace SortSpill.Correct
         {
             var pending = new List<Row>();
             long granted = 0;
-            while (input.Next() is { } block)
+            while (input.Next() is { } block) // MT2002
             {
                 var size = block.HeaderBytes + block.TextBytes;
                 memory.Grant(size);

@@ -66,7 +66,7 @@ namespace Await_ReportedOnBothBranches.Correct
             if (leader)
                 trace.Report(batch);
             else
-                trace.Add(batch.TotalBytes);
+                trace.Add(batch.TotalBytes); // MT1009
         }
     }
 }

@@ -119,7 +119,7 @@ namespace OtherTypeLosesItsCopyOfPayload.Correct
         public void Run(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                mirror.Write(entry);
+                mirror.Write(entry); // MT2002
         }
     }
 }

@@ -94,7 +94,7 @@ namespace SpreadAndReported.Correct
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
-            byte[] payload = [.. entry.Data.Span];
+            byte[] payload = [.. entry.Data.Span]; // MT2002
             trace.Add(payload.Length);
             await peer.WriteAsync(payload);
             trace.Subtract(payload.Length);

@@ -394,8 +394,8 @@ namespace NumberLedger_AddedAndSubtracted.Correct
     {
         public void Run(Action<int> apply)
         {
-            var lease = cache.Rent();
-            trace.Add(lease.TotalBytes);
+            var lease = cache.Rent(); // MT2002
+            trace.Add(lease.TotalBytes); // MT1009
             apply(lease.Count);
             trace.Subtract(lease.TotalBytes);
         }

@@ -330,7 +330,7 @@ namespace LocalFunctionCapture.Correct
             void Count(Batch b) => total += b.TotalBytes;
             for (var i = 0; i < n; i++)
                 Count(cache.Take());
-            trace.Add(total);
+            trace.Add(total); // MT1009
         }
     }
 }

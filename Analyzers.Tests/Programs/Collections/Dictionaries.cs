@@ -141,7 +141,7 @@ namespace DictSelectValues.Correct
             var map = new Dictionary<long, Batch>();
             for (var i = 0; i < n; i++)
                 map.Add(i, cache.Take(i, i + 1));
-            trace.Add(map.Sum(p => p.Value.TotalBytes));
+            trace.Add(map.Sum(p => p.Value.TotalBytes)); // MT1009
         }
     }
 }

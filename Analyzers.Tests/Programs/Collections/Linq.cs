@@ -405,7 +405,7 @@ namespace SumOfBatchesKeepsOnlyTheLast.Correct
             long total = 0;
             for (var i = 0; i < parts.Count; i++)
                 total += parts[i].TotalBytes;
-            trace.Add(total);
+            trace.Add(total); // MT1009
             return parts.Sum(p => p.Count);
         }
     }
@@ -471,7 +471,7 @@ namespace QueryWithLet.Correct
         public long Run(Cache cache, Trace trace)
         {
             var sizes = from batch in cache.TakeMany() let bytes = batch.TotalBytes select bytes;
-            trace.Add(sizes.Sum());
+            trace.Add(sizes.Sum()); // MT1009
             return 0;
         }
     }

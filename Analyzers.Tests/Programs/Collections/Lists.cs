@@ -386,7 +386,7 @@ namespace AggregateOfNumbers.Correct
                 batches.Add(batch);
                 total += batch.TotalBytes;
             }
-            trace.Add(total);
+            trace.Add(total); // MT1009
             Console.WriteLine(batches.Count);
         }
     }

@@ -66,7 +66,7 @@ namespace RoundRobin_UnfinishedGoBack.Correct
         {
             var queue = new Queue<Lease>();
             for (var i = 0; i < n; i++)
-                queue.Enqueue(cache.RentReported());
+                queue.Enqueue(cache.RentReported()); // MT2002
             while (queue.Count > 0)
             {
                 var lease = queue.Dequeue();

@@ -138,7 +138,7 @@ namespace All_PropertyReadsDoNotThrow.Correct
         {
             var batch = cache.Take();
             var bytes = batch.FirstIndex > 0 ? batch.TotalBytes : batch.DanglingBytes + batch.NonDanglingBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }
@@ -422,7 +422,7 @@ namespace AllExceptionsButReadsDoNotThrow.Correct
         {
             var batch = cache.Take();
             var index = batch.FirstIndex;
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
             return index;
         }
     }

@@ -13,7 +13,7 @@ namespace OneTraceInTwoFieldsOfAHelper.Correct
         public void Read()
         {
             using var entries = cache.CopyRange(1, 9);
-            _lanes.Incoming.Add(entries.TotalBytes);
+            _lanes.Incoming.Add(entries.TotalBytes); // MT1009
             _lanes.Outgoing.Subtract(entries.TotalBytes);
         }
     }

@@ -200,7 +200,7 @@ namespace Owner_WholeOwnedReportedAsANumber.Correct
         [OwnsMemory]
         private readonly Batch _batch = batch;
 
-        public void Dispose() => trace.Add(_batch.TotalBytes);
+        public void Dispose() => trace.Add(_batch.TotalBytes); // MT1009
     }
 }
 

@@ -15,7 +15,7 @@ namespace PrivateFieldIsOwned.Correct
             ArrayPool<byte>.Shared.Return(old);
         }
 
-        public void Dispose() => ArrayPool<byte>.Shared.Return(_buffer);
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_buffer); // MT2007
     }
 }
 
@@ -186,7 +186,7 @@ namespace HelperFillsPrivateField.Correct
         public void Dispose()
         {
             if (_array is not null)
-                ArrayPool<byte>.Shared.Return(_array);
+                ArrayPool<byte>.Shared.Return(_array); // MT2007
         }
 
         private void Open() => _array ??= ArrayPool<byte>.Shared.Rent(64);
@@ -232,7 +232,7 @@ namespace PrivateScopeIsKept.Correct
 
         private sealed class Scope(byte[] array) : IDisposable
         {
-            public void Dispose() => ArrayPool<byte>.Shared.Return(array);
+            public void Dispose() => ArrayPool<byte>.Shared.Return(array); // MT2007
         }
     }
 }

@@ -172,7 +172,7 @@ namespace SecondFieldPointsToAnOwnedBuffer.Correct
 
         public void Rewind() => _cursor.Input = _array;
 
-        public void Dispose() => ArrayPool<byte>.Shared.Return(_array);
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_array); // MT2007
     }
 
     sealed class Cursor

@@ -559,7 +559,7 @@ namespace BytesKept_FieldReadAfterTrim.Correct
         {
             _run.Trim();
             var bytes = _run.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }

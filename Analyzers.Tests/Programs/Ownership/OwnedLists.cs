@@ -93,7 +93,7 @@ namespace List_SumOfAllAddedInDispose.Correct
 
         public void Load(Cache cache) => _batches.AddRange(cache.TakeMany());
 
-        public void Dispose() => trace.Add(_batches.Sum(batch => batch.TotalBytes));
+        public void Dispose() => trace.Add(_batches.Sum(batch => batch.TotalBytes)); // MT1009
     }
 }
 
@@ -313,7 +313,7 @@ namespace FlushThreshold.Correct
 
         private void Flush()
         {
-            trace.Add(_pending.Sum(b => b.TotalBytes));
+            trace.Add(_pending.Sum(b => b.TotalBytes)); // MT1009
             _pending.Clear();
         }
 
@@ -423,7 +423,7 @@ namespace Bulk_ReportedAsNumber.Correct
         {
             if (_l.Count == 0)
                 return;
-            trace.Add(_l.Sum(b => b.TotalBytes));
+            trace.Add(_l.Sum(b => b.TotalBytes)); // MT1009
             _l.Clear();
         }
     }

@@ -224,7 +224,7 @@ namespace TryAdd_FallbackWhenRefused.Correct
         {
             var batch = cache.Take();
             if (!budget.TryAdd(batch.TotalBytes))
-                trace.Add(batch.TotalBytes);
+                trace.Add(batch.TotalBytes); // MT1009
         }
     }
 }

@@ -37,7 +37,7 @@ namespace Number_AddedAndSubtracted.Correct
         {
             var lease = cache.Rent();
             var bytes = lease.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             Sink.Use(lease.Count);
             trace.Subtract(bytes);
         }

@@ -5,7 +5,7 @@ namespace Added_SubtractedByPortions.Correct
         public void M()
         {
             var lease = cache.Rent();
-            trace.Add(lease.TotalBytes);
+            trace.Add(lease.TotalBytes); // MT1009
             trace.Subtract(lease.DanglingBytes);
             trace.Subtract(lease.NonDanglingBytes);
         }
@@ -33,7 +33,7 @@ namespace NumberReleased_Once.Correct
         {
             var lease = cache.Rent();
             var bytes = lease.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             Console.WriteLine(bytes);
             trace.Subtract(bytes);
         }
@@ -158,7 +158,7 @@ namespace BackgroundFlusher.Correct
             using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
             while (await timer.WaitForNextTickAsync(stopping))
             {
-                var dirty = list.Collect();
+                var dirty = list.Collect(); // MT2002
                 if (dirty.Bytes == 0)
                     continue;
                 trace.Add(dirty.Bytes);
@@ -311,7 +311,7 @@ namespace SubtractAccumulated.Correct
             for (var i = 0; i < n; i++)
             {
                 var l = cache.Rent();
-                trace.Add(l.TotalBytes);
+                trace.Add(l.TotalBytes); // MT1009
                 held += l.TotalBytes;
             }
             trace.Subtract(held);
@@ -346,7 +346,7 @@ namespace Held_PerSessionDictionary.Correct
         public void Load(int id)
         {
             var n = cache.Take(id, id + 1).TotalBytes;
-            trace.Add(n);
+            trace.Add(n); // MT1009
             _held[id] = _held.GetValueOrDefault(id) + n;
         }
 
@@ -386,7 +386,7 @@ namespace SubtractInFinally.Correct
         {
             var l = cache.Rent();
             var bytes = l.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             try
             {
                 sink.Look(l);
@@ -428,7 +428,7 @@ namespace ReportedAndReleasedAsNumber.Correct
         {
             var lease = cache.Rent();
             long bytes = lease.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             sink.Look(lease);
             trace.Subtract(bytes);
         }
@@ -460,7 +460,7 @@ namespace SubtractDangling.Correct
         public void M(Cache cache, Trace trace)
         {
             var l = cache.Rent();
-            trace.Add(l.DanglingBytes + l.NonDanglingBytes);
+            trace.Add(l.DanglingBytes + l.NonDanglingBytes); // MT1009
             trace.Subtract(l.NonDanglingBytes);
             trace.Subtract(l.DanglingBytes);
         }
@@ -511,7 +511,7 @@ namespace Sum_AllSnapshotsGrownAndShrunk.Correct
         {
             var snaps = new List<Snapshot>();
             for (var i = 0; i < n; i++)
-                snaps.Add(db.Open());
+                snaps.Add(db.Open()); // MT2002
             var total = snaps.Sum(s => s.Bytes);
             Accounting.Grow(total);
             run(snaps);
@@ -670,7 +670,7 @@ namespace Number_AddedAndSubtracted.Correct
         {
             var lease = cache.Rent();
             var bytes = lease.TotalBytes;
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
             try
             {
                 sink.Look(lease);
@@ -713,7 +713,7 @@ namespace Number_ScopedCharge.Correct
             {
                 _t = t;
                 _n = n;
-                t.Add(n);
+                t.Add(n); // MT1009
             }
 
             public void Dispose() => _t.Subtract(_n);

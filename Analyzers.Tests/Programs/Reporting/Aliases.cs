@@ -299,7 +299,7 @@ namespace WrapperSharesAndIsReported.Correct
         public long Encode(long first, long end)
         {
             var framed = new Framed(cache.Take(first, end));
-            trace.Add(framed.Bytes);
+            trace.Add(framed.Bytes); // MT1009
             return framed.First;
         }
     }

@@ -37,7 +37,7 @@ namespace ElseIf_ChainWithElse.Correct
                 trace.Report(batch);
             else if (level < 0)
             {
-                trace.Add(batch.DanglingBytes + batch.NonDanglingBytes);
+                trace.Add(batch.DanglingBytes + batch.NonDanglingBytes); // MT1009
             }
             else
                 batch.ReportSelf();
@@ -139,7 +139,7 @@ namespace EarlyExit_EmptyCopyReturnsBeforeAdding.Correct
             var batch = cache.Take();
             if (batch.Count == 0)
                 return;
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
         }
     }
 }

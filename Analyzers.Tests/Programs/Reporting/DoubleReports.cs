@@ -179,7 +179,7 @@ namespace Twice_LocalAddedToOneOfTwoTraces.Correct
         {
             var batch = cache.Take();
             var bytes = batch.TotalBytes;
-            (local ? trace : parent).Add(bytes);
+            (local ? trace : parent).Add(bytes); // MT1009
         }
     }
 }

@@ -9,7 +9,7 @@ namespace Accumulator_FlushedInTheLoopWithReset.Correct
             {
                 var batch = cache.Take();
                 bytes += batch.TotalBytes;
-                trace.Add(bytes);
+                trace.Add(bytes); // MT1009
                 bytes = 0;
             }
         }
@@ -237,7 +237,7 @@ namespace Accumulator_BreakBeforeTheFlush.Correct
                 if (stop.IsCancellationRequested)
                     break;
             }
-            trace.Add(bytes);
+            trace.Add(bytes); // MT1009
         }
     }
 }

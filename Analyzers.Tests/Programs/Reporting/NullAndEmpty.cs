@@ -145,8 +145,8 @@ namespace ConditionalAccessBytes.Correct
         {
             var near = cache.TakeOrNull();
             var far = wide ? cache.TakeOrNull() : null;
-            trace.Add(near?.TotalBytes ?? 0);
-            trace.Add(far?.TotalBytes ?? 0);
+            trace.Add(near?.TotalBytes ?? 0); // MT1009
+            trace.Add(far?.TotalBytes ?? 0); // MT1009
             return near is not null || far is not null;
         }
     }

@@ -172,7 +172,7 @@ namespace Disjunction_BothSidesReported.Correct
             if (forced)
                 trace.Report(batch!);
             else if (due)
-                trace.Add(batch!.TotalBytes);
+                trace.Add(batch!.TotalBytes); // MT1009
         }
     }
 }

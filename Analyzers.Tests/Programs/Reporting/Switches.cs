@@ -68,7 +68,7 @@ namespace Switch_WithDefault.Correct
                     trace.Report(batch);
                     break;
                 default:
-                    trace.Add(batch.TotalBytes);
+                    trace.Add(batch.TotalBytes); // MT1009
                     break;
             }
         }
