@@ -109,8 +109,8 @@ internal static class CallResults
         var couldBeFollowed =
             !isOtherWork
             && (
-                CallPolicy.MayRunForResult(path, call.Callee)
-                || CallPolicy.AsksPartOfOwner(path, call.Callee, call.Receiver)
+                ResultPolicy.MayRunForResult(path, call.Callee)
+                || ResultPolicy.AsksPartOfOwner(path, call.Callee, call.Receiver)
             );
         if (couldBeFollowed && path.State.Frame.Slice is not null)
             return Doubt.Sliced(path.Site);

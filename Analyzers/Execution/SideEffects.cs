@@ -200,7 +200,7 @@ internal static class SideEffects
         // As for a result. What a library's Try method gives out is a free input.
         var isComputed = callee.IsLibrary
             ? call.ResultType?.Has(TypeTraits.Boolean) != true
-            : CallPolicy.MayRunForResult(path, callee);
+            : ResultPolicy.MayRunForResult(path, callee);
         state.Set(
             variable,
             cell,
