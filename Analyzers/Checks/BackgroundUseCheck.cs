@@ -133,7 +133,19 @@ internal sealed class BackgroundUseCheck : Check
             : null;
 
     /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
-    private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
+    private static bool MayRunOn(Callee callee) =>
+        callee.Has(CalleeTraits.Virtual)
+            ? callee.IsLibrary || callee.Implementations is [] || callee.Implementations.Any(MayStartWork)
+            : callee.Body?.IsAsync != false;
+
+    /// <summary>False for <c>{ wire.Write(data.Span); return _reply.Task; }</c>, whose task has none of the arguments.</summary>
+    private static bool MayStartWork(Callee target) =>
+        target.Body is not { IsAsync: false } body
+        || body.Code.Any(step => step.Op == OpCode.Closure || MakesTask(step));
+
+    private static bool MakesTask(Instruction step) =>
+        step is { Op: OpCode.Invoke } or { Data: Callee { Kind: not CalleeKind.Inline, Property: null } }
+        && step.Type?.Has(TypeTraits.Task) == true;
 
     private static bool IsUnwatched(Frame caller) =>
         caller.Instruction.Type?.Has(TypeTraits.Task) == true

@@ -121,7 +121,14 @@ internal sealed class ContractCheck : Check
                 && (obligation.Origin.Source.Portion == Portion.None || result.Has(TypeTraits.View));
             if (isInCallersObject || (isLent && obligation.StoredIn is not null))
                 continue;
-            if (state.IsOpen(copy) && !state.OwesOnlyNumber(copy))
+
+            // An owner from a field is transferred like a new one, as by 'Job Take() => _jobs.Dequeue();'.
+            if (
+                obligation is { IsOnlyOwner: true, RemovedAt: not null }
+                && !copy.Has(TypeTraits.MemoryOwner | TypeTraits.Reportable)
+            )
+                state.Flag(copy, CopyFlags.Exempt);
+            else if (state.IsOpen(copy) && !state.OwesOnlyNumber(copy))
                 Fail(path, copy, ViolationKind.Exposed);
         }
     }

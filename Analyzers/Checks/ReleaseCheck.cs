@@ -171,12 +171,8 @@ internal sealed class ReleaseCheck : Check
 
     /// <summary>An array has the same length when it is back in its pool.</summary>
     private static bool IsHarmlessUse(Obligation copy, UseKind kind) =>
-        IsOnlyOwner(copy)
+        copy.IsOnlyOwner
         || (kind == UseKind.Scalar && copy.Origin.Source.IsRented && copy.Layout.Type!.Has(TypeTraits.Array));
-
-    /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
-    private static bool IsOnlyOwner(Obligation copy) =>
-        copy.Layout.Disposal == Disposal.Completes && (copy.IsContent || copy.Origin.Source.IsNewOwner);
 
     private static bool IsReleasedByNewOwner(Obligation copy) =>
         copy.Has(CopyFlags.Transferred) && (copy.Layout.NeedsRelease || copy.Has(CopyFlags.SubtractedByOwner));

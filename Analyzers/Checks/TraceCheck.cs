@@ -10,6 +10,9 @@ internal sealed class TraceCheck : Check
     /// <summary>The releases of copies that another member reported. Each is a fault if that member used another trace.</summary>
     public List<(Violation Release, TraceId Trace)> ContentReleases { get; } = [];
 
+    /// <summary>The counters that get an amount which comes from a copy, or from the source or destination of one.</summary>
+    public HashSet<Field> CountersOfCopies { get; } = [];
+
     /// <summary>The trace of the current report or release. Null if the call has no receiver.</summary>
     public static TraceId? Current(PathRun path) =>
         path.Instruction is { Op: not OpCode.Transfer, Args.Length: > 1, Data: Accounting how }
@@ -21,6 +24,18 @@ internal sealed class TraceCheck : Check
         (reported.Field, released.Field) is ({ } one, { } other)
             ? $"it is added to {one.Words} and subtracted from {other.Words}"
             : null;
+
+    public override void OnCount(PathRun path, Value amount, Accounting how)
+    {
+        if (how.Counter is { } counter && PayloadCopies.SourcesOf(path.State, amount.Terms).Exists(StandsForCopy))
+            CountersOfCopies.Add(counter);
+
+        // A borrow owes nothing. Only the length of its bytes can be the size of a copy of them.
+        bool StandsForCopy(Symbol source) =>
+            source.Copy is null
+                ? source.Has(TypeTraits.Growing) && !path.State.Copies.IsEmpty
+                : path.State[source.Copy].Obligation is { IsBorrow: false } || source.Has(TypeTraits.ByteBuffer);
+    }
 
     /// <summary>A copy that is spread over several traces has none.</summary>
     public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber)

@@ -36,6 +36,8 @@ internal abstract class CounterWatch : Check
             ReplaceCollection(path, store, [nesting.Inner]);
         else if (store.Field is not null)
             OnOtherStore(path, store);
+        else if (store is { New: null, Holder.Type: { } list } && scope.CollectionOf(path.State, store.Holder) is null)
+            OnOtherRemoval(path, list);
     }
 
     public sealed override void OnCount(PathRun path, Value amount, Accounting how)
@@ -54,6 +56,8 @@ internal abstract class CounterWatch : Check
 
     protected virtual void OnOtherStore(PathRun path, Store store) { }
 
+    protected virtual void OnOtherRemoval(PathRun path, IrType list) { }
+
     protected virtual void Count(PathRun path, Value amount)
     {
         var tally = path.State.Tally;
@@ -64,7 +68,14 @@ internal abstract class CounterWatch : Check
     {
         var isInHandler = isReset && path.Trail?.Step == TrailStep.Exception;
         var flags = TallyFlags.Recounted | (isInHandler ? TallyFlags.ResetInHandler : TallyFlags.None);
-        path.State.Tally = path.State.Tally.With(flags) with { Reset = isReset ? path.Site : null };
+        var (state, scope) = (path.State, path.Explorer.Options.Counter!);
+        var empty = state
+            .Heap.Keys.Where(list => state.Facts.Is(state[list][Field.Count], 0))
+            .Select(list => scope.CollectionOf(state, list));
+        if (isReset && !scope.Collections.Values.Except(empty).Any())
+            flags |= TallyFlags.ResetWhileEmpty;
+        var earlier = state.Tally.Flags & ~(TallyFlags.ResetWhileEmpty | TallyFlags.CountedSinceReset);
+        state.Tally = state.Tally with { Flags = earlier | flags, Reset = isReset ? path.Site : null };
     }
 
     private void Assign(PathRun path, Store store)
@@ -89,6 +100,8 @@ internal abstract class CounterWatch : Check
         var wasEmpty = store.Old is null
             ? state[store.Holder].Unread == Unread.Default
             : state.IsNull(store.Old) || state.Facts.Is(state[store.Old][Field.Count], 0);
+        if (!wasEmpty && MayHaveSameElements(state, store))
+            path.Doubt("the elements may stay counted in the new collection");
         state.Tally = state.Tally.With(TallyFlags.HasOverhead) with { Keys = [] };
         foreach (var collection in emptied)
         {
@@ -99,5 +112,13 @@ internal abstract class CounterWatch : Check
             if (collection != store.Field && isInField && store.New is Symbol list)
                 CountedCollections.MoveWhole(path, new(collection, list, ChangeKind.Inserted, path.Site));
         }
+    }
+
+    /// <summary>As after <c>_items = new(_items);</c>. The path has read the old collection, and the new one is not known to be shorter.</summary>
+    private static bool MayHaveSameElements(State state, Store store)
+    {
+        if (store is not { Old: { } old, New: Symbol { Root.IsArgument: false, Field: null } made })
+            return false;
+        return state[made].Items is not { } items || (!items.IsEmpty && items.Length == state[old].Items?.Length);
     }
 }

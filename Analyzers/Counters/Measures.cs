@@ -114,5 +114,12 @@ internal static class Measures
             .Where(sample => sample is { HasOverhead: false, Changes: [{ Sizes: [_, ..] }] })
             .GroupBy(sample => sample.Changes[0].Collection, sample => sample.Changes[0].Sizes[0])
             .Where(sizes => sizes.All(size => !size.DependsOnEntry && size.Text == sizes.First().Text))
+            .Where(sizes => !IsEverFree(sizes.Key, samples))
             .ToDictionary(sizes => sizes.Key, sizes => sizes.First());
+
+    /// <summary>Whether some insertion adds no constant. The collection then only runs beside the counted one, as a table of times does.</summary>
+    private static bool IsEverFree(Field collection, List<SizeSample> samples) =>
+        samples
+            .SelectMany(sample => sample.Changes)
+            .Any(change => change.Collection == collection && change is { IsInsertion: true, HasConstant: false });
 }

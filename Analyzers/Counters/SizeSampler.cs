@@ -32,6 +32,9 @@ internal sealed class SizeSampler : CounterWatch
     /// <summary>The removals that go together with one from another collection.</summary>
     public HashSet<Site> JointRemovals { get; } = [];
 
+    /// <summary>The delegates that the member makes and does not run.</summary>
+    public List<Callee> Callbacks { get; } = [];
+
     /// <summary>Whether a plain amount is added and not subtracted again. A <c>[MemoryBytes]</c> size is checked with its copy.</summary>
     public bool LeavesCounted =>
         _amounts.Any(term =>
@@ -63,6 +66,13 @@ internal sealed class SizeSampler : CounterWatch
         if (IsAtLoopHead(path))
             OnFinish(path, null);
     }
+
+    public override void OnExplored(Exploration exploration) =>
+        Callbacks.AddRange(
+            exploration.Coverage.Closures.Where(made =>
+                made.Body is { } body && !exploration.Coverage.Entered.ContainsKey(body)
+            )
+        );
 
     public override void OnFinish(PathRun path, Thrown? exception)
     {
@@ -111,11 +121,24 @@ internal sealed class SizeSampler : CounterWatch
             var testsCounter = path.Facts.All.Keys.Any(test =>
                 test.Terms.Any(term => term.Symbol.Field?.IsCounter == true)
             );
-            Samples.Add(new([.. changes], tally.Has(TallyFlags.HasOverhead), new(path), MayBeGuarded: testsCounter));
+            Samples.Add(
+                new(
+                    [.. changes],
+                    tally.Has(TallyFlags.HasOverhead),
+                    PathTests.OfSettings(path),
+                    MayBeGuarded: testsCounter
+                )
+            );
         }
 
         path.State.Tally = tally.Balanced() with { Flags = TallyFlags.None, Reset = null };
     }
+
+    /// <summary>In <c>node.List.Remove(node)</c>, the list may be any of the collections that have its type.</summary>
+    protected override void OnOtherRemoval(PathRun path, IrType list) =>
+        ShrunkAlone.UnionWith(
+            path.Explorer.Options.Counter!.Collections.Values.Where(own => own.Type?.IsSubtypeOf(list) == true)
+        );
 
     /// <summary>Whether an entry leads to an object from which the amount was measured.</summary>
     private static bool HasCountedBytes(State state, Symbol entry, Value amount) =>
@@ -133,8 +156,15 @@ internal sealed class SizeSampler : CounterWatch
         var size = isInsertion ? counted : counted.Times(-1);
         var isPositive = size.IsConstant ? size.Offset > 0 : size.Terms.All(term => term.Factor > 0);
         var reader = new EntryReader(path, change.Collection, change.Entry!);
-        return new(change.Collection, change.Site, isInsertion, isPositive ? reader.FormulasFor(size) : [])
+        return new(
+            change.Collection,
+            change.Site,
+            isInsertion,
+            isPositive ? reader.FormulasFor(size) : [],
+            PathTests.OfElement(path, reader)
+        )
         {
+            HasConstant = !EntryReader.WithoutSettings(path.State, size).Equals(size),
             MayHideLength = size.Offset != 0 && reader.HasListOfKnownLength,
         };
     }
@@ -145,14 +175,24 @@ internal sealed class SizeSampler : CounterWatch
 /// <param name="HasOverhead">The constant in the amount may be for a collection itself.</param>
 /// <param name="Settings">The settings under which it happens.</param>
 /// <param name="MayBeGuarded">A caller, or a test of the counter, may rule it out under some of these.</param>
-internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead, Settings Settings, bool MayBeGuarded);
+internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead, PathTests Settings, bool MayBeGuarded);
 
 /// <param name="Collection">The collection.</param>
 /// <param name="Site">Where it changes.</param>
 /// <param name="IsInsertion">Otherwise it is a removal.</param>
 /// <param name="Sizes">The ways in which the whole amount can be computed from this element. There may be none.</param>
-internal sealed record SampledChange(Field Collection, Site Site, bool IsInsertion, List<SizeFormula> Sizes)
+/// <param name="Tests">What the path has found out about the element.</param>
+internal sealed record SampledChange(
+    Field Collection,
+    Site Site,
+    bool IsInsertion,
+    List<SizeFormula> Sizes,
+    PathTests Tests
+)
 {
+    /// <summary>A part of the amount is the same for all elements.</summary>
+    public bool HasConstant { get; init; }
+
     /// <summary>The constant in the sizes may stand for the length of a list in the element.</summary>
     public bool MayHideLength { get; init; }
 }

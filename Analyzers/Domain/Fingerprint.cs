@@ -108,16 +108,17 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
                 ]
                 : keys,
         };
-        foreach (var (collection, key, entry) in tally.Keys)
+        foreach (var known in tally.Keys)
         {
-            var name = Mix(collection.Id, Visit(key, 7).Hash);
-            Essence += Mix(name, entry is null ? 0 : Visit(entry, name).Hash);
+            var name = Mix(known.Collection.Id + (known.MayBeFilled ? 1u : 0), Visit(known.Key, 7).Hash);
+            Essence += Mix(name, known.Entry is null ? 0 : Visit(known.Entry, name).Hash);
         }
 
         tally = _state.Tally = tally with { Moved = tally.Moved.RemoveAll(move => !IsLive(move.List)) };
         foreach (var (list, collection) in tally.Moved)
             Essence += Mix(Visit(list, 8).Hash, collection?.Id ?? 0);
 
+        Essence += tally.Doubt is null ? 0 : Mix(9, 1);
         var hash = Mix(Mix((ulong)tally.Flags, Id(tally.Clearing?.Site)), Id(tally.Reset));
         foreach (var change in tally.Changes)
             hash = Mix(Mix(hash + (ulong)change.Kind, Id(change.Site)), Visit(change.Entry!, hash).Hash);

@@ -80,6 +80,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>It was the value of such a field, and not one of several in a collection or an object.</summary>
     public bool IsSingleContent => IsContent && Origin.Source.Layout is CopyLayout;
 
+    /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
+    public bool IsOnlyOwner => Layout.Disposal == Disposal.Completes && (IsContent || Origin.Source.IsNewOwner);
+
     /// <summary>Whether this path stored the copy, returned it or passed it to an owner. Staying in its field does not count.</summary>
     public bool IsKept =>
         Has(CopyFlags.OutlivesCall | CopyFlags.Transferred | CopyFlags.InExistingObject)

@@ -41,6 +41,9 @@ internal sealed record Tally
     /// <summary>Where the counter was set to zero.</summary>
     public Site? Reset { get; init; }
 
+    /// <summary>Why the path may be impossible. No mismatch on it is a fault then, even if no other path has that change.</summary>
+    public Doubt? Doubt { get; init; }
+
     public TallyFlags Flags { get; init; }
 
     public bool Has(TallyFlags flags) => (Flags & flags) != 0;
@@ -76,6 +79,9 @@ internal sealed record KnownKey(Field Collection, Value Key, Symbol? Entry)
 {
     /// <summary>Which list it is, if the field stands for many.</summary>
     public Symbol? List { get; init; }
+
+    /// <summary>The key was absent before an <c>await</c>, and it is not known whether another call can have inserted it.</summary>
+    public bool MayBeFilled { get; init; }
 }
 
 /// <param name="Collection">The field that has the collection.</param>
@@ -121,4 +127,10 @@ internal enum TallyFlags
 
     /// <summary>The counter was set to zero after an exception.</summary>
     ResetInHandler = 16,
+
+    /// <summary>The counter was set to zero while its collections were known to be empty.</summary>
+    ResetWhileEmpty = 32,
+
+    /// <summary>The counter has changed since it was set to zero.</summary>
+    CountedSinceReset = 64,
 }

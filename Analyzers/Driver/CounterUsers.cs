@@ -19,6 +19,8 @@ internal sealed class CounterUsers(
 
     public Field Counter => counter;
 
+    public INamedTypeSymbol Type => type;
+
     public Dictionary<Field, Field> Collections => collections;
 
     public List<CountedNesting> Nestings { get; init; } = [];
@@ -29,27 +31,18 @@ internal sealed class CounterUsers(
 
     bool IFlowFacts.HasLenders => false;
 
-    /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
-    public IEnumerable<IMethodSymbol> Updaters()
-    {
-        var members = Mentioning([counter]).Where(member => Contains(member, IsUpdate)).ToList();
-        for (var i = 0; i < members.Count; i++)
-        {
-            var callers = Contains(members[i], IsCollectionUse)
-                ? []
-                : context.Index.Mentioning(members[i], onlyOwnType: true);
-            members.AddRange(
-                callers
-                    .Where(caller =>
-                        !members.Contains(caller, SymbolEqualityComparer.Default)
-                        && context.Callees.TryLower(caller) is not null
-                    )
-                    .ToList()
-            );
-        }
+    public CounterUsers With(Dictionary<Field, Field> fields, List<CountedNesting> nestings) =>
+        new(type, counter, fields, context) { Nestings = nestings };
 
-        return members;
-    }
+    /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
+    public IEnumerable<IMethodSymbol> Updaters() =>
+        Graphs.Closure(Mentioning([counter]).Where(member => Contains(member, IsUpdate)), member =>
+            Contains(member, IsCollectionUse)
+                ? []
+                : context
+                    .Index.Mentioning(member, onlyOwnType: true)
+                    .Where(caller => context.Callees.TryLower(caller) is not null)
+        );
 
     /// <summary>The members that change the counter or use a collection in their own code.</summary>
     public IEnumerable<IMethodSymbol> DirectUsers() =>
@@ -101,6 +94,11 @@ internal sealed class CounterUsers(
     /// <summary>Whether a callee changes the counter and uses no collection.</summary>
     public bool OnlyUpdates(Callee callee) =>
         IsInvolved(callee) && !CallTree.Contains(callee.Body!, IsCollectionUse, MayBeInvolved);
+
+    /// <summary>The same for a lambda, such as <c>item =&gt; _bytes -= item.Length</c>.</summary>
+    public bool IsUpdatingCallback(Callee callback) =>
+        CallTree.Contains(callback.Body!, IsUpdate, MayBeInvolved)
+        && !CallTree.Contains(callback.Body!, IsCollectionUse, MayBeInvolved);
 
     public bool IsInvolved(Callee callee) =>
         _involved.TryGetValue(callee, out var known)

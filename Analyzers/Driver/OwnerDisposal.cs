@@ -278,7 +278,9 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         if (verdict is { Doubt: null } && methods.Exists(KeepsItsObject))
             verdict = verdict.Doubted("the disposal stores it elsewhere");
         if (verdict is { Doubt: null } && IsLeftToOtherMembers(field))
-            verdict = verdict.DependingOnOwner();
+            verdict = field.Owned!.IsChannel
+                ? verdict.Doubted("the reader of the channel may release it after the disposal")
+                : verdict.DependingOnOwner();
         var shown = methods
             .Concat(
                 Methods.Where(method =>

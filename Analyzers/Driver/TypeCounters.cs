@@ -28,9 +28,10 @@ internal sealed class TypeCounters(LoweringContext context)
             && !index.SelfAndDerived(type).Any(user => Of(user, counter).Measured.Count > 0)
             && !updaters
                 .SelectMany(updater => index.CallersOf(updater).Members.Prepend(updater))
-                .Any(member => context.Contracts.For(member).Reports || members.Of(member).Exists(HasCopies));
+                .Any(member => context.Contracts.For(member).Reports || members.Of(member).Exists(CountsCopy));
 
-        static bool HasCopies(MemberCheck check) => check.Outcome.Verdicts.Count > 0 || check.Outcome.Ends.Any();
+        bool CountsCopy(MemberCheck check) =>
+            check.Outcome.Runs.Any(run => run.Checks.Traces.CountersOfCopies.Contains(context.Fields.Of(counter)));
     }
 
     /// <summary>Whether a counter of its own type is compared with the elements of a field.</summary>

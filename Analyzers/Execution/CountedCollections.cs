@@ -122,7 +122,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
     private Value Find(Value key, bool? presumed)
     {
         if (Known(key) is { } known)
-            return known.Entry ?? Value.Null;
+            return known.Entry ?? (known.MayBeFilled && presumed == false ? FindAfterAwait(key) : Value.Null);
         if (EntryWith(key) is { } enumerated)
             return Learn(key, enumerated);
 
@@ -138,6 +138,16 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         _state.Set(entry, Field.Key, key);
         _state.Set(entry, Field.Value, HasKeys ? (presumed == true ? OwnerOf(key) : null) : key);
         return Learn(key, entry);
+    }
+
+    /// <summary>In <c>if (!map.ContainsKey(key)) map[key] = await Load();</c>, only a second caller can put an element in the way.</summary>
+    private Value FindAfterAwait(Value key)
+    {
+        Forget(known => known.Key.Equals(key));
+        var entry = Find(key, presumed: false);
+        if (entry is Symbol)
+            path.Doubt("another call may insert the key during an await");
+        return entry;
     }
 
     private Symbol NewEntry() => new(SymbolSource.Input) { Range = Interval.NotNull, Field = collection };

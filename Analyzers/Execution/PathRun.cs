@@ -148,6 +148,8 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         if (IsOver)
             return;
         (Node.Doubt, IsExact) = (DoubtHere(reason), false);
+        if (Explorer.Options.Counter is not null)
+            State.Tally = State.Tally with { Doubt = Node.Doubt };
         AddDeadEnd();
     }
 

@@ -7,6 +7,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <remarks>A copy that is written to a destination is in a hidden field of that object, so it goes wherever the object goes.</remarks>
 internal static class PayloadCopies
 {
+    /// <summary>A higher limit on a length, such as that of a frame, leaves it the size of the payload.</summary>
+    private const int MaxPreviewLength = 64;
+
     /// <summary>The copy that was written to a destination.</summary>
     public static readonly Field Written = new("<payload>") { Kind = FieldKind.ReadOnly };
 
@@ -68,6 +71,8 @@ internal static class PayloadCopies
             Escapes.Escape(path, [destination], path.DoubtHere($"'{path.Instruction.Type}' may dispose it"));
         if (writer is Symbol made && destination is Symbol { Copy: null })
             state.Set(made, s_output, destination);
+        else if (writer is Symbol overCopy)
+            NoteCounted(state, overCopy);
         return writer;
     }
 
@@ -105,9 +110,12 @@ internal static class PayloadCopies
     {
         var isBounded =
             state[operands[0]][s_bounded] is not null
-            || (operands is [_, var start, var end] && (end.IsConstant || end.Minus(start).IsConstant));
+            || (operands is [_, var start, var end] && (IsShort(end.Minus(start)) || IsShort(end)));
         if (isBounded && (Borrows.HasBorrow(state, slice) || Borrows.IsOnlyReserved(state, slice)))
             state.Set(slice, s_bounded, Value.Zero);
+
+        // The path may know only a limit, as for 'data[..Math.Min(8, data.Length)]'.
+        bool IsShort(Value length) => length.IsConstant || state.Facts.RangeOf(length).Max <= MaxPreviewLength;
     }
 
     /// <summary>Notes that the code counts an object itself, so that later writes to it are no new copies.</summary>
@@ -190,8 +198,12 @@ internal static class PayloadCopies
             destination.Copy is not null
             || state[destination][Written] is { } held
                 && (held == s_counted || state.ObligationOf(held as Symbol) is not null);
-        return !isCopyAlready && (destination.Has(TypeTraits.Growing) || IsMadeToFit(state, destination, sources));
+        return !isCopyAlready && (CanGrow(destination) || IsMadeToFit(state, destination, sources));
     }
+
+    private static bool CanGrow(Symbol buffer) =>
+        buffer.Has(TypeTraits.Growing)
+        && (buffer.Field?.Creations?.Value is not [_, ..] creations || creations.Exists(made => !made.HasFixedSize));
 
     /// <summary>Whether the path has made an array whose length comes from the lender. A span that it has made is on the stack.</summary>
     private static bool IsMadeToFit(State state, Symbol array, Value[] sources)

@@ -27,10 +27,10 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
         if (settling.Count > 0)
             return TryEnterAll(settling, copies);
 
-        // Any implementation may be the one that runs, so one that keeps a borrow is a fault.
+        // Any implementation that fits the receiver may be the one that runs, so one that keeps a borrow is a fault.
         var borrows = ArgumentsThat(argument => Borrows.HasBorrow(path.State, argument));
         var keeping = IsRepeated ? [] : borrows.SelectMany(index => flows.KeepingTargets(callee, index)).Distinct();
-        foreach (var target in keeping.Where(target => !IsRunning(target)))
+        foreach (var target in keeping.Where(target => !IsRunning(target) && FitsReceiver(target)))
         {
             if (!BorrowingCall.TrySkip(path, target, arguments, BorrowUse.Counts))
                 Fork(target, null);
@@ -48,8 +48,14 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
     private bool MayLendHere(Callee target) =>
         path.Explorer.Options.Counter is null
         && !IsRunning(target)
-        && (arguments is not [Symbol { Type: { } receiver }, ..] || target.MayRunOn(receiver))
+        && FitsReceiver(target)
         && path.Explorer.Options.LeavesCopies(target);
+
+    /// <summary>After <c>readonly ISink _sink = new Hasher();</c>, a call on that field runs no other implementation.</summary>
+    private bool FitsReceiver(Callee target) =>
+        arguments is [Symbol { Field.Creations.Value: [_, ..] creations }, ..]
+            ? creations.Exists(made => target.MayRunOn(made.Type))
+            : arguments is not [Symbol { Type: { } declared }, ..] || target.MayRunOn(declared);
 
     /// <summary>An implementation that passes its bytes on to another instance of its type does nothing new there.</summary>
     private bool IsRunning(Callee target) => path.State.Frame.Stack.Any(frame => frame.Function == target.Body);

@@ -58,6 +58,9 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Whether it is one of a cache's own references to entries of a type. Such a link keeps nothing.</summary>
     public Func<IrType, bool>? IsLinkTo { get; init; }
 
+    /// <summary>How its objects are made. Empty if it may get an object from elsewhere.</summary>
+    public Lazy<List<Creation>>? Creations { get; init; }
+
     /// <summary>
     /// It comes from the name, so that models can name a field, and an override is the property that it overrides. A member that only
     /// has the name of one in a base class gets its own.
@@ -79,6 +82,9 @@ internal sealed class Field(string name, IrType? type = null)
 
     public override string ToString() => Name;
 }
+
+/// <summary>The exact type of a new object, and whether it is a buffer that cannot grow.</summary>
+internal sealed record Creation(IrType Type, bool HasFixedSize);
 
 internal enum FieldKind
 {

@@ -110,7 +110,7 @@ internal sealed class CallLowering(BodyBuilder code)
     {
         var context = code.Context;
         var contract = context.Contracts.For(call.Method);
-        var result = DroppingChannels.Lower(code, call, () => CountedOrPlain(call, contract));
+        var result = ChannelWrites.Lower(code, call, () => CountedOrPlain(call, contract));
 
         var payload = new PayloadLowering(code, call);
 

@@ -82,6 +82,7 @@ internal sealed class FieldTable(LoweringContext context)
                 member.IsLibrary() || member.ContainingType.IsTupleType || member.ContainingType.IsAnonymousType
                     ? null
                     : member.OriginalDefinition,
+            Creations = new(() => Creations.ConstructorsFor(context, member).ConvertAll(CreationBy)),
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
             Lends = context.Contracts.For(member).Lends,
@@ -95,6 +96,9 @@ internal sealed class FieldTable(LoweringContext context)
         SetOwnership(field, member, use);
         return field;
     }
+
+    private Creation CreationBy(IMethodSymbol constructor) =>
+        new(context.TypeOf(constructor.ContainingType), Creations.IsOverFixedBytes(constructor));
 
     private void SetOwnership(Field field, ISymbol member, Site? use)
     {

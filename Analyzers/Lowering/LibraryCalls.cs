@@ -116,12 +116,26 @@ internal static class LibraryCalls
                 method.ContainingType.GetMembers(nameof(CancellationToken.IsCancellationRequested)) is [var requested]
                 && !method.IsStatic
                     ? code.Load(call.Operands[0], code.Context.Fields.Of(requested))
-                    : code.Emit(OpCode.Input, []),
+                    : GuardFails(code, call),
                 () => Throw(code, method)
             );
     }
 
     public static bool IsGuard(IMethodSymbol method) => method.Name.StartsWith("ThrowIf", StringComparison.Ordinal);
+
+    /// <summary>Whether a guard throws follows from its operands, so <c>Guard.ThrowIfNegative(n)</c> passes again once it has passed.</summary>
+    /// <remarks>An object may change in between. Each such call is a function of its own, which may depend on the earlier ones.</remarks>
+    private static int GuardFails(BodyBuilder code, CallSite call)
+    {
+        var method = call.Method;
+        var getsOnlyValues =
+            method.IsStatic && method.Parameters.All(parameter => code.TypeOf(parameter.Type)!.Has(TypeTraits.Scalar));
+        var function = getsOnlyValues ? NameOf(call) : $"{NameOf(call)} at {code.Site!.Position}";
+        var answer = code.TypeOf(code.Context.Compilation.GetSpecialType(SpecialType.System_Boolean));
+        return call.Operands is []
+            ? code.Emit(OpCode.Input, [])
+            : code.Emit(OpCode.Apply, call.Operands, function, answer);
+    }
 
     /// <summary>
     /// A static method of another type that can only throw. One with a result may be a placeholder, and a helper of the same type

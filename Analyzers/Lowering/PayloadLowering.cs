@@ -55,7 +55,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
 
     /// <summary>Whether the call makes a writer or stream around its first argument.</summary>
     public bool MakesWriter =>
-        code.Context.Contracts.HasLenders && call.IsCreation && call.Operands.Length > 0 && HasRow("feeds");
+        code.Context.Contracts.HasLenders
+        && call.IsCreation
+        && call.Operands.Length > 0
+        && (HasRow("feeds") || Creations.IsOverFixedBytes(_method));
 
     private bool MayResizeReceiver =>
         code.Context.Contracts.HasReports

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Verdicts;
 
@@ -29,7 +30,7 @@ internal sealed class Certainty
     public Certainty(PathNode start)
     {
         _start = start;
-        _nodes = Closure([start], node => node.Next);
+        _nodes = Graphs.Closure([start], node => node.Next);
         _finishing = Ancestors(_nodes.Where(node => node.IsEnd));
         _returning = Ancestors(_nodes.Where(node => node is { IsEnd: true, IsFailure: false }));
     }
@@ -40,27 +41,12 @@ internal sealed class Certainty
     /// <param name="isInexact">Which forks are inexact.</param>
     public PathNode? Obstacle(HashSet<PathNode> faults, HashSet<PathNode> acquisitions, Func<PathNode, bool> isInexact)
     {
-        var hasExactPath = Closure([_start], node => isInexact(node) ? [] : node.Next).Exists(faults.Contains);
+        var hasExactPath = Graphs.Closure([_start], node => isInexact(node) ? [] : node.Next).Exists(faults.Contains);
         return hasExactPath ? null : new Game(this, faults, acquisitions, isInexact).Obstacle();
     }
 
     private static HashSet<PathNode> Ancestors(IEnumerable<PathNode> nodes) =>
-        [.. Closure(nodes, node => node.Previous)];
-
-    private static List<PathNode> Closure(IEnumerable<PathNode> first, Func<PathNode, List<PathNode>> neighbors)
-    {
-        var nodes = first.ToList();
-        var seen = new HashSet<PathNode>(nodes);
-        for (var i = 0; i < nodes.Count; i++)
-        {
-            foreach (var neighbor in neighbors(nodes[i]))
-            {
-                if (seen.Add(neighbor))
-                    nodes.Add(neighbor);
-            }
-        }
-        return nodes;
-    }
+        [.. Graphs.Closure(nodes, node => node.Previous)];
 
     private sealed class Game(
         Certainty graph,
@@ -75,7 +61,8 @@ internal sealed class Certainty
         /// <summary>The forks that only decide whether the copy is acquired at all.</summary>
         private HashSet<PathNode> Before =>
             field ??= [
-                .. Closure([graph._start], node => acquisitions.Contains(node) ? [] : node.Next)
+                .. Graphs
+                    .Closure([graph._start], node => acquisitions.Contains(node) ? [] : node.Next)
                     .Where(node => _acquiring.Contains(node) && !acquisitions.Contains(node) && !IsForgotten(node)),
             ];
 

@@ -254,3 +254,23 @@ namespace FinallySubtractsFromAnotherTrace.Correct
         }
     }
 }
+
+namespace FailedWorkStaysCountedForARetry.Correct
+{
+    public class Sender(MemoryTrace trace)
+    {
+        public async Task SendAsync(byte[] body, Stream peer, Action<byte[]> retry)
+        {
+            trace.Add(body.Length);
+            try
+            {
+                await peer.WriteAsync(body);
+                trace.Subtract(body.Length);
+            }
+            catch
+            {
+                retry(body);
+            }
+        }
+    }
+}

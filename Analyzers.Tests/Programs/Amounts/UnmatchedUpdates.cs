@@ -704,7 +704,7 @@ namespace SemaphoreIsHeldAcrossTheAwait.Correct
                 if (_items.ContainsKey(key))
                     return;
                 var value = await load(key);
-                _items[key] = value;
+                _items[key] = value; // MT5001
                 _bytes += value.Length;
             }
             finally

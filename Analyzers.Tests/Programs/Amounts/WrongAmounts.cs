@@ -333,7 +333,7 @@ namespace AddedAsItShouldBe.Correct
         {
             var batch = cache.Take();
             Sink.Use(batch.FirstIndex);
-            trace.Add(batch.TotalBytes);
+            trace.Add(batch.TotalBytes); // MT1009
         }
     }
 }

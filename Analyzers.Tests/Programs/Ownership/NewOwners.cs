@@ -356,3 +356,29 @@ namespace BuilderClearsItselfWhenItEnds.Correct
         }
     }
 }
+
+namespace OwnerLeavesItsStackAsAResult.Correct
+{
+    public sealed class Ticket([OwnsMemory(MemoryPortion.None)] Lease lease) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        readonly Lease _lease = lease;
+
+        public void Dispose() => _lease.Dispose();
+    }
+
+    public sealed class Desk(Cache cache) : IDisposable
+    {
+        readonly Stack<Ticket> _tickets = new();
+
+        public void Push() => _tickets.Push(new(cache.RentReported()));
+
+        public Ticket Pop() => _tickets.Pop();
+
+        public void Dispose()
+        {
+            while (_tickets.TryPop(out var ticket))
+                ticket.Dispose();
+        }
+    }
+}

@@ -1,26 +1,25 @@
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Lowering;
 
-/// <summary>Lowers a write to a channel that drops an element when it is full.</summary>
+/// <summary>Lowers a write to a channel whose creation says that it drops elements, or that it has room for all.</summary>
 /// <remarks>
 /// A path seldom sees the creation of a channel, so that is looked up in the source. The new element stands for the one that is
 /// dropped, because every element was new once.
 /// </remarks>
-internal static class DroppingChannels
+internal static class ChannelWrites
 {
-    private const int MaxAssignments = 4;
-
-    /// <summary>Adds the drop to a call if it is such a write.</summary>
+    /// <summary>Adds what the creation says to a call, if it is such a write.</summary>
     public static int Lower(BodyBuilder code, CallSite call, Func<int> lowerCall)
     {
         var isWrite = call.Method is { Name: "TryWrite" or "WriteAsync", ContainingType.Name: "ChannelWriter" };
         if (!isWrite || !call.Method.IsLibrary() || call.Instance is not { } writer)
             return lowerCall();
+        if (call.Method.Name == "TryWrite" && MayAlwaysAccept(code, writer))
+            return WithDoubtedRefusal(code, lowerCall());
         if (DroppingCreation(code.Context, writer) is not { } creation)
             return lowerCall();
         var callback = creation.Arguments is [_, var given] ? CallbackIn(code, given.Value) : _ => { };
@@ -38,6 +37,23 @@ internal static class DroppingChannels
             callback(call.Operands[1]);
             return call.Method.ReturnType.IsTask() ? code.Box(Field.Result, code.Null()) : code.Const(1);
         }
+    }
+
+    /// <summary>An unbounded channel refuses an element only once it is completed, and the type that writes never completes one.</summary>
+    private static bool MayAlwaysAccept(BodyBuilder code, IOperation writer)
+    {
+        var names = code.Context.NamesAround(code.Member.Method);
+        return !names.UsesOf("Complete").Concat(names.UsesOf("TryComplete")).Any()
+            && Creations.Of(code.Context, writer) is IInvocationOperation { TargetMethod.Name: "CreateUnbounded" };
+    }
+
+    /// <summary>Other code may have got the writer, so the refusal stays possible. It only proves no fault.</summary>
+    private static int WithDoubtedRefusal(BodyBuilder code, int isAccepted)
+    {
+        code.If(code.Not(isAccepted), () =>
+            code.Do(OpCode.Doubt, [], "the channel is unbounded, and may never refuse it")
+        );
+        return isAccepted;
     }
 
     /// <summary>What calls the callback for a dropped element. Null unless that is code of the object which writes.</summary>
@@ -58,16 +74,24 @@ internal static class DroppingChannels
             ?.Nested.Find(nested =>
                 nested.Symbol.DeclaringSyntaxReferences.Any(source => source.GetSyntax() == target?.Syntax)
             );
-        return lambda is null ? null : item => code.Emit(OpCode.Call, [code.This, .. Captures(), item], lambda.Callee);
+        return lambda is null ? null : CallLambda;
 
-        IEnumerable<int> Captures() =>
-            Enumerable.Range(0, lambda.CaptureCount).Select(_ => code.Emit(OpCode.Input, [], InputRole.Captured));
+        void CallLambda(int item)
+        {
+            // In 'item => trace.Subtract(item.Length)', the path cannot tell which trace the constructor has captured.
+            if (lambda.CaptureCount > 0)
+                code.Do(OpCode.Doubt, [], "the callback of the channel uses variables that are not tracked");
+            var captures = Enumerable
+                .Range(0, lambda.CaptureCount)
+                .Select(_ => code.Emit(OpCode.Input, [], InputRole.Captured));
+            code.Emit(OpCode.Call, [code.This, .. captures, item], lambda.Callee);
+        }
     }
 
     private static IInvocationOperation? DroppingCreation(LoweringContext context, IOperation writer) =>
-        CreationOf(context, writer)
+        Creations.Of(context, writer)
             is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var first, ..] } creation
-        && CreationOf(context, first.Value) is IObjectCreationOperation { Initializer: { } options }
+        && Creations.Of(context, first.Value) is IObjectCreationOperation { Initializer: { } options }
         && options.Initializers.Any(option =>
             // The value zero is 'Wait'.
             option
@@ -85,38 +109,4 @@ internal static class DroppingChannels
         write.Parent is { } outer
             ? MayMakeRoom(outer)
             : write.Descendants().Any(operation => operation.Type?.Name == "ChannelReader");
-
-    /// <summary>The expression that a value comes from, through variables that are assigned once. A writer stands for its channel.</summary>
-    private static IOperation? CreationOf(LoweringContext context, IOperation? value)
-    {
-        for (var i = 0; i < MaxAssignments; i++)
-        {
-            value = value?.WithoutConversions();
-            if (value is IPropertyReferenceOperation { Property.ContainingType.Name: "Channel" } writer)
-                value = writer.Instance;
-            if (
-                ((value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local)
-                is not { } variable
-            )
-                return value;
-            value = OnlyValueOf(context, variable);
-        }
-
-        return null;
-    }
-
-    private static IOperation? OnlyValueOf(LoweringContext context, ISymbol variable)
-    {
-        if (
-            variable.DeclaringSyntaxReferences is not [var declaration]
-            || !context.Compilation.ContainsSyntaxTree(declaration.SyntaxTree)
-        )
-            return null;
-        var initial = declaration.GetSyntax(context.Cancellation).ChildNodes().OfType<EqualsValueClauseSyntax>();
-        return
-            initial.Select(clause => clause.Value).Concat(context.Fields.AssignedValues(variable)).ToList()
-                is [var only]
-            ? context.ModelOf(only.SyntaxTree).GetOperation(only, context.Cancellation)
-            : null;
-    }
 }
