@@ -29,7 +29,7 @@ public class ExplorerTests
     [Fact]
     public void A_test_of_an_unknown_value_is_inexact()
     {
-        _code.If(_code.Emit(OpCode.Unknown, [], "no model"), () => _code.Report(_copy));
+        _code.If(_code.Emit(OpCode.Unknown, [], Remedy.UseVariable.For("no model")), () => _code.Report(_copy));
         Assert.Equal("no model", _code.Explore().Start.Doubt?.Reason);
     }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -12,11 +11,6 @@ internal static partial class MessageWords
     public static void AssertKnownToTheReader(Diagnostic finding, StoredProgram program)
     {
         string message = finding.GetMessage(CultureInfo.InvariantCulture);
-        if (finding.Id == "MT5001")
-            Assert.True(
-                Remedies.Find(message[..message.LastIndexOf(". ", StringComparison.Ordinal)]) is not null,
-                $"No remedy fits: {message}"
-            );
 
         // The origin is a member of the cache, which the program may call through other syntax, such as 'foreach'.
         // A message may also introduce a name of its own.

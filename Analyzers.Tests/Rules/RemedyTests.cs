@@ -1,46 +1,30 @@
-using System.Text.RegularExpressions;
+using System.Globalization;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Programs;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Each reason for MT5001 says what would let the check succeed, in the message and on the page.</summary>
-public sealed partial class RemedyTests
+public sealed class RemedyTests
 {
-    [Fact]
-    public void EachReasonInTheSource_HasARemedy()
-    {
-        var reasons = Directory
-            .EnumerateFiles(Path.Combine(Repository.Folder, "Analyzers"), "*.*", SearchOption.AllDirectories)
-            .Where(file => Path.GetExtension(file) is ".cs" or ".models")
-            .SelectMany(file => Reason().Matches(File.ReadAllText(file)))
-            .Select(match => match.Groups[1].Value)
-            .ToList();
-
-        Assert.Contains("it is compared by value", reasons);
-        Assert.DoesNotContain(reasons, reason => Remedies.Find(reason) is null);
-    }
-
     [Fact]
     public void EachRemedy_IsOnThePage()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Folder, "docs", "rules", "MT5001.md")).Replace("`", "");
 
-        Assert.All(Remedies.Rows, row =>
-            Assert.Contains(
-                $"| {string.Join("; ", row.Phrases.Select(phrase => phrase.Trim()))} | {row.Advice}. |",
-                page
-            )
-        );
+        Assert.All(Enum.GetValues<Remedy>(), remedy => Assert.Contains($"| {Remedies.For(remedy)}. |", page));
     }
 
-    [Fact]
-    public void TheUsersNames_ChooseNoRemedy() =>
-        Assert.Equal(Remedies.For("'Find' has no model"), Remedies.For("'subtract' has no model"));
+    [Theory]
+    [InlineData("Amounts/UnprovedMismatches/OnlyTheConstructorFillsAMiss.Correct", "Look the key up")]
+    [InlineData("Async/KnownChannels/UnboundedAndNeverCompleted.Correct", "Test the result of the write")]
+    [InlineData("Async/KnownChannels/ReaderReturnsTheBuffers.Correct", "Complete the channel")]
+    public async Task TheMessage_HasTheRemedyOfItsDoubt(string program, string advice)
+    {
+        var finding = Assert.Single(await StoredProgram.Named(program).AnalyzeAsync());
 
-    /// <summary>The string that a doubt is made from, in C# or in a model. The argument of <c>Fail</c> describes a fault.</summary>
-    [GeneratedRegex(
-        @"(?:\b(?:DoubtHere|Doubted|Doubt|Undecided|Unknown|Abandon)\(|OpCode\.(?:Doubt|Unknown|Abandon),|(?<!Fail\(.*)\bnew\([\w.?]*(?:[sS]ite|null),)[^""();]*""([^""]* [^""]* [^""]*)""\s*[,)]"
-    )]
-    private static partial Regex Reason();
+        Assert.Contains(advice, finding.GetMessage(CultureInfo.InvariantCulture));
+    }
 }

@@ -125,12 +125,9 @@ public sealed class TextReportTests
         const string Source = """
             public sealed class Sender(MemTrace.MemoryTrace trace)
             {
-                public async System.Threading.Tasks.Task SendAsync(int added, int subtracted)
-                {
-                    trace.Add(added);
-                    try { await System.Threading.Tasks.Task.Delay(1); }
-                    finally { trace.Subtract(subtracted); }
-                }
+                private readonly System.Collections.Generic.Queue<byte[]> _frames = new();
+                public void Add(byte[] frame) { _frames.Enqueue(frame); trace.Add(frame.Length); }
+                public void Drop() { _frames.Dequeue(); trace.Subtract(System.Random.Shared.Next()); }
             }
             """;
 

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Verdicts;
 
 namespace MemTrace.Analyzers.Tests.Verdicts;
@@ -62,7 +63,7 @@ public class CertaintyTests
     private static PathNode Inexact(params PathNode[] successors)
     {
         var node = Exact(successors);
-        node.Doubt = new(null, "no model");
+        node.Doubt = new(null, Remedy.UseVariable.For("no model"));
         return node;
     }
 

@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Checks;
 /// <summary>One number that is reported or released. It relates each summand to the copy that it came from.</summary>
 internal sealed class Amount(PathRun path, Value amount, Accounting how)
 {
-    private const string MixedSigns = "sizes are subtracted from each other";
+    private static readonly Reason s_mixedSigns = Remedy.KeepAmount.For("sizes are subtracted from each other");
 
     private readonly State _state = path.State;
     private readonly bool _isRelease = path.Instruction.Op == OpCode.Release;
@@ -49,11 +49,11 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         var subtractedEntries = amount.Terms.Where(term =>
             term is { Factor: < 0, Symbol: { IsSizeOfCopy: true, Parent.Source: not SymbolSource.Copy } }
         );
-        path.Abandon(subtractedEntries.Select(term => term.Symbol.Copy!), path.DoubtHere(MixedSigns));
+        path.Abandon(subtractedEntries.Select(term => term.Symbol.Copy!), path.DoubtHere(s_mixedSigns));
         if (!_isRelease && amount.Offset < 0)
             path.Abandon(
                 _state.CopiesBehind([amount]).Where(copy => _state.Unreported(copy) != Portion.None),
-                path.DoubtHere("a constant is subtracted from its size")
+                path.DoubtHere(Remedy.KeepAmount.For("a constant is subtracted from its size"))
             );
         // Unless the path has added other numbers, nothing explains why less than a size is subtracted.
         var isReduced = amount.Terms.Any(term => term is { Factor: < 0, Symbol.Source: not SymbolSource.Size });
@@ -65,7 +65,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         if (!_isRelease && summands.Any(old => IsRunningTotal(old) || IsTotalUnderKey(old)))
             path.Abandon(
                 _state.CopiesBehind([amount]),
-                path.DoubtHere("the amount is a running total that may include earlier copies")
+                path.DoubtHere(Remedy.KeepAmount.For("the amount is a running total that may include earlier copies"))
             );
     }
 
@@ -112,7 +112,9 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             if (!_state[copy].Obligation!.Has(CopyFlags.NeedsNumber))
                 path.Abandon(
                     [copy],
-                    path.DoubtHere($"{number.Field!.Words} is subtracted, which is not its byte count")
+                    path.DoubtHere(
+                        Remedy.KeepAmount.For($"{number.Field!.Words} is subtracted, which is not its byte count")
+                    )
                 );
             return;
         }
@@ -155,11 +157,14 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         var isMixed = sizes.Any(size => size.Factor < 0) != isNegative;
         if (isMixed && isReported)
         {
-            path.Abandon([part.Copy!], path.DoubtHere(MixedSigns));
+            path.Abandon([part.Copy!], path.DoubtHere(s_mixedSigns));
         }
         else if (isReported && IsDifferenceBeforeChange(sizes))
         {
-            path.Abandon([part.Copy!], path.DoubtHere("a difference is reported before its size changes"));
+            path.Abandon(
+                [part.Copy!],
+                path.DoubtHere(Remedy.Recount.For("a difference is reported before its size changes"))
+            );
         }
         else if (_isRelease != isNegative)
         {
@@ -249,7 +254,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             if (input.Source == SymbolSource.Size && !_isRelease)
                 path.Abandon(
                     copies.Where(HasEarlierEstimate),
-                    path.DoubtHere("its size is reported in several shares")
+                    path.DoubtHere(Remedy.CountOnce.For("its size is reported in several shares"))
                 );
             foreach (var copy in copies.Except(_counted))
                 Suspect(copy, reason, AmountFault.Estimate);

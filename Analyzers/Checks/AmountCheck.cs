@@ -87,7 +87,7 @@ internal sealed class AmountCheck : Check
                 .Where(copy =>
                     state.OwesOnlyNumber(copy) && state[copy].Obligation is { IsContent: false, StoredIn: null }
                 ),
-            new(path.Trail?.Site, "the caller may have its bytes released")
+            new(path.Trail?.Site, Remedy.AddTracks.For("the caller may have its bytes released"))
         );
     }
 

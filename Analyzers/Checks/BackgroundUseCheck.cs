@@ -9,7 +9,9 @@ namespace MemTrace.Analyzers.Checks;
 /// </summary>
 internal sealed class BackgroundUseCheck : Check
 {
-    private const string Reason = "a task or callback may use it after its release";
+    private static readonly Reason s_mayBeUsed = Remedy.AwaitFirst.For(
+        "a task or callback may use it after its release"
+    );
 
     /// <summary>An async callee that has awaited something runs on while its caller continues.</summary>
     public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
@@ -31,7 +33,7 @@ internal sealed class BackgroundUseCheck : Check
             if (state[argument].Behavior is Closure)
             {
                 var captured = state.CopiesIn(argument);
-                path.Abandon(captured.Where(state.IsReleased), path.DoubtHere(Reason));
+                path.Abandon(captured.Where(state.IsReleased), path.DoubtHere(s_mayBeUsed));
                 if (call.Callee.IsLibrary && !call.Callee.Has(CalleeTraits.Pure))
                     captured.ForEach(copy => Start(state, copy, path.Site));
             }
@@ -93,7 +95,7 @@ internal sealed class BackgroundUseCheck : Check
         if (SurelyRunsOn(path, obligation))
             path.Record(path.Violation(ViolationKind.UsedAfterRelease, obligation, call));
         else
-            path.Abandon([part], new(call, Reason));
+            path.Abandon([part], new(call, s_mayBeUsed));
     }
 
     /// <summary>The disposal of an owner is the usual way to stop its workers. A task that is returned is no such worker.</summary>

@@ -158,12 +158,7 @@ internal sealed class BorrowCheck : Check
             return;
 
         var isUncounted = !lender.Has(CopyFlags.BorrowsCounted) && (lender.IsBorrow || state.HasReleasedLender(copy));
-        var isSubtractedPayload =
-            lender.IsPayload && kept.By == RetainedBy.Object && state[copy].Progress.HasFlag(Progress.Counted);
-        if (
-            (isUncounted && lender.KeptPortion is null or Portion.None)
-            || (isSubtractedPayload && lender.KeptPortion is null)
-        )
+        if (isUncounted && lender.KeptPortion is null or Portion.None)
             Fail(path, copy, kept);
     }
 
@@ -204,7 +199,7 @@ internal sealed class BorrowCheck : Check
             if (isSource && terms is [({ Source: SymbolSource.Input }, 1 or -1)])
                 path.Abandon(
                     unreported.Where(copy => state[copy].Obligation!.Origin.Source.IsExpanded),
-                    path.DoubtHere("the text is longer than its source, whose length is counted")
+                    path.DoubtHere(Remedy.KeepAmount.For("the text is longer than its source, whose length is counted"))
                 );
             foreach (var copy in unreported.Where(copy => isSource || PayloadCopies.IsPlaceOf(state, copy, part)))
                 state.Flag(copy, CopyFlags.Exempt);
@@ -247,7 +242,10 @@ internal sealed class BorrowCheck : Check
             holder is { Root.Role: InputRole.Result or InputRole.Captured } or { Root.Source: SymbolSource.Computed };
         if (hasUnknownLifetime && holder!.OwnerField is null)
         {
-            path.Abandon([lender], path.DoubtHere("it is not known how long the object that holds its bytes lives"));
+            path.Abandon(
+                [lender],
+                path.DoubtHere(Remedy.CopyBorrow.For("it is not known how long the object that holds its bytes lives"))
+            );
             return;
         }
 

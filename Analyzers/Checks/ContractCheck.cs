@@ -39,7 +39,7 @@ internal sealed class ContractCheck : Check
                         [copy],
                         new(
                             path.State[copy].Obligation!.Origin.Site,
-                            "it is returned by a delegate whose callers are not known"
+                            Remedy.CallDirectly.For("it is returned by a delegate whose callers are not known")
                         )
                     );
                 break;

@@ -27,14 +27,14 @@ internal sealed class OwnerCheck : Check
                     .CopiesIn(store.New)
                     .Except(owned)
                     .Where(copy => state[copy].Obligation!.Origin.Source.Loan == Loan.None),
-                path.DoubtHere("an owned field may lead to the same object")
+                path.DoubtHere(Remedy.OwnField.For("an owned field may lead to the same object"))
             );
         }
 
         if (store.New is not null && IsElementOfOwnedArray(store.Holder))
             path.Abandon(
                 state.CopiesIn(store.New).Union(state.CarriedBy(store.New)),
-                path.DoubtHere("it is stored in an element of an owned array that is not tracked")
+                path.DoubtHere(Remedy.OwnField.For("it is stored in an element of an owned array that is not tracked"))
             );
 
         // An owner that is followed as one copy answers for what its own fields get.
@@ -99,7 +99,7 @@ internal sealed class OwnerCheck : Check
                 break;
             case Boundary.Constructed or Boundary.Idle:
                 if (MayDetach(path.State, values[0], values[1]))
-                    path.Doubt("the member may give the buffer to its caller");
+                    path.Doubt(Remedy.ClearField.For("the member may give the buffer to its caller"));
                 Rest(path, values[0], isAfterCall: boundary == Boundary.Idle);
                 break;
             case Boundary.Disposed:
@@ -129,7 +129,9 @@ internal sealed class OwnerCheck : Check
         else if (field?.Custody != Custody.Lost)
         {
             var doubt = path.DoubtHere(
-                $"its owner is stored in {field?.Words ?? "an object"}, where other code may take it"
+                Remedy.OwnField.For(
+                    $"its owner is stored in {field?.Words ?? "an object"}, where other code may take it"
+                )
             );
             Owners.MayHaveLeft(state, value, doubt with { Keeper = field });
         }
@@ -226,7 +228,7 @@ internal sealed class OwnerCheck : Check
         );
         HasFilledOwner |= owned.Count > 0;
         if (isAfterCall && owned.Count == 0 && state.CopiesBehind([owner]).Count == 0)
-            path.Doubt("the owner may not be meant for use after this call");
+            path.Doubt(Remedy.ClearField.For("the owner may not be meant for use after this call"));
 
         state.HasChangedOwner = false;
         foreach (var (field, copy) in owned)
@@ -250,7 +252,7 @@ internal sealed class OwnerCheck : Check
         foreach (var copy in state.CopiesIn(content).Union(state.CarriedBy(content)))
         {
             if (state[copy].Obligation!.Has(CopyFlags.Stored))
-                path.Abandon([copy], path.DoubtHere("the disposal stores it elsewhere"));
+                path.Abandon([copy], path.DoubtHere(Remedy.OwnField.For("the disposal stores it elsewhere")));
             state.Update(copy, obligation => obligation with { KeptPortion = null });
             if (state.IsOpen(copy))
                 ContractCheck.Fail(path, copy, ViolationKind.NotDisposed);

@@ -11,8 +11,10 @@ namespace MemTrace.Analyzers.Checks;
 /// </remarks>
 internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
 {
-    public const string MayDiffer = "the amount that is subtracted may differ from the one that was added";
-    public const string SeveralPlaces = "its length is counted in more than one place";
+    public static readonly Reason MayDiffer = Remedy.KeepAmount.For(
+        "the amount that is subtracted may differ from the one that was added"
+    );
+    public static readonly Reason SeveralPlaces = Remedy.CountOnce.For("its length is counted in more than one place");
 
     private readonly State _state = path.State;
     private readonly int _direction = path.Instruction.Op == OpCode.Release ? -1 : 1;
@@ -87,11 +89,11 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         return rest is { IsLinear: true, Amount.Terms: [(_, > 0), ..] } ? rest : null;
     }
 
-    private string? DoubtAbout(Symbol copy, CountedAmount counted)
+    private Reason? DoubtAbout(Symbol copy, CountedAmount counted)
     {
         var isAdded = counted.Amount.Terms[0].Factor > 0;
         if (counted.Amount.Terms.Any(term => term.Factor > 0 != isAdded))
-            return "the amount is a difference between two of its lengths";
+            return Remedy.Recount.For("the amount is a difference between two of its lengths");
 
         var (progress, last) = (_state[copy].Progress & Progress.Counted, _state[copy].Obligation!.LastAmount);
         var isRepeat = progress == (isAdded ? Progress.Reported : Progress.Counted);

@@ -116,16 +116,16 @@ internal sealed class PlainCopyCheck : Check
         if (MayBeRefused(path, copy, plain))
             return new(
                 plain.LossSite,
-                "it is dropped after its length is compared with a limit",
+                Remedy.ReportWhen.For("it is dropped after its length is compared with a limit"),
                 DoubtKind.PossibleRefusal
             );
         if (!path.State.OwesOnlyNumber(copy))
             return plain.Has(CopyFlags.MayBeCounted)
-                ? new(plain.LossSite, "the amount that is reported may be its size")
+                ? new(plain.LossSite, Remedy.KeepAmount.For("the amount that is reported may be its size"))
                 : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
         return plain.Has(CopyFlags.MayBeCounted) || mayBeAcknowledged
-            ? new(plain.LossSite, "its length may be subtracted elsewhere")
+            ? new(plain.LossSite, Remedy.KeepAmount.For("its length may be subtracted elsewhere"))
             : null;
     }
 
@@ -169,8 +169,8 @@ internal sealed class PlainCopyCheck : Check
 /// <summary>A plain copy that is still counted when its member ends, and the fields that have it.</summary>
 internal sealed record OpenCount(Origin Origin, List<Field> Fields)
 {
-    public string Reason =>
+    public Reason Reason =>
         Fields is [.., var keeper]
-            ? $"it stays counted in {keeper.Words}, and its subtraction is not checked there"
-            : "its length is added, and its subtraction was not found";
+            ? Remedy.MeasureField.For($"it stays counted in {keeper.Words}, and its subtraction is not checked there")
+            : Remedy.KeepAmount.For("its length is added, and its subtraction was not found");
 }

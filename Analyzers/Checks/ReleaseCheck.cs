@@ -68,7 +68,10 @@ internal sealed class ReleaseCheck : Check
                 isElement
                 && state[copy].Obligation is { IsContent: true, RemovedAt: null, Origin.Source.Layout: ListLayout }
             )
-                path.Abandon([copy], path.DoubtHere("it is read after its release, perhaps only for its key"));
+                path.Abandon(
+                    [copy],
+                    path.DoubtHere(Remedy.TakeElement.For("it is read after its release, perhaps only for its key"))
+                );
             else
                 UsedAfterRelease(path, copy);
         }
@@ -114,8 +117,8 @@ internal sealed class ReleaseCheck : Check
             MayEndHere(path, path.State.CopiesIn(element));
     }
 
-    private static string CountedForAWhile(Field keeper) =>
-        $"it is stored in {keeper.Words}, and its caller counts it only for a while";
+    private static Reason CountedForAWhile(Field keeper) =>
+        Remedy.OwnField.For($"it is stored in {keeper.Words}, and its caller counts it only for a while");
 
     /// <summary>The field that still has the bytes of a new copy after its caller has subtracted them.</summary>
     private static Field? FieldThatAlsoKeeps(Obligation result) =>

@@ -55,9 +55,15 @@ internal sealed class ResizeCheck : Check
 
         var isOneDirectionCovered = (growth.Min == 0 || growth.Max == 0) && missing.Terms.Sum(term => term.Factor) == 0;
         if (isOneDirectionCovered)
-            path.Abandon([copy], new(resize.Site, "it is not known whether this call can both add and remove bytes"));
+            path.Abandon(
+                [copy],
+                new(resize.Site, Remedy.Recount.For("it is not known whether this call can both add and remove bytes"))
+            );
         else if (state.Totals != TotalFlags.None || obligation.Has(CopyFlags.SizeLent))
-            path.Abandon([copy], new(resize.Site, "its size changes, and another number may be the difference"));
+            path.Abandon(
+                [copy],
+                new(resize.Site, Remedy.Recount.For("its size changes, and another number may be the difference"))
+            );
         else
             path.Record(path.Violation(ViolationKind.Resized, obligation, resize.Site));
         state.Flag(copy, CopyFlags.Exempt);

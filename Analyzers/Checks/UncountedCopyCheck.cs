@@ -11,7 +11,9 @@ namespace MemTrace.Analyzers.Checks;
 /// </remarks>
 internal sealed class UncountedCopyCheck : Check
 {
-    private const string MayBeHeld = "a task or callback may still have it when nothing counts it";
+    private static readonly Reason s_mayBeHeld = Remedy.AwaitFirst.For(
+        "a task or callback may still have it when nothing counts it"
+    );
     private const CopyFlags Watched = CopyFlags.Reserved | CopyFlags.Uncounted;
 
     public override void OnReserve(PathRun path, Value amount)
@@ -95,7 +97,7 @@ internal sealed class UncountedCopyCheck : Check
             from copy in state.Copies
             let plain = state[copy].Obligation!
             where IsUncounted(state, copy) && !path.IsOver && values.Contains(plain.Destination)
-            select ((Origin?)plain.Origin, path.DoubtHere(MayBeHeld))
+            select ((Origin?)plain.Origin, path.DoubtHere(s_mayBeHeld))
         );
         foreach (var copy in values.SelectMany(value => BytesIn(state, value)))
         {
@@ -119,15 +121,17 @@ internal sealed class UncountedCopyCheck : Check
         // A reservation that is not released here has an owner, and may go on counting the copies.
         if (state.IsOpenReservation(copy))
             StopWatching(state, state.Copies.Where(other => !IsUncounted(state, other)));
-        if (!IsUncounted(state, copy) || exception is { IsExplicit: false })
+        if (state.ObligationOf(copy) is not { KeptPortion: null } plain || exception is { IsExplicit: false })
             return;
 
-        var plain = state[copy].Obligation!;
-        if (plain.KeptPortion is not null || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored))
+        // '_last = bytes; trace.Subtract(bytes.Length);'
+        if (plain.Kept is { By: RetainedBy.Object } stored && IsSubtractedPayload(state, copy))
+            BorrowCheck.Fail(path, copy, stored);
+        if (!IsUncounted(state, copy) || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored))
             return;
         if (plain.Kept is { By: RetainedBy.LateCall } late)
             Fail(path, copy, late.Site, late.How);
-        else if (KeeperOf(state, copy) is { } field && !IsLeftToBorrowCheck(state, copy))
+        else if (KeeperOf(state, copy) is { } field && !IsSubtractedPayload(state, copy))
             Fail(path, copy, plain.Origin.Site, "still in " + field.Words);
     }
 
@@ -146,8 +150,8 @@ internal sealed class UncountedCopyCheck : Check
     private static bool IsUncounted(State state, Symbol copy) =>
         state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
 
-    /// <summary>That check follows payload into fields, and knows where it was stored.</summary>
-    private static bool IsLeftToBorrowCheck(State state, Symbol copy) =>
+    /// <summary>Payload is followed into fields, so the finding can name its store.</summary>
+    private static bool IsSubtractedPayload(State state, Symbol copy) =>
         state[copy].Obligation!.IsPayload && state[copy].Progress.HasFlag(Progress.Counted);
 
     /// <summary>A static field, or one of the analyzed object, that leads to the copy and does not own it.</summary>
@@ -183,7 +187,7 @@ internal sealed class UncountedCopyCheck : Check
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
         else if (BackgroundUseCheck.PendingUse(path, plain) is { } call && !state.IsEmpty(copy))
-            path.Copies.Doubts.Add((plain.Origin, new(call, MayBeHeld)));
+            path.Copies.Doubts.Add((plain.Origin, new(call, s_mayBeHeld)));
     }
 
     /// <summary>The finding is the one for copied payload, whatever has made the copy.</summary>

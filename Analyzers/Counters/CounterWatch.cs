@@ -101,7 +101,7 @@ internal abstract class CounterWatch : Check
             ? state[store.Holder].Unread == Unread.Default
             : state.IsNull(store.Old) || state.Facts.Is(state[store.Old][Field.Count], 0);
         if (!wasEmpty && MayHaveSameElements(state, store))
-            path.Doubt("the elements may stay counted in the new collection");
+            path.Doubt(Remedy.ChangeBoth.For("the elements may stay counted in the new collection"));
         state.Tally = state.Tally.With(TallyFlags.HasOverhead) with { Keys = [] };
         foreach (var collection in emptied)
         {

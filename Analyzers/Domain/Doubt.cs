@@ -3,9 +3,11 @@ using MemTrace.Analyzers.Ir;
 namespace MemTrace.Analyzers.Domain;
 
 /// <summary>Where and why the analysis stopped being exact. The reason is only for people: code asks for the kind.</summary>
-internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKind.NotModeled)
+internal sealed record Doubt(Site? Site, Reason Cause, DoubtKind Kind = DoubtKind.NotModeled)
 {
-    private const string ValueNotKept = "the member has too many paths to keep this value";
+    private static readonly Reason s_valueNotKept = Remedy.SplitMember.For(
+        "the member has too many paths to keep this value"
+    );
 
     /// <summary>The analysis could know the value, and has dropped it to save work.</summary>
     public bool IsShortcut =>
@@ -16,14 +18,17 @@ internal sealed record Doubt(Site? Site, string Reason, DoubtKind Kind = DoubtKi
 
     public bool IsConstant => Kind == DoubtKind.Constant;
 
-    public static Doubt Sliced(Site site) => new(site, ValueNotKept, DoubtKind.Sliced);
+    public string Reason => Cause.Text;
 
-    public static Doubt Merged(Site? site) => new(site, ValueNotKept, DoubtKind.Merged);
+    public static Doubt Sliced(Site site) => new(site, s_valueNotKept, DoubtKind.Sliced);
+
+    public static Doubt Merged(Site? site) => new(site, s_valueNotKept, DoubtKind.Merged);
 
     public static Doubt ReleasedInCollection(Site? release) =>
-        new(release, "it stays in a collection after its release, and may be used again");
+        new(release, Remedy.ClearField.For("it stays in a collection after its release, and may be used again"));
 
-    public static Doubt OutOfBudget(Site member) => new(member, "the member has too many paths", DoubtKind.OutOfBudget);
+    public static Doubt OutOfBudget(Site member) =>
+        new(member, Remedy.SplitMember.For("the member has too many paths"), DoubtKind.OutOfBudget);
 }
 
 internal enum DoubtKind

@@ -53,7 +53,8 @@ internal sealed class CallerRules(MemberChecks members)
         verdict.Example is { IsSelfContained: false }
             ? verdict with
             {
-                Doubt = verdict.Doubt ?? new(verdict.Site, "it depends on who calls this member"),
+                Doubt = verdict.Doubt
+                    ?? new(verdict.Site, Remedy.ClearField.For("it depends on who calls this member")),
                 NeedsHistory = true,
             }
             : verdict;
@@ -65,7 +66,9 @@ internal sealed class CallerRules(MemberChecks members)
         var hasPlace =
             suspect.Check.Nested!.CaptureCount > 0
             || verdict.Example?.Copy is { KeptBy.IsInferred: true } or { StoredIn.Custody: Custody.Released };
-        return hasPlace && IsLeftToCaller(verdict) ? verdict.Doubted("a delegate leaves it for other code") : verdict;
+        return hasPlace && IsLeftToCaller(verdict)
+            ? verdict.Doubted(Remedy.CallDirectly.For("a delegate leaves it for other code"))
+            : verdict;
     }
 
     private static bool IsLeftForDerivedClass(Suspect suspect) =>
@@ -107,7 +110,7 @@ internal sealed class CallerRules(MemberChecks members)
     private static Verdict ForAnyCaller(Suspect suspect) =>
         suspect.Verdict.Example
             is { Kind: ViolationKind.Unreleased, IsSelfContained: false, Copy.IsSingleContent: true }
-            ? suspect.Verdict.Doubted("it depends on what the field holds at each call") with
+            ? suspect.Verdict.Doubted(Remedy.ClearField.For("it depends on what the field holds at each call")) with
             {
                 NeedsHistory = false,
             }

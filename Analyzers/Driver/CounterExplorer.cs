@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Counters;
 using MemTrace.Analyzers.Domain;
 using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Inference;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
 using MemTrace.Analyzers.Symbols;
@@ -97,7 +96,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))
                 mismatches = mismatches.ConvertAll(one =>
-                    IsUnproven(one) ? one : one.Undecided("a delegate may update it")
+                    IsUnproven(one) ? one : one.Undecided(Remedy.ChangeBoth.For("a delegate may update it"))
                 );
             return (mismatches, exploration.Effort);
         }

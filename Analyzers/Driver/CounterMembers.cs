@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Counters;
 using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
 using MemTrace.Analyzers.Inference;
 using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Lowering;
@@ -72,7 +71,7 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
 
     /// <summary>Callers in other types are not explored for this counter.</summary>
     private static Mismatch LeftToOtherType(Mismatch mismatch) =>
-        mismatch.Undecided("it depends on a caller in another type");
+        mismatch.Undecided(Remedy.MoveCounter.For("it depends on a caller in another type"));
 
     /// <summary>A caller that uses no other member of the type can neither know its keys nor make up for a fault.</summary>
     private bool UsesNoOtherMember(IMethodSymbol method, IMethodSymbol caller)

@@ -49,10 +49,8 @@ internal static class DistinctVerdicts
         if (same is not [{ Verdict: { Doubt: { } doubt } verdict } first, _, ..])
             return same[0];
         var others = string.Join(", ", same.Skip(1).Select(found => $"'{found.Verdict.Origin!.Source.Name}'"));
-        return first with
-        {
-            Verdict = verdict with { Doubt = doubt with { Reason = $"{doubt.Reason}. The same holds for {others}" } },
-        };
+        var cause = doubt.Cause with { Text = $"{doubt.Reason}. The same holds for {others}" };
+        return first with { Verdict = verdict with { Doubt = doubt with { Cause = cause } } };
     }
 
     /// <summary>A wrong release without an exception says more than a missing one with it.</summary>

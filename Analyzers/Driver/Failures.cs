@@ -12,7 +12,11 @@ internal static class Failures
     public static event Action<Exception>? DefectCaught;
 
     public static Verdict? Catch(Site site, Action analyze) =>
-        Catch(analyze) is { } reason ? Verdict.Undecided(null, new(site, reason), site) : null;
+        Catch(analyze) is { } reason ? Verdict.Undecided(null, new(site, ReasonFor(reason)), site) : null;
+
+    /// <summary>A failure is a defect of the analysis, or else one of its limits on size.</summary>
+    public static Reason ReasonFor(string failure) =>
+        new(failure, failure.StartsWith(Prefix, StringComparison.Ordinal) ? Remedy.ReportBug : Remedy.SplitMember);
 
     /// <summary>Why the analysis has failed. Null if it has not.</summary>
     public static string? Catch(Action analyze)

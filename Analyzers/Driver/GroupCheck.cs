@@ -100,7 +100,7 @@ internal sealed class GroupCheck
         {
             var users = Context.Contracts.Names.UsersIn(file.Model.SyntaxTree);
             if (users.Select(user => SourceSite.Of(user.Member)).FirstOrDefault() is { } site)
-                Verdicts.Add(new(Verdict.Undecided(null, new(site, reason), site), null));
+                Verdicts.Add(new(Verdict.Undecided(null, new(site, Failures.ReasonFor(reason)), site), null));
         }
     }
 

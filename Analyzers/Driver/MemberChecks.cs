@@ -104,7 +104,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         && checks.Exists(check => check.Outcome.HasEntered(nested.Callee.Body!))
         && !checks.Exists(check => check.Outcome.HasSkipped(nested.Callee));
 
-    private static string? DoubtAbout(NestedFunction nested, List<MemberCheck> checks)
+    private static Reason? DoubtAbout(NestedFunction nested, List<MemberCheck> checks)
     {
         if (checks is not [{ Nested: null, Body: { } body, Outcome: { RanOutOfBudget: false } outer }, ..])
             return null;
@@ -113,7 +113,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
             instruction.Op == OpCode.Closure && instruction.Data == nested.Callee
         );
         return isCreatedHere && !outer.Runs.Any(run => run.Coverage.Closures.Contains(nested.Callee))
-            ? "no path creates this delegate"
+            ? Remedy.SplitMember.For("no path creates this delegate")
             : null;
     }
 
@@ -122,7 +122,7 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
         NestedFunction? nested,
         IReadOnlyCollection<Function> suspects,
         Acquisition? focus,
-        string? doubt
+        Reason? doubt
     )
     {
         var (method, body) = (member.Method, nested?.Callee.Body ?? member.Body);

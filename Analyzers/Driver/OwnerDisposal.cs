@@ -160,7 +160,10 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             return fault with
             {
                 Kind = FindingKind.Undecided,
-                Doubt = new(source.Site, "its private owner has no disposal, so the code around it must do that work"),
+                Doubt = new(
+                    source.Site,
+                    Remedy.OwnField.For("its private owner has no disposal, so the code around it must do that work")
+                ),
             };
 
         var undecided = checks
@@ -276,10 +279,12 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 found.Kind == FindingKind.Undecided && (found.Origin is null || found.Origin.Source == field.Owned)
             );
         if (verdict is { Doubt: null } && methods.Exists(KeepsItsObject))
-            verdict = verdict.Doubted("the disposal stores it elsewhere");
+            verdict = verdict.Doubted(Remedy.OwnField.For("the disposal stores it elsewhere"));
         if (verdict is { Doubt: null } && IsLeftToOtherMembers(field))
             verdict = field.Owned!.IsChannel
-                ? verdict.Doubted("the reader of the channel may release it after the disposal")
+                ? verdict.Doubted(
+                    Remedy.DrainChannel.For("the reader of the channel may release it after the disposal")
+                )
                 : verdict.DependingOnOwner();
         var shown = methods
             .Concat(

@@ -104,7 +104,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             lacksSubtraction
             && !CopiesKeptBy(verdict.Example!.Copy.Origin.Source)
                 .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber))
-            ? verdict.Doubted("it is not known whether it was reported as a number")
+            ? verdict.Doubted(Remedy.KeepAmount.For("it is not known whether it was reported as a number"))
             : verdict;
     }
 
@@ -122,7 +122,9 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             {
                 Doubt = new(
                     verdict.Site,
-                    $"it is stored in {keeper.Words}, whose content goes to code that is not followed"
+                    Remedy.OwnField.For(
+                        $"it is stored in {keeper.Words}, whose content goes to code that is not followed"
+                    )
                 )
                 {
                     Keeper = keeper,
@@ -139,14 +141,16 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         verdict is { Doubt: null, Kind: FindingKind.NeverReported, Origin.Source.Kind: AcquisitionKind.Parameter }
         && verdict.Example!.Copy is { Layout.NeedsRelease: false, StoredIn: { Member: ISymbol member } keeper }
         && Context.TypeOf(member.ContainingType).Has(TypeTraits.Reportable)
-            ? verdict.Doubted($"it is stored in {keeper.Words}, whose object has a size of its own")
+            ? verdict.Doubted(
+                Remedy.OwnField.For($"it is stored in {keeper.Words}, whose object has a size of its own")
+            )
             : verdict;
 
     /// <summary>The copy is in an object to which no known field leads, so code that inference has not found may release it.</summary>
     private static Verdict InUnknownField(Verdict verdict, Func<Obligation, bool> mayHaveOtherUser) =>
         verdict is { Doubt: null, Kind: FindingKind.NotReleasedOnEveryPath, Example.Copy: { StoredIn: null } copy }
         && mayHaveOtherUser(copy)
-            ? verdict.Doubted("it is stored in an object whose other users are not followed")
+            ? verdict.Doubted(Remedy.OwnField.For("it is stored in an object whose other users are not followed"))
             : verdict;
 
     private static bool IsRentedAndLeft(Obligation copy) =>
@@ -167,7 +171,9 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
     /// <summary>Behind an interface, a store may stand for a disk or another machine, whose bytes the caller's trace does not count.</summary>
     private static Verdict InImplementation(Verdict verdict) =>
         verdict is { Doubt: null, Kind: FindingKind.BorrowKept, Origin.IsInImplementation: true }
-            ? verdict.Doubted("an implementation of the callee copies the bytes and may keep it")
+            ? verdict.Doubted(
+                Remedy.CountInCallee.For("an implementation of the callee copies the bytes and may keep it")
+            )
             : verdict;
 
     /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>
@@ -175,7 +181,11 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         verdict is { Doubt: null, Kind: FindingKind.UnmarkedHandOut, Origin.Source.IsRented: true }
             ? verdict with
             {
-                Doubt = new(verdict.Site, "it goes to callers that are out of sight", DoubtKind.Exposed),
+                Doubt = new(
+                    verdict.Site,
+                    Remedy.AddTracks.For("it goes to callers that are out of sight"),
+                    DoubtKind.Exposed
+                ),
             }
             : verdict;
 }

@@ -48,7 +48,7 @@ internal static class Acquiring
                 > 2 * Sampling.Bound
         )
             return Symbol.Unknown(
-                path.DoubtHere("the chain of owners is longer than the two that are checked"),
+                path.DoubtHere(Remedy.SplitMember.For("the chain of owners is longer than the two that are checked")),
                 field.Type
             );
         return Create(path, source.Layout, new(source, source.Site, 0), owner, field);
@@ -99,7 +99,7 @@ internal static class Acquiring
                     Obligation = new(origin, copy) { Start = path.Trail },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper
-                        ? new(origin.Site, $"it is not known when a '{copy.Type}' holds a copy")
+                        ? new(origin.Site, Remedy.ClearField.For($"it is not known when a '{copy.Type}' holds a copy"))
                         : null,
                 };
                 foreach (var check in path.Checks)

@@ -14,7 +14,7 @@ internal static class Arithmetic
         && Math.Abs(value.Offset) <= 4 * Constants.Largest
         && Array.TrueForAll(value.Terms, term => Math.Abs(term.Factor) <= int.MaxValue)
             ? value
-            : Symbol.Unknown(path.DoubtHere("the number is too large"));
+            : Symbol.Unknown(path.DoubtHere(Remedy.KeepAmount.For("the number is too large")));
 
     /// <summary>An input that is known to be zero adds nothing, so a loop that adds zero repeats its state.</summary>
     public static Value Add(PathRun path, Value left, Value right) =>
@@ -114,11 +114,15 @@ internal static class Arithmetic
     {
         var formula = new Formula(function, operands);
         if (formula.Depth > MaxDepth && function is not IrType)
-            return Symbol.Unknown(path.DoubtHere("the value has too many steps"), type);
+            return Symbol.Unknown(path.DoubtHere(Remedy.SplitMember.For("the value has too many steps")), type);
         var symbols = operands.SelectMany(operand => operand.Terms).Select(term => term.Symbol).ToList();
         if (symbols.TrueForAll(symbol => symbol.Source == SymbolSource.Created || symbol.Doubt is not null))
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
-                ?? path.DoubtHere($"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model") with
+                ?? path.DoubtHere(
+                    Remedy.UseVariable.For(
+                        $"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model"
+                    )
+                ) with
                 {
                     Kind = symbols.Count == 0 ? DoubtKind.Constant : DoubtKind.NotModeled,
                 };

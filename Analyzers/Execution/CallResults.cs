@@ -16,7 +16,10 @@ internal static class CallResults
     {
         var (state, callee) = (path.State, call.Callee);
         if (callee.Has(CalleeTraits.Unknown) && call.Receiver is { Copy: null, Role: not InputRole.This } receiver)
-            state.Heap[receiver] = state[receiver] with { Doubt = path.DoubtHere($"{callee.Words} has no model") };
+            state.Heap[receiver] = state[receiver] with
+            {
+                Doubt = path.DoubtHere(Remedy.UseVariable.For($"{callee.Words} has no model")),
+            };
 
         var result = Create(path, call, doubt);
 
@@ -89,7 +92,7 @@ internal static class CallResults
             || mayReturnCopies
             || inputs.Exists(input => Decides(state[input], call.ResultType))
         )
-            return path.DoubtHere($"{call.Callee.Words} has no model");
+            return path.DoubtHere(Remedy.UseVariable.For($"{call.Callee.Words} has no model"));
 
         // A buffer is there to be filled or sent. What the path does not know about it decides nothing.
         return inputs
@@ -121,8 +124,9 @@ internal static class CallResults
             && type.Has(TypeTraits.ValueEquality)
             && !type.Has(TypeTraits.PlainData | TypeTraits.Library);
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
-                ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
-            : WasAskedBefore(path, call) ? path.DoubtHere($"{call.Callee.Words} may give the same answer as before")
+                ? path.DoubtHere(Remedy.AnnotateCallee.For($"the code of {call.Callee.Words} is not followed"))
+            : WasAskedBefore(path, call)
+                ? path.DoubtHere(Remedy.TestOnce.For($"{call.Callee.Words} may give the same answer as before"))
             : null;
     }
 

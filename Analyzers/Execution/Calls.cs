@@ -44,7 +44,7 @@ internal static class Calls
             Escapes.Escape(
                 path,
                 arguments.Where(argument => !Views.IsOnlySpan(path.State, argument, null)),
-                path.DoubtHere("it is passed to a delegate whose target is not known")
+                path.DoubtHere(Remedy.CallDirectly.For("it is passed to a delegate whose target is not known"))
             );
 
         SideEffects.Interleave(path);
@@ -62,7 +62,11 @@ internal static class Calls
         var receiver = callee.Has(CalleeTraits.Instance) ? arguments[0] as Symbol : null;
         callee = Resolve(callee, receiver);
         if (receiver is { Copy: null } && callee.Kind == CalleeKind.Helper && path.State[receiver].IsList)
-            Escapes.Escape(path, arguments, path.DoubtHere($"'{receiver.Type}' is a collection that has no model"));
+            Escapes.Escape(
+                path,
+                arguments,
+                path.DoubtHere(Remedy.UseVariable.For($"'{receiver.Type}' is a collection that has no model"))
+            );
 
         if (OwnedLists.TryStartReader(path, callee, arguments))
             return;
@@ -74,7 +78,11 @@ internal static class Calls
         foreach (var (owner, contract) in policy.OwnersByContract())
             Owners.ApplyContract(path, owner, contract, policy.MayPresumeFilled(owner, contract));
         foreach (var copy in policy.MayTakeContent ? path.State.CopiesIn(receiver!) : [])
-            Owners.Doubt(path.State, copy, path.DoubtHere($"{callee.Words} may take it out of its owner"));
+            Owners.Doubt(
+                path.State,
+                copy,
+                path.DoubtHere(Remedy.ClearField.For($"{callee.Words} may take it out of its owner"))
+            );
 
         var treatment = policy.Decide();
         if (callee.Kind is CalleeKind.Helper or CalleeKind.Source)
@@ -99,13 +107,18 @@ internal static class Calls
     private static void Skip(PathRun path, Callee callee, Value[] arguments, Treatment treatment, CallPolicy policy)
     {
         if (treatment == Treatment.TooLarge)
-            GiveUp(path, callee, policy.ArgumentsAtRisk(), $"{callee.Words} is too large to follow");
+            GiveUp(
+                path,
+                callee,
+                policy.ArgumentsAtRisk(),
+                Remedy.SplitMember.For($"{callee.Words} is too large to follow")
+            );
         else if (treatment == Treatment.Run && (callee.Kind != CalleeKind.Source || callee.Body is not null))
             GiveUp(
                 path,
                 callee,
                 arguments,
-                $"the call of {callee.Words} is nested too deeply, or its target is not known"
+                Remedy.SplitMember.For($"the call of {callee.Words} is nested too deeply, or its target is not known")
             );
         if (path.Explorer.Options.IsSliced && callee.Kind is CalleeKind.Helper or CalleeKind.Source)
             path.Effort.Take(Shortcuts.Sliced);
@@ -162,7 +175,7 @@ internal static class Calls
         return true;
     }
 
-    private static void GiveUp(PathRun path, Callee callee, Value[] arguments, string reason)
+    private static void GiveUp(PathRun path, Callee callee, Value[] arguments, Reason reason)
     {
         var doubt = path.DoubtHere(reason);
         Escapes.Escape(path, arguments, doubt);

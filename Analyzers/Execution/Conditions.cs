@@ -76,7 +76,7 @@ internal static class Conditions
 
     private static bool HaveEqualFields(PathRun path, Symbol one, Symbol other, int depth)
     {
-        path.Abandon([one, other], path.DoubtHere("it is compared by value"));
+        path.Abandon([one, other], path.DoubtHere(Remedy.UseVariable.For("it is compared by value")));
         var made = path.State[one.Source == SymbolSource.Created ? one : other];
         return made.Doubt is { } unknownFields
             ? path.IsZero(Arithmetic.Compute(path, "==", [one, other], null, new(0, 1), unknownFields))
@@ -114,7 +114,7 @@ internal static class Conditions
     /// <summary>An owner may be disposed twice, so its other name matters only if it is not disposed under this one.</summary>
     private static void DoubtAliases(PathRun path, List<Symbol> copies)
     {
-        var doubt = path.DoubtHere("it may be the same object as another value");
+        var doubt = path.DoubtHere(Remedy.UseVariable.For("it may be the same object as another value"));
         var owners = copies.FindAll(copy => path.State[copy].Obligation!.Origin.Source.HoldsOwner);
         owners.ForEach(owner => Owners.Doubt(path.State, owner, doubt));
         path.Abandon(copies.Except(owners), doubt);
@@ -126,7 +126,12 @@ internal static class Conditions
             return false;
         if (value is not Symbol symbol)
             return type.Has(TypeTraits.Scalar | TypeTraits.Generic)
-                && ForkOnType(path, value, type, path.DoubtHere("the type of a number is not tracked"));
+                && ForkOnType(
+                    path,
+                    value,
+                    type,
+                    path.DoubtHere(Remedy.TestOnce.For("the type of a number is not tracked"))
+                );
         if (symbol.Type?.IsSubtypeOf(type) == true)
             return true;
         if (
@@ -134,7 +139,12 @@ internal static class Conditions
             || symbol.Type?.Has(TypeTraits.Generic | TypeTraits.Abstract) != false
                 && symbol.Source == SymbolSource.Created
         )
-            return ForkOnType(path, value, type, path.DoubtHere("the type that is tested is not known"));
+            return ForkOnType(
+                path,
+                value,
+                type,
+                path.DoubtHere(Remedy.TestOnce.For("the type that is tested is not known"))
+            );
         if (symbol.Type is { } declared && (symbol.Source == SymbolSource.Created || !declared.Overlaps(type)))
             return false;
 
@@ -159,7 +169,7 @@ internal static class Conditions
             ?? path.State[symbol].Doubt
             ?? (
                 hasFailedTest && symbol.Type?.Has(TypeTraits.Abstract) == true
-                    ? path.DoubtHere("the type tests may cover all cases")
+                    ? path.DoubtHere(Remedy.TestOnce.For("the type tests may cover all cases"))
                     : null
             );
         return ForkOnType(path, value, type, doubt);
@@ -249,13 +259,13 @@ internal static class Conditions
             bound == Constants.Largest
             || (bound is int.MaxValue or -(double)int.MinValue && value.Terms[0].Symbol.Source != SymbolSource.Size)
         )
-            return path.DoubtHere("the bound is the limit of its type");
+            return path.DoubtHere(Remedy.TestOnce.For("the bound is the limit of its type"));
         foreach (var (symbol, _) in value.Terms)
         {
             if (symbol.Doubt is { } doubt && !(doubt.IsConstant && HasFreeInput(path, value)))
                 return doubt.Site is null ? doubt with { Site = path.Site } : doubt;
             if (MayHaveFewerValues(path, symbol, bound, isAlone: value.Terms.Length == 1))
-                return path.DoubtHere("the possible results of a computation are not known");
+                return path.DoubtHere(Remedy.TestOnce.For("the possible results of a computation are not known"));
 
             // That length follows from the size which was asked for, so no caller can choose it freely.
             if (
@@ -264,15 +274,17 @@ internal static class Conditions
                 && symbol.Field == Field.Count
                 && path.State[symbol.Parent!].Obligation is { Origin.Source.IsRented: true }
             )
-                return path.DoubtHere("the pool decides the length of the buffer");
+                return path.DoubtHere(Remedy.TestOnce.For("the pool decides the length of the buffer"));
 
             if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
-                return path.DoubtHere("this test may depend on an earlier one");
+                return path.DoubtHere(Remedy.TestOnce.For("this test may depend on an earlier one"));
             if (symbol.Inputs.Append(symbol).Any(input => path.Facts.About(input).IsPartial))
                 return Doubt.Merged(path.Site);
         }
 
-        return path.Facts.IsEntangled(value) ? path.DoubtHere("this test may depend on an earlier one") : null;
+        return path.Facts.IsEntangled(value)
+            ? path.DoubtHere(Remedy.TestOnce.For("this test may depend on an earlier one"))
+            : null;
     }
 
     /// <summary>A free input can lie on either side of a constant, whatever that constant is.</summary>

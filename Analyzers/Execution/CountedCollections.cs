@@ -6,9 +6,13 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Runs the operations of <c>Weighed.models</c>. Two keys that are different values are presumed to differ.</summary>
 internal sealed class CountedCollections(PathRun path, Symbol list, Field collection)
 {
-    public const string MayBeEmpty = "it is not known whether the removed collection is empty";
+    public static readonly Reason MayBeEmpty = Remedy.ChangeBoth.For(
+        "it is not known whether the removed collection is empty"
+    );
 
-    private const string MayBeThere = "it is not known whether the key is in the collection already";
+    private static readonly Reason s_mayBeThere = Remedy.LookUpKey.For(
+        "it is not known whether the key is in the collection already"
+    );
 
     private readonly State _state = path.State;
 
@@ -128,7 +132,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
         // Any caller may pass a key that is there, or one that is not.
         var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
-        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(MayBeThere) : null;
+        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(s_mayBeThere) : null;
         if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && doubt is null && presumed == false))
             return Learn(key, null);
         if (isOpen || doubt is not null)
@@ -146,7 +150,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         Forget(known => known.Key.Equals(key));
         var entry = Find(key, presumed: false);
         if (entry is Symbol)
-            path.Doubt("another call may insert the key during an await");
+            path.Doubt(Remedy.LookUpKey.For("another call may insert the key during an await"));
         return entry;
     }
 

@@ -23,7 +23,7 @@ internal static class Enumerators
         )
             state.Heap[(Symbol)sequence] = content with
             {
-                Doubt = path.DoubtHere("the enumerator of this type is not followed"),
+                Doubt = path.DoubtHere(Remedy.AnnotateCallee.For("the enumerator of this type is not followed")),
             };
         if (
             sequence is Symbol { Source: SymbolSource.Input, Copy: null, Type: { } type }
@@ -89,7 +89,7 @@ internal static class Enumerators
                 var doubt = enumerator.Doubt
                     ?? (
                         enumerator.Source == SymbolSource.Created
-                            ? path.DoubtHere("the enumerator of this type is not followed")
+                            ? path.DoubtHere(Remedy.AnnotateCallee.For("the enumerator of this type is not followed"))
                             : null
                     );
                 state.Heap[enumerator] = content with { Unread = Unread.Input, Doubt = doubt };

@@ -6,7 +6,9 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>The rules by which a copy becomes undecided because code that is not followed may deal with it.</summary>
 internal static class Escapes
 {
-    public const string RunsLater = "it is left to a delegate or sequence that runs later";
+    public static readonly Reason RunsLater = Remedy.AwaitFirst.For(
+        "it is left to a delegate or sequence that runs later"
+    );
 
     /// <summary>Gives up on the copies in the values, and on those that are stored there later.</summary>
     public static void Escape(PathRun path, IEnumerable<Value> values, Doubt doubt)

@@ -42,7 +42,7 @@ internal static class Exceptions
         {
             prepare?.Invoke(other.State);
             if (callee?.Has(CalleeTraits.CallsBack) == true || MayBeUnexpected(other, callee))
-                other.Doubt("it is not known whether this call can throw");
+                other.Doubt(Remedy.AnnotateCallee.For("it is not known whether this call can throw"));
             var exception = new Symbol(SymbolSource.Input) { Range = Interval.NotNull };
             other.State.Heap[exception] = new()
             {
@@ -139,7 +139,9 @@ internal static class Exceptions
 
     public static void Throw(PathRun path, Value value)
     {
-        var exception = value as Symbol ?? Symbol.Unknown(path.DoubtHere("the type of the exception is not known"));
+        var exception =
+            value as Symbol
+            ?? Symbol.Unknown(path.DoubtHere(Remedy.TestOnce.For("the type of the exception is not known")));
         path.Facts.Assume(exception, Interval.NotNull);
         path.State.Heap[exception] = path.State[exception] with { Behavior = new Thrown(IsExplicit: true, []) };
         path.Note(path.Instruction.Data is true ? TrailStep.Exception : TrailStep.Leave, path.Site);

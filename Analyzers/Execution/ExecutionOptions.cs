@@ -73,7 +73,7 @@ internal sealed record ExecutionOptions
     public IReadOnlyCollection<Function> Suspects { get; init; } = [];
 
     /// <summary>Why the entry function may never run. No fault in it is certain then.</summary>
-    public string? Doubt { get; init; }
+    public Reason? Doubt { get; init; }
 
     /// <summary>What the analyzed class does with the byte counts of a type of copy.</summary>
     public Func<IrType, SizeUses> SizeUses { get; init; } = _ => Ir.SizeUses.None;

@@ -33,7 +33,7 @@ internal static class Fields
     public static Value Load(PathRun path, Value target, Field field)
     {
         if (Dereference(path, target) is not { } symbol)
-            return Symbol.Unknown(path.DoubtHere($"{field.Words} has no model"), field.Type);
+            return Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For($"{field.Words} has no model")), field.Type);
         var state = path.State;
         var content = state[symbol];
         if (
@@ -79,7 +79,10 @@ internal static class Fields
 
         // Another object may be a recycled one, or a slot for a result. Only a look at its field shows that it is full.
         if (isUnread && old is not null && symbol.Role != InputRole.This && symbol != state.Statics)
-            path.Abandon(state.CopiesIn(old), path.DoubtHere("it is overwritten, and the field may have been empty"));
+            path.Abandon(
+                state.CopiesIn(old),
+                path.DoubtHere(Remedy.ClearField.For("it is overwritten, and the field may have been empty"))
+            );
         if (field.Owned is not null && value is Symbol { Doubt: not null } unknown)
             path.Abandon(
                 state.Copies.Where(copy =>
@@ -90,7 +93,7 @@ internal static class Fields
         if (field.Kind == FieldKind.Computed && symbol.Type?.Has(TypeTraits.Library) != false)
             path.Abandon(
                 state.CopiesBehind([value, old ?? Value.Null]),
-                path.DoubtHere($"the setter of {field.Words} has no model")
+                path.DoubtHere(Remedy.UseVariable.For($"the setter of {field.Words} has no model"))
             );
         var isChange = !value.Equals(old);
         if (isChange)
@@ -101,8 +104,11 @@ internal static class Fields
         }
 
         if (field.Kind == FieldKind.Computed && state.CopiesBehind([value]).Count == 0)
-            SideEffects.ForgetFields(state, symbol, path.DoubtHere($"the setter of {field.Words} is not followed"), _ =>
-                true
+            SideEffects.ForgetFields(
+                state,
+                symbol,
+                path.DoubtHere(Remedy.AnnotateCallee.For($"the setter of {field.Words} is not followed")),
+                _ => true
             );
         state.Set(symbol, field, value);
         if (isChange)
@@ -134,7 +140,7 @@ internal static class Fields
                 : content with
                 {
                     Unread = Unread.Input,
-                    Doubt = path.DoubtHere("the fields of the original are not known"),
+                    Doubt = path.DoubtHere(Remedy.TestOnce.For("the fields of the original are not known")),
                 };
         return clone;
     }
@@ -144,7 +150,7 @@ internal static class Fields
     {
         var state = path.State;
         var target = state.Unwrap(value);
-        var doubt = path.DoubtHere("the content of a slice or wrapper is not tracked");
+        var doubt = path.DoubtHere(Remedy.UseVariable.For("the content of a slice or wrapper is not tracked"));
         if (state.CopiesBehind([target]).Count == 0 && target is not Symbol { Root.Role: InputRole.Borrowed })
         {
             if (target is Symbol { Source: SymbolSource.Created } list && !list.Has(TypeTraits.ByteBuffer))

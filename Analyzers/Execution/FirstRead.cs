@@ -77,7 +77,7 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
     private Doubt? FindDoubt()
     {
         if (parent.Role == InputRole.Captured && path.Instruction.Type?.Has(TypeTraits.Boolean) == true)
-            return path.DoubtHere("the value of a captured variable is not known");
+            return path.DoubtHere(Remedy.TestOnce.For("the value of a captured variable is not known"));
 
         var isPreset = _field.Kind == FieldKind.Preset;
         var isFree = _content.Unread != Unread.Default && !isPreset && !DescribesCopies && !WasTestedBefore;
@@ -85,7 +85,7 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
             ? DoubtOfParent
             : new(
                 path.Site,
-                $"the value of {_field.Words} is not tracked",
+                Remedy.TestOnce.For($"the value of {_field.Words} is not tracked"),
                 isPreset ? DoubtKind.Constant : DoubtKind.NotModeled
             );
     }

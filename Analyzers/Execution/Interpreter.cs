@@ -80,7 +80,7 @@ internal static class Interpreter
             OpCode.IsExplicit => Value.Of(state[first].Behavior is Thrown { IsExplicit: true }),
             OpCode.DefaultResult => Fields.Default(state, path.SourceFrame.Instruction.Type),
             OpCode.DefaultItem => Fields.Default(state, (first as Symbol)?.Type?.Element),
-            OpCode.Unknown => Symbol.Unknown(path.DoubtHere(instruction.Get<string>()), type),
+            OpCode.Unknown => Symbol.Unknown(path.DoubtHere(instruction.Get<Reason>()), type),
             OpCode.Add => Arithmetic.Add(path, first, second),
             OpCode.Subtract => Arithmetic.Bounded(path, first.Minus(second)),
             OpCode.Multiply => Arithmetic.Multiply(path, first, second),
@@ -170,7 +170,7 @@ internal static class Interpreter
                 Tasks.Suspend(path);
                 break;
             case OpCode.Abandon:
-                Escapes.Escape(path, path.Arguments(), path.DoubtHere(instruction.Get<string>()));
+                Escapes.Escape(path, path.Arguments(), path.DoubtHere(instruction.Get<Reason>()));
                 break;
             case OpCode.MayBeEmpty:
                 path.State.CopiesIn(first).ForEach(copy => path.State.Flag(copy, CopyFlags.MayBeEmpty));
@@ -179,7 +179,7 @@ internal static class Interpreter
                 path.Facts.Assume(first, instruction.Get<Interval>());
                 break;
             case OpCode.Doubt:
-                path.Doubt(instruction.Get<string>());
+                path.Doubt(instruction.Get<Reason>());
                 break;
             case OpCode.Check:
                 Lifetimes.Exit(path, instruction.Get<Boundary>(), path.Arguments());

@@ -47,7 +47,7 @@ internal sealed class KeySearch(PathRun path, Value list, Value wanted)
 
         var mayBeMeantForOne = byKey && IsDerivedKey && _state.CopiesIn(list).Count > 0;
         if (keys.Count > 0 && (mayBeMeantForOne || (found >= 0 ? IsUnlikelyHit(keys[found]) : IsUnlikelyMiss(keys))))
-            path.Doubt("it is not known which keys are equal");
+            path.Doubt(Remedy.TakeElement.For("it is not known which keys are equal"));
         if (byKey && IsKeyOfOtherElement(found))
             path.Drop();
         return found;
@@ -66,7 +66,7 @@ internal sealed class KeySearch(PathRun path, Value list, Value wanted)
         foreach (var other in laterKeys)
             path.Facts.Assume(other.Minus(wanted), Interval.Except(0));
         if (IsKeyOfOwner)
-            path.Doubt("the key may always be a new one");
+            path.Doubt(Remedy.TakeElement.For("the key may always be a new one"));
     }
 
     private bool IsUnlikelyHit(Value key) =>

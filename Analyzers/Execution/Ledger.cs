@@ -118,7 +118,11 @@ internal static class Ledger
     {
         var (state, op) = (path.State, path.Instruction.Op);
         if (state[symbol].IsLazy && op != OpCode.Dispose)
-            Escapes.Escape(path, [symbol], path.DoubtHere("a lazy sequence is passed inside another value"));
+            Escapes.Escape(
+                path,
+                [symbol],
+                path.DoubtHere(Remedy.AwaitFirst.For("a lazy sequence is passed inside another value"))
+            );
 
         var isUnchecked = state.ObligationOf(symbol.Copy) is null && state.CopiesIn(symbol).Count == 0;
         if (op == OpCode.Release && isUnchecked && (symbol == argument || symbol.Source == SymbolSource.Copy))

@@ -15,7 +15,7 @@ internal static class Lists
         if (Fields.Dereference(path, value) is not { } list)
             return value.Offset == Constants.EmptyText
                 ? Value.Zero
-                : Symbol.Unknown(path.DoubtHere("the length of a string is not tracked"));
+                : Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For("the length of a string is not tracked")));
         var content = path.State[list];
         if (content[Field.Count] is { } known)
             return known;
@@ -23,7 +23,7 @@ internal static class Lists
             ?? content.Doubt
             ?? (
                 content.Unread == Unread.Default || list.Formula?.Function is "format"
-                    ? path.DoubtHere("this length is not tracked")
+                    ? path.DoubtHere(Remedy.UseVariable.For("this length is not tracked"))
                     : null
             );
         if (content.Unread == Unread.Default)
@@ -47,7 +47,7 @@ internal static class Lists
         var state = path.State;
         var places = state.CopiesIn(list).Select(copy => state[copy].Obligation!.Origin.Site).Distinct();
         return state[list].Items is { Length: > 1 } && places.Skip(1).Any()
-            ? Symbol.Unknown(path.DoubtHere("the order after a sort is not known"))
+            ? Symbol.Unknown(path.DoubtHere(Remedy.TakeElement.For("the order after a sort is not known")))
             : Value.Zero;
     }
 
@@ -85,7 +85,10 @@ internal static class Lists
                 type?.Has(TypeTraits.Scalar) == false
                 && path.Facts.Simplify(index) is { IsConstant: true, Offset: > Sampling.Bound };
             return content.Unread == Unread.Default || isFarObject
-                    ? Symbol.Unknown(path.DoubtHere("the element at this index is not tracked"), type)
+                    ? Symbol.Unknown(
+                        path.DoubtHere(Remedy.TakeElement.For("the element at this index is not tracked")),
+                        type
+                    )
                 : path.Facts.Simplify(index) is { IsConstant: true } position
                     ? Fields.Load(path, value, new Field($"[{position.Offset}]", type) { IsItem = true })
                 : Arithmetic.Compute(
@@ -111,7 +114,7 @@ internal static class Lists
             && (list.Source != SymbolSource.Created || state.CopiesBehind([value]).Count == 0)
         )
         {
-            var doubt = path.DoubtHere("the element at this index is not tracked");
+            var doubt = path.DoubtHere(Remedy.TakeElement.For("the element at this index is not tracked"));
             var isBorrow = Borrows.LendersIn(state, value).Count > 0;
             if (!isBorrow)
                 Escapes.Escape(path, [value], doubt with { Keeper = list.DeclaredField });
@@ -143,7 +146,7 @@ internal static class Lists
             // Nothing needs the elements yet.
             var length = Length(path, list).Plus(1);
             state.Heap[list] = state[list]
-                .WithoutItems(path.DoubtHere("the elements of this collection are not tracked"))
+                .WithoutItems(path.DoubtHere(Remedy.TakeElement.For("the elements of this collection are not tracked")))
                 .With(Field.Count, length);
             state.HasChangedOwner |= list.OwnerField is not null;
             CountedCollections.NoteSampledChange(path, new(list, null, null, value));
@@ -229,7 +232,7 @@ internal static class Lists
                     )
                 )
             )
-                path.Doubt("the index comes from other code");
+                path.Doubt(Remedy.TakeElement.For("the index comes from other code"));
             return at;
         }
 
@@ -248,7 +251,7 @@ internal static class Lists
             && state.IsOpen(copy)
             && state[copy].Obligation is not { Origin.Source.HoldsOwner: true }
         )
-            path.Abandon([copy], path.DoubtHere("its entries are changed"));
+            path.Abandon([copy], path.DoubtHere(Remedy.Recount.For("its entries are changed")));
         if (added is not null)
             Escapes.EscapeInto(path, list, added);
         state.HasChangedOwner |= list.OwnerField is { Owned: null };

@@ -147,7 +147,11 @@ internal static class Owners
             ? (contract.Whole & (Effect.Keeps | Effect.Escapes | Effect.Settles | Effect.Empties)) != 0
             : mayEmpty && path.State.CarriedBy(owner).Exists(path.State.IsOpen);
         if (mayLoseCopies)
-            Doubt(path.State, owner, path.DoubtHere("it is not known whether this call empties it"));
+            Doubt(
+                path.State,
+                owner,
+                path.DoubtHere(Remedy.ClearField.For("it is not known whether this call empties it"))
+            );
     }
 
     /// <summary>A new disposable owner is presumed to hold a copy after a call that may acquire one for it.</summary>
@@ -183,7 +187,11 @@ internal static class Owners
                 Doubt(
                     state,
                     buffer,
-                    new(path.Site, "its owner is not disposed, and may have rented it", DoubtKind.PresumedBuffer)
+                    new(
+                        path.Site,
+                        Remedy.DisposeOwner.For("its owner is not disposed, and may have rented it"),
+                        DoubtKind.PresumedBuffer
+                    )
                 );
                 path.Effort.Take(Shortcuts.Summarized);
             }

@@ -115,7 +115,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
             ? loan
             : null;
 
-    public Doubt DoubtHere(string reason) => new(Site, reason);
+    public Doubt DoubtHere(Reason reason) => new(Site, reason);
 
     /// <summary>Splits off a path, lets <paramref name="prepare"/> make it different, and schedules it.</summary>
     public void Fork(Action<PathRun> prepare, Doubt? doubt = null, Field? assumption = null)
@@ -143,7 +143,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     }
 
     /// <summary>Makes the rest of the path inexact.</summary>
-    public void Doubt(string reason)
+    public void Doubt(Reason reason)
     {
         if (IsOver)
             return;

@@ -68,7 +68,11 @@ internal static class PayloadCopies
         var state = path.State;
         var isPlainBuffer = DestinationOf(state, destination) is { Copy: null } end && end.Has(TypeTraits.Growing);
         if (!isPlainBuffer && destination.Has(TypeTraits.Disposable))
-            Escapes.Escape(path, [destination], path.DoubtHere($"'{path.Instruction.Type}' may dispose it"));
+            Escapes.Escape(
+                path,
+                [destination],
+                path.DoubtHere(Remedy.AnnotateCallee.For($"'{path.Instruction.Type}' may dispose it"))
+            );
         if (writer is Symbol made && destination is Symbol { Copy: null })
             state.Set(made, s_output, destination);
         else if (writer is Symbol overCopy)

@@ -41,7 +41,7 @@ internal static class PlainCopies
             ? new Symbol(SymbolSource.Computed, type)
             {
                 Formula = SomeFunctionOf(path, copy),
-                Doubt = path.DoubtHere($"the value of {property.Words} is not tracked"),
+                Doubt = path.DoubtHere(Remedy.TestOnce.For($"the value of {property.Words} is not tracked")),
                 Parent = value,
                 Site = path.Instruction.Site,
             }
@@ -71,7 +71,7 @@ internal static class PlainCopies
         if (Behind(state, value) is not { } copy || copy.Has(TypeTraits.Reportable))
             return;
         if (state[copy].Progress == Progress.Reported)
-            path.Abandon([copy], path.DoubtHere("its length changes while it is counted"));
+            path.Abandon([copy], path.DoubtHere(Remedy.Recount.For("its length changes while it is counted")));
     }
 
     /// <summary>An object that counts a copy is judged with that copy. It is an owner of its own if it has only the duty to subtract.</summary>

@@ -9,7 +9,9 @@ internal static class Sampling
 {
     public const int Bound = 2;
 
-    public const string LimitTooHigh = "the limit is above the two elements or iterations that are checked";
+    public static readonly Reason LimitTooHigh = Remedy.SplitMember.For(
+        "the limit is above the two elements or iterations that are checked"
+    );
 
     /// <summary>A collection whose length is known keeps up to this many elements.</summary>
     public const int MaxLength = 12;
@@ -19,7 +21,9 @@ internal static class Sampling
     /// <summary>A long array for copies is analyzed as a short one.</summary>
     public static Value ArrayLength(Value length, IrType? type, bool isHistory) =>
         length.Terms.Any(term => term.Symbol.Source == SymbolSource.Size)
-            ? Symbol.Unknown(new(null, "its size is used as the length of an array", DoubtKind.SizeAsLength))
+            ? Symbol.Unknown(
+                new(null, Remedy.KeepAmount.For("its size is used as the length of an array"), DoubtKind.SizeAsLength)
+            )
         : length.IsConstant
         && length.Offset > (isHistory ? ShortenedLength : MaxLength)
         && type?.Element?.Has(TypeTraits.Scalar) == false
@@ -40,8 +44,8 @@ internal static class Sampling
         var state = path.State;
         if (Fields.Dereference(path, value) is not { } list)
         {
-            path.Doubt("the letters of a string are not tracked");
-            return [Symbol.Unknown(path.DoubtHere("the letters of a string are not tracked"))];
+            path.Doubt(Remedy.UseVariable.For("the letters of a string are not tracked"));
+            return [Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For("the letters of a string are not tracked")))];
         }
 
         if (state[list].Items is { } known)

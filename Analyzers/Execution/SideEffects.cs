@@ -13,7 +13,7 @@ internal static class SideEffects
             return;
 
         var state = path.State;
-        var doubt = path.DoubtHere($"{call.Callee.Words} may change a value that is tested later");
+        var doubt = path.DoubtHere(Remedy.TestOnce.For($"{call.Callee.Words} may change a value that is tested later"));
         foreach (var target in Targets(state, call))
         {
             if (target.Has(TypeTraits.Scalar) || state[target].Behavior is not null)
@@ -40,7 +40,7 @@ internal static class SideEffects
         )
             return;
 
-        var doubt = path.DoubtHere("other code may change a field here that is tested later");
+        var doubt = path.DoubtHere(Remedy.TestOnce.For("other code may change a field here that is tested later"));
         ForgetFields(state, owner, doubt, field =>
             field.Type?.Has(TypeTraits.Boolean) == true && state[owner][field] is Symbol
         );
@@ -184,7 +184,11 @@ internal static class SideEffects
             Escapes.Escape(
                 path,
                 [held],
-                path.DoubtHere($"it is passed by reference to {callee.Words}, whose code is not followed")
+                path.DoubtHere(
+                    Remedy.AnnotateCallee.For(
+                        $"it is passed by reference to {callee.Words}, whose code is not followed"
+                    )
+                )
             );
         if (state.CopiesIn(held).Count == 0)
             AssignUnknown(path, call, variable, doubt);
@@ -252,7 +256,7 @@ internal static class SideEffects
             {
                 Unread = Unread.Input,
                 Doubt = isConstructed
-                    ? path.DoubtHere($"the code of {call.Callee.Words} is not followed")
+                    ? path.DoubtHere(Remedy.AnnotateCallee.For($"the code of {call.Callee.Words} is not followed"))
                     : content.Doubt,
             };
         }

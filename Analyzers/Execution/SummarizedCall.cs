@@ -10,7 +10,11 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
 
     public void Run(PathRun path)
     {
-        var doubt = new Doubt(path.Site, $"it depends on the path that {callee.Words} takes", DoubtKind.Summarized);
+        var doubt = new Doubt(
+            path.Site,
+            Remedy.SplitMember.For($"it depends on the path that {callee.Words} takes"),
+            DoubtKind.Summarized
+        );
         path.Coverage.Summarized.Add(callee.Body!);
         var variants = VariantsFor(path.State);
 

@@ -35,7 +35,8 @@ internal static class Tasks
             // A blocking wait may wrap the exception.
             if (
                 state.Frame is { Caller: not null, Function.IsAsync: false }
-                && Symbol.Unknown(path.DoubtHere("the type of the exception is not known")) is var wrapper
+                && Symbol.Unknown(path.DoubtHere(Remedy.TestOnce.For("the type of the exception is not known")))
+                    is var wrapper
             )
             {
                 path.Facts.Assume(wrapper, Interval.NotNull);
@@ -53,7 +54,7 @@ internal static class Tasks
         }
 
         if (state[task] is { Unread: Unread.Default } pending && pending[Field.Result] is null)
-            Escapes.Escape(path, [task], path.DoubtHere("the task is completed by other code"));
+            Escapes.Escape(path, [task], path.DoubtHere(Remedy.AwaitFirst.For("the task is completed by other code")));
         if (task.OwnerField is { Owned: null })
             path.AssumeOwnerState(PathRun.IdleWorker);
         if (state[task].Unread != Unread.Default && path.Instruction.Data is not true)

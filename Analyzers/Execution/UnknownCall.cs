@@ -11,7 +11,9 @@ internal sealed class UnknownCall
     {
         (Callee, Arguments, Receiver, ResultType) = (callee, arguments, receiver, path.Instruction.Type);
         Doubt = path.DoubtHere(
-            $"it is passed to {callee.Words}, {(callee.IsLibrary ? "which has no model" : "whose code is not followed")}"
+            callee.IsLibrary
+                ? Remedy.UseVariable.For($"it is passed to {callee.Words}, which has no model")
+                : Remedy.AnnotateCallee.For($"it is passed to {callee.Words}, whose code is not followed")
         );
     }
 
@@ -82,7 +84,7 @@ internal sealed class UnknownCall
         // Such as the keys of a dictionary: another way to the same elements.
         var givesElements = Callee.IsLibrary && property.Type?.Element?.Has(TypeTraits.Scalar) == false;
         if (givesElements && Receiver is not null && path.State[Receiver] is { Items: not null, Obligation: null })
-            Escapes.Escape(path, [Receiver], path.DoubtHere($"{Callee.Words} has no model"));
+            Escapes.Escape(path, [Receiver], path.DoubtHere(Remedy.UseVariable.For($"{Callee.Words} has no model")));
         return PayloadCopies.ViewOf(path.State, Receiver, property)
             ?? Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
     }
@@ -123,7 +125,7 @@ internal sealed class UnknownCall
             && (hasCallback || Callee.Has(CalleeTraits.Stores))
             && GetsOwnerOfBuffer(state)
         )
-            path.Doubt("a delegate may release it before the next call");
+            path.Doubt(Remedy.CallDirectly.For("a delegate may release it before the next call"));
 
         // An unknown object may hold a copy that was lent earlier, and give it to the callback.
         if (hasCallback && Callee.IsLibrary && Arguments[0] is Symbol { Doubt: not null })
@@ -133,10 +135,10 @@ internal sealed class UnknownCall
             && Receiver?.Role == InputRole.This
             && path.Explorer.Options.BaseMayCallBack
         )
-            path.Doubt($"{Callee.Words} may call an override");
+            path.Doubt(Remedy.AnnotateCallee.For($"{Callee.Words} may call an override"));
 
         if (Callee.Has(CalleeTraits.Constructor) && Receiver?.Role == InputRole.This)
-            path.Abandon(Copies, path.DoubtHere("another constructor may keep it"));
+            path.Abandon(Copies, path.DoubtHere(Remedy.AnnotateCallee.For("another constructor may keep it")));
 
         var wrapper = Arguments
             .Select(argument => state[argument])

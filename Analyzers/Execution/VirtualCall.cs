@@ -69,7 +69,9 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
     /// <summary>The forks are inexact, so a fault is certain only if every target has it.</summary>
     private bool TryEnterAll(List<Callee> settling, List<int> copies)
     {
-        var doubt = path.DoubtHere($"only some implementations of {callee.Words} report or release it");
+        var doubt = path.DoubtHere(
+            Remedy.OwnParameter.For($"only some implementations of {callee.Words} report or release it")
+        );
         if (settling.Count == callee.Implementations.Count && settling.Count <= MaxTargets)
         {
             foreach (var target in settling.Skip(1))

@@ -102,8 +102,8 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
     /// <summary>A value that lowering cannot express. The copies in the operands become undecided.</summary>
     public int Unsupported(string what, int[] operands, ITypeSymbol? type = null)
     {
-        Do(OpCode.Abandon, operands, $"{what} is not supported");
-        return Emit(OpCode.Unknown, [], $"{what} is not supported", TypeOf(type));
+        Do(OpCode.Abandon, operands, Remedy.UseVariable.For($"{what} is not supported"));
+        return Emit(OpCode.Unknown, [], Remedy.UseVariable.For($"{what} is not supported"), TypeOf(type));
     }
 
     public Place Variable(ISymbol variable)

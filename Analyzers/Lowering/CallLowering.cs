@@ -241,7 +241,7 @@ internal sealed class CallLowering(BodyBuilder code)
             && !call.IsCreation
             && code.Context.Contracts.For(code.Member.Method).Tracks is not null
         )
-            code.Do(OpCode.Abandon, call.Operands, "another constructor may keep it");
+            code.Do(OpCode.Abandon, call.Operands, Remedy.AnnotateCallee.For("another constructor may keep it"));
         if (!call.IsCreation)
             return code.Emit(
                 OpCode.Call,
@@ -266,7 +266,7 @@ internal sealed class CallLowering(BodyBuilder code)
                         )
                         .Select(call.OperandFor),
                 ],
-                $"'{method.ContainingType.Name}' may dispose it"
+                Remedy.AnnotateCallee.For($"'{method.ContainingType.Name}' may dispose it")
             );
         return created;
     }

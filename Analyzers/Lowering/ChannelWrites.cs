@@ -27,7 +27,11 @@ internal static class ChannelWrites
             return lowerCall();
 
         var isFull = MayMakeRoom(writer)
-            ? code.Emit(OpCode.Unknown, [], "it is not known whether the channel is full, and drops an element")
+            ? code.Emit(
+                OpCode.Unknown,
+                [],
+                Remedy.UseOneReader.For("it is not known whether the channel is full, and drops an element")
+            )
             : code.Emit(OpCode.Input, []);
         return code.Choose(isFull, Drop, lowerCall);
 
@@ -51,7 +55,7 @@ internal static class ChannelWrites
     private static int WithDoubtedRefusal(BodyBuilder code, int isAccepted)
     {
         code.If(code.Not(isAccepted), () =>
-            code.Do(OpCode.Doubt, [], "the channel is unbounded, and may never refuse it")
+            code.Do(OpCode.Doubt, [], Remedy.HandleRefusal.For("the channel is unbounded, and may never refuse it"))
         );
         return isAccepted;
     }
@@ -80,7 +84,11 @@ internal static class ChannelWrites
         {
             // In 'item => trace.Subtract(item.Length)', the path cannot tell which trace the constructor has captured.
             if (lambda.CaptureCount > 0)
-                code.Do(OpCode.Doubt, [], "the callback of the channel uses variables that are not tracked");
+                code.Do(
+                    OpCode.Doubt,
+                    [],
+                    Remedy.CallDirectly.For("the callback of the channel uses variables that are not tracked")
+                );
             var captures = Enumerable
                 .Range(0, lambda.CaptureCount)
                 .Select(_ => code.Emit(OpCode.Input, [], InputRole.Captured));

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Spellings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -36,7 +37,12 @@ internal static class Creations
         var made = (isSetOnlyByItsType ? ValuesOf(context, field) : []).ConvertAll(value =>
             (Bind(context, value) as IObjectCreationOperation)?.Constructor
         );
-        return made.Contains(null) ? [] : [.. made.OfType<IMethodSymbol>()];
+        return made is [] || made.Contains(null) || HasOtherWrites() ? [] : [.. made.OfType<IMethodSymbol>()];
+
+        // Such as 'Interlocked.Exchange(ref _sink, other)'.
+        bool HasOtherWrites() =>
+            context.NamesAround(field).UsesOf(field.Name).Count(Assignments.MayBeWritten)
+            > context.Fields.AssignedValues(field).Count();
     }
 
     /// <summary>Whether a constructor makes a buffer that cannot grow, as in <c>new MemoryStream(page)</c>.</summary>

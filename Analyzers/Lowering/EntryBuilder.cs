@@ -342,7 +342,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             return Emit(
                 OpCode.Unknown,
                 [],
-                "it depends on how the owner is configured",
+                Remedy.ClearField.For("it depends on how the owner is configured"),
                 context.TypeOf(parameter.Type)
             );
         var isBorrowed =
@@ -376,7 +376,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         void Give(int given)
         {
             if (type?.Name == "ChannelReader" && tracks is not null)
-                Do(OpCode.Abandon, [given], "the channel has another reader");
+                Do(OpCode.Abandon, [given], Remedy.UseOneReader.For("the channel has another reader"));
             if (tracks is { } promised)
                 Do(
                     OpCode.Transfer,

@@ -161,14 +161,18 @@ internal sealed class PlaceLowering(BodyBuilder code)
     public int Assign(IAssignmentOperation assignment)
     {
         if (assignment.Target is IFieldReferenceOperation { Field.RefKind: not RefKind.None })
-            code.Do(OpCode.Doubt, [], "this kind of assignment is not supported");
+            code.Do(OpCode.Doubt, [], Remedy.UseVariable.For("this kind of assignment is not supported"));
         if (
             assignment
                 is { Target: IPropertyReferenceOperation { Property: var cleared }, Value.ConstantValue.HasValue: true }
             && code.Context.Contracts.For(cleared).Owns is not null
             && !IsOwn(cleared)
         )
-            code.Do(OpCode.Doubt, [], "clearing another object's property may take its copy back");
+            code.Do(
+                OpCode.Doubt,
+                [],
+                Remedy.ClearField.For("clearing another object's property may take its copy back")
+            );
         if (assignment is ISimpleAssignmentOperation { IsRef: true })
         {
             var unknown = code.Unsupported(
@@ -366,7 +370,7 @@ internal sealed class PlaceLowering(BodyBuilder code)
             () => code.Emit(OpCode.Move, [current]),
             value =>
             {
-                code.Do(OpCode.Abandon, [current, value], "it is stored through a reference");
+                code.Do(OpCode.Abandon, [current, value], Remedy.UseVariable.For("it is stored through a reference"));
                 code.Move(current, value);
             }
         );

@@ -336,7 +336,11 @@ internal sealed class StatementLowering(BodyBuilder code)
                                     or IUsingDeclarationOperation
                         )
                 )
-                    code.Do(OpCode.Doubt, [], "a filter runs before the inner 'finally' blocks");
+                    code.Do(
+                        OpCode.Doubt,
+                        [],
+                        Remedy.UseVariable.For("a filter runs before the inner 'finally' blocks")
+                    );
                 foreach (var clause in attempt.Catches)
                 {
                     var next = new Label();

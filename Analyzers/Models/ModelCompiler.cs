@@ -174,11 +174,13 @@ internal sealed class ModelCompiler(ModelTable table, string[] parameters, List<
     private int Call(string name)
     {
         var arguments = new List<int>();
-        string? text = null;
+        object? data = null;
         while (!Accept(")"))
         {
             if (_tokens.Count > 0 && _tokens.Peek()[0] == '"')
-                text = Next().Trim('"');
+                data = Next().Trim('"');
+            else if (_tokens.ElementAtOrDefault(1) is ['"', ..])
+                data = Enum.TryParse(Next(), out Remedy remedy) ? remedy.For(Next().Trim('"')) : throw Error();
             else
                 arguments.Add(Expression());
             Accept(",");
@@ -202,8 +204,8 @@ internal sealed class ModelCompiler(ModelTable table, string[] parameters, List<
                 or OpCode.Suspend
             )
         )
-            return _code.Emit(op, [.. arguments], text);
-        _code.Do(op, [.. arguments], text);
+            return _code.Emit(op, [.. arguments], data);
+        _code.Do(op, [.. arguments], data);
         return -1;
     }
 

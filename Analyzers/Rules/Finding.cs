@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Ir;
 using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 
@@ -38,6 +39,9 @@ internal sealed record Finding(
     public Location? KeptAt { get; init; }
 
     public SubjectKind SubjectKind { get; init; }
+
+    /// <summary>What lets the check succeed, if the copy is undecided.</summary>
+    public Remedy Remedy { get; init; }
 
     /// <summary>The copy is a plain .NET value, such as an array or a string. Code counts it by its length.</summary>
     public bool IsPlain { get; init; }

@@ -38,6 +38,7 @@ internal static class FindingBuilder
         )
         {
             Keeper = keeper,
+            Remedy = verdict.Doubt?.Cause.Remedy ?? default,
             KeptAt = example?.Copy.Kept is { By: not RetainedBy.Caller, Site: SourceSite kept } ? kept.Location : null,
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),

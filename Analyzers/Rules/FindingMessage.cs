@@ -45,7 +45,7 @@ internal static class FindingMessage
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
         FindingKind.ReleasedBySecondDisposal => [Copy(finding) + " is"],
         FindingKind.CounterMismatch => [Quoted(finding.Subject), Reason(finding)],
-        FindingKind.Undecided => [Copy(finding), Reason(finding), Remedies.For(finding.Reason)],
+        FindingKind.Undecided => [Copy(finding), Reason(finding), Remedies.For(finding.Remedy)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
         FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
         FindingKind.ContractNotKept => [Quoted(finding.Subject), Reason(finding), finding.IsInferredOwner

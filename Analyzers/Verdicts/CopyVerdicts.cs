@@ -124,7 +124,11 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         Judge(FindingKind.BorrowKept, returns) is { } verdict
             ? verdict with
             {
-                Doubt = new(verdict.Site, "it is lent to callers that may be out of sight", DoubtKind.Exposed),
+                Doubt = new(
+                    verdict.Site,
+                    Remedy.AddLends.For("it is lent to callers that may be out of sight"),
+                    DoubtKind.Exposed
+                ),
             }
             : null;
 

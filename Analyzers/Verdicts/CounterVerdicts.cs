@@ -25,7 +25,7 @@ internal static class CounterVerdicts
         if (found.Exists(mismatch => mismatch.Kind == MismatchKind.Fault))
             found.RemoveAll(mismatch => mismatch.Kind is MismatchKind.Unclear or MismatchKind.OtherAmount);
         else if (exploration.Effort.RanOutOfBudget)
-            found.Add(new(MismatchKind.OutOfBudget, member, exploration.Start, Doubt.OutOfBudget(member).Reason));
+            found.Add(new(MismatchKind.OutOfBudget, member, exploration.Start, Doubt.OutOfBudget(member).Cause));
         return found;
 
         Mismatch Weigh(List<Mismatch> same)
@@ -41,7 +41,7 @@ internal static class CounterVerdicts
             );
             return obstacle is null || same[0].Kind != MismatchKind.Fault
                 ? same[0]
-                : same[0].Undecided(obstacle.Doubt!.Reason);
+                : same[0].Undecided(obstacle.Doubt!.Cause);
         }
     }
 }

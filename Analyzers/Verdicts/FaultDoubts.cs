@@ -52,7 +52,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             {
                 Doubt = new(
                     fault.Site,
-                    "the disposal of the object that holds it may not release it",
+                    Remedy.ClearField.For("the disposal of the object that holds it may not release it"),
                     DoubtKind.PresumedRelease
                 ),
             }
@@ -71,7 +71,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
     private static Verdict? HasNoKnownContent(Verdict fault, List<Violation> violations) =>
         fault.Example!.Copy is { Origin.Source.HoldsOwner: true, Layout: var owner }
         && owner is { Disposal: Disposal.Releases, Type.CountsUntilDisposed: true }
-            ? fault.Doubted("it is not disposed, and its bytes may stay counted")
+            ? fault.Doubted(Remedy.DisposeOwner.For("it is not disposed, and its bytes may stay counted"))
             : null;
 
     private Verdict? NeedsNoFork(Verdict fault, List<Violation> violations) =>
@@ -81,12 +81,12 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
         violations.TrueForAll(loss =>
             loss.Kind is ViolationKind.Unreleased or ViolationKind.NotDisposed && loss.Copy.Has(CopyFlags.MayBeEmpty)
         )
-            ? fault.Doubted("one of its flags, or an assertion, may say that it holds nothing")
+            ? fault.Doubted(Remedy.ClearField.For("one of its flags, or an assertion, may say that it holds nothing"))
             : null;
 
     private static Verdict? IsInFailedTask(Verdict fault, List<Violation> violations) =>
         violations.TrueForAll(loss => IsLoss(loss) && loss.Copy.Has(CopyFlags.InFailedTask))
-            ? fault.Doubted("the task that takes it over may fail before or after it does so")
+            ? fault.Doubted(Remedy.CallBeforeTry.For("the task that takes it over may fail before or after it does so"))
             : null;
 
     private Verdict? HasInexactFork(Verdict fault, List<Violation> violations) =>

@@ -24,7 +24,7 @@ internal static class Gaps
         : Unreached(run) is { } site
             ? Verdict.Undecided(
                 null,
-                new(site, "no path within two elements and two iterations reaches this code"),
+                new(site, Remedy.SplitMember.For("no path within two elements and two iterations reaches this code")),
                 member
             )
         : null;
@@ -32,7 +32,11 @@ internal static class Gaps
     /// <summary>The verdict for a copy whose paths are all cut off or endless. Null if there is none.</summary>
     public static Verdict? EndlessLife(Run run, Site member) =>
         Unfinished(run) is { } held
-            ? Verdict.Undecided(new(held, held.Site, 0), new(held.Site, "no path reaches the end of its life"), member)
+            ? Verdict.Undecided(
+                new(held, held.Site, 0),
+                new(held.Site, Remedy.SplitMember.For("no path reaches the end of its life")),
+                member
+            )
             : null;
 
     /// <summary>A source that has made a copy to which nothing has happened on any path.</summary>

@@ -74,18 +74,19 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     private bool IsLossForLackOfSteps =>
         this is { Kind: FindingKind.NotReleasedOnException, Doubt.IsShortcut: true, Origin.Source.IsRented: false };
 
-    public Verdict Doubted(string reason) => this with { Doubt = new(Site, reason) };
+    public Verdict Doubted(Reason reason) => this with { Doubt = new(Site, reason) };
 
     /// <summary>Leaves it to the lives of its owner.</summary>
-    public Verdict DependingOnOwner() => Doubted("it depends on the state of its owner") with { NeedsHistory = true };
+    public Verdict DependingOnOwner() =>
+        Doubted(Remedy.ClearField.For("it depends on the state of its owner")) with
+        {
+            NeedsHistory = true,
+        };
 
     public Verdict ChangedByRule(string name) => this with { ChangedBy = ChangedBy.Add(name) };
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
-        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin)
-        {
-            Doubt = doubt,
-        };
+        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
 }
 
 /// <summary>The paths on which the copy of a verdict is stored, returned or passed to an owner.</summary>

@@ -66,6 +66,41 @@ namespace FieldMayGetAnotherImplementation.Faulty
     }
 }
 
+namespace FieldIsExchanged.Faulty
+{
+    public interface ITarget
+    {
+        void Put(ReadOnlyMemory<byte> data);
+    }
+
+    public sealed class Meter : ITarget
+    {
+        long _seen;
+
+        public void Put(ReadOnlyMemory<byte> data) => _seen += data.Length;
+    }
+
+    public sealed class Tape : ITarget
+    {
+        ReadOnlyMemory<byte> _last;
+
+        public void Put(ReadOnlyMemory<byte> data) => _last = data;
+    }
+
+    public class Reader(EntryCache cache)
+    {
+        ITarget _target = new Meter();
+
+        public void Use(ITarget other) => Interlocked.Exchange(ref _target, other);
+
+        public void Read()
+        {
+            if (cache.TryGetEntry(1, out var entry))
+                _target.Put(entry.Data); // MT1007
+        }
+    }
+}
+
 namespace StreamInFieldHasOnlyACapacity.Faulty
 {
     public class Reader(EntryCache cache)
