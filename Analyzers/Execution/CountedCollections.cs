@@ -6,9 +6,13 @@ namespace MemTrace.Analyzers.Execution;
 /// <summary>Runs the operations of <c>Weighed.models</c>. Two keys that are different values are presumed to differ.</summary>
 internal sealed class CountedCollections(PathRun path, Symbol list, Field collection)
 {
-    public const string MayBeEmpty = "it is not known whether the removed collection is empty";
+    public static readonly Reason MayBeEmpty = Remedy.ChangeBoth.For(
+        "it is not known whether the removed collection is empty"
+    );
 
-    private const string MayBeThere = "it is not known whether the key is in the collection already";
+    private static readonly Reason s_mayBeThere = Remedy.LookUpKey.For(
+        "it is not known whether the key is in the collection already"
+    );
 
     private readonly State _state = path.State;
 
@@ -122,13 +126,13 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
     private Value Find(Value key, bool? presumed)
     {
         if (Known(key) is { } known)
-            return known.Entry ?? Value.Null;
+            return known.Entry ?? (known.MayBeFilled && presumed == false ? FindAfterAwait(key) : Value.Null);
         if (EntryWith(key) is { } enumerated)
             return Learn(key, enumerated);
 
         // Any caller may pass a key that is there, or one that is not.
         var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
-        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(MayBeThere) : null;
+        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(s_mayBeThere) : null;
         if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && doubt is null && presumed == false))
             return Learn(key, null);
         if (isOpen || doubt is not null)
@@ -138,6 +142,16 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         _state.Set(entry, Field.Key, key);
         _state.Set(entry, Field.Value, HasKeys ? (presumed == true ? OwnerOf(key) : null) : key);
         return Learn(key, entry);
+    }
+
+    /// <summary>In <c>if (!map.ContainsKey(key)) map[key] = await Load();</c>, only a second caller can put an element in the way.</summary>
+    private Value FindAfterAwait(Value key)
+    {
+        Forget(known => known.Key.Equals(key));
+        var entry = Find(key, presumed: false);
+        if (entry is Symbol)
+            path.Doubt(Remedy.LookUpKey.For("another call may insert the key during an await"));
+        return entry;
     }
 
     private Symbol NewEntry() => new(SymbolSource.Input) { Range = Interval.NotNull, Field = collection };

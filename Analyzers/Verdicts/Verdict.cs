@@ -17,9 +17,6 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>It is undecided only because it assumes something about its owner.</summary>
     public bool NeedsHistory { get; init; }
 
-    /// <summary>On some path, the copy goes to code that is not understood.</summary>
-    public bool IsLostFromSight { get; init; }
-
     /// <summary>It is certain whatever a caller passes, so no caller need confirm it. Any other fault is latent.</summary>
     public bool IsManifest { get; init; }
 
@@ -77,19 +74,19 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     private bool IsLossForLackOfSteps =>
         this is { Kind: FindingKind.NotReleasedOnException, Doubt.IsShortcut: true, Origin.Source.IsRented: false };
 
-    public Verdict Doubted(string reason) => this with { Doubt = new(Site, reason) };
+    public Verdict Doubted(Reason reason) => this with { Doubt = new(Site, reason) };
 
     /// <summary>Leaves it to the lives of its owner.</summary>
-    public Verdict DependingOnOwner() => Doubted("it depends on the state of its owner") with { NeedsHistory = true };
+    public Verdict DependingOnOwner() =>
+        Doubted(Remedy.ClearField.For("it depends on the state of its owner")) with
+        {
+            NeedsHistory = true,
+        };
 
     public Verdict ChangedByRule(string name) => this with { ChangedBy = ChangedBy.Add(name) };
 
     public static Verdict Undecided(Origin? origin, Doubt doubt, Site fallback) =>
-        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin)
-        {
-            Doubt = doubt,
-            IsLostFromSight = true,
-        };
+        new(FindingKind.Undecided, doubt.Site ?? origin?.Site ?? fallback, origin) { Doubt = doubt };
 }
 
 /// <summary>The paths on which the copy of a verdict is stored, returned or passed to an owner.</summary>

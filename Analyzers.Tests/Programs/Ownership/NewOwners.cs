@@ -172,7 +172,7 @@ namespace SecondFieldPointsToAnOwnedBuffer.Correct
 
         public void Rewind() => _cursor.Input = _array;
 
-        public void Dispose() => ArrayPool<byte>.Shared.Return(_array);
+        public void Dispose() => ArrayPool<byte>.Shared.Return(_array); // MT2007
     }
 
     sealed class Cursor
@@ -353,6 +353,32 @@ namespace BuilderClearsItselfWhenItEnds.Correct
             var builder = new Builder();
             builder.Append(letter);
             return builder.Finish();
+        }
+    }
+}
+
+namespace OwnerLeavesItsStackAsAResult.Correct
+{
+    public sealed class Ticket([OwnsMemory(MemoryPortion.None)] Lease lease) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        readonly Lease _lease = lease;
+
+        public void Dispose() => _lease.Dispose();
+    }
+
+    public sealed class Desk(Cache cache) : IDisposable
+    {
+        readonly Stack<Ticket> _tickets = new();
+
+        public void Push() => _tickets.Push(new(cache.RentReported()));
+
+        public Ticket Pop() => _tickets.Pop();
+
+        public void Dispose()
+        {
+            while (_tickets.TryPop(out var ticket))
+                ticket.Dispose();
         }
     }
 }
