@@ -45,6 +45,54 @@ public sealed class HolderFindingTests
         );
 
     [Fact]
+    public Task EntryThatGoesBackIntoACachingDecorator_GetsNoWarning() =>
+        CheckAsync(
+            """
+            public void Move(Caching pages) => pages.Update(2, pages.Get(1));
+            public class Caching(ICache inner)
+            {
+                private sealed class Slot { public Page? Page; }
+                private readonly Dictionary<int, Slot> _slots = [];
+                [LendsMemory] public Page Get(int id) => _slots[id].Page ?? inner.Get(id);
+                public void Update(int id, Page page) => _slots[id] = new() { Page = page };
+            }
+            """
+        );
+
+    [Fact]
+    public Task EntryAcrossAnAwait_IsCountedByTheSizeOfItsPayload() =>
+        CheckAsync(
+            """
+            public interface IFile { string Name { get; } ReadOnlyMemory<byte> Body(); }
+            public interface IFiles { [LendsMemory] IFile Open(); }
+            public async Task<string> SendAsync(IFiles files, MemoryTrace trace, Stream peer)
+            {
+                var file = files.Open();
+                if (!trace.TryReserve(file.Body().Length, out var room))
+                    return "";
+                using (room)
+                {
+                    await peer.WriteAsync(file.Body());
+                    return file.Name;
+                }
+            }
+            """
+        );
+
+    [Fact]
+    public Task GenericServiceFromALibrary_IsAHolder() =>
+        CheckAsync(
+            """
+            public void Read() => ((History<byte[]>)AppContext.GetData("history")!).Add(cache.Get(1).Data.ToArray());
+            public class History<T>
+            {
+                private readonly List<T> _items = []; // MT1010
+                public void Add(T item) => _items.Add(item);
+            }
+            """
+        );
+
+    [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
         CheckAsync(
             """

@@ -9,7 +9,9 @@ namespace MemTrace.Analyzers.Checks;
 /// </summary>
 internal sealed class BackgroundUseCheck : Check
 {
-    private const string Reason = "a task or callback may use it after its release";
+    private static readonly Reason s_mayBeUsed = Remedy.AwaitFirst.For(
+        "a task or callback may use it after its release"
+    );
 
     /// <summary>An async callee that has awaited something runs on while its caller continues.</summary>
     public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
@@ -31,7 +33,7 @@ internal sealed class BackgroundUseCheck : Check
             if (state[argument].Behavior is Closure)
             {
                 var captured = state.CopiesIn(argument);
-                path.Abandon(captured.Where(state.IsReleased), path.DoubtHere(Reason));
+                path.Abandon(captured.Where(state.IsReleased), path.DoubtHere(s_mayBeUsed));
                 if (call.Callee.IsLibrary && !call.Callee.Has(CalleeTraits.Pure))
                     captured.ForEach(copy => Start(state, copy, path.Site));
             }
@@ -93,7 +95,7 @@ internal sealed class BackgroundUseCheck : Check
         if (SurelyRunsOn(path, obligation))
             path.Record(path.Violation(ViolationKind.UsedAfterRelease, obligation, call));
         else
-            path.Abandon([part], new(call, Reason));
+            path.Abandon([part], new(call, s_mayBeUsed));
     }
 
     /// <summary>The disposal of an owner is the usual way to stop its workers. A task that is returned is no such worker.</summary>
@@ -133,7 +135,19 @@ internal sealed class BackgroundUseCheck : Check
             : null;
 
     /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
-    private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
+    private static bool MayRunOn(Callee callee) =>
+        callee.Has(CalleeTraits.Virtual)
+            ? callee.IsLibrary || callee.Implementations is [] || callee.Implementations.Any(MayStartWork)
+            : callee.Body?.IsAsync != false;
+
+    /// <summary>False for <c>{ wire.Write(data.Span); return _reply.Task; }</c>, whose task has none of the arguments.</summary>
+    private static bool MayStartWork(Callee target) =>
+        target.Body is not { IsAsync: false } body
+        || body.Code.Any(step => step.Op == OpCode.Closure || MakesTask(step));
+
+    private static bool MakesTask(Instruction step) =>
+        step is { Op: OpCode.Invoke } or { Data: Callee { Kind: not CalleeKind.Inline, Property: null } }
+        && step.Type?.Has(TypeTraits.Task) == true;
 
     private static bool IsUnwatched(Frame caller) =>
         caller.Instruction.Type?.Has(TypeTraits.Task) == true

@@ -68,7 +68,10 @@ internal sealed class ReleaseCheck : Check
                 isElement
                 && state[copy].Obligation is { IsContent: true, RemovedAt: null, Origin.Source.Layout: ListLayout }
             )
-                path.Abandon([copy], path.DoubtHere("it is read after its release, perhaps only for its key"));
+                path.Abandon(
+                    [copy],
+                    path.DoubtHere(Remedy.TakeElement.For("it is read after its release, perhaps only for its key"))
+                );
             else
                 UsedAfterRelease(path, copy);
         }
@@ -114,8 +117,8 @@ internal sealed class ReleaseCheck : Check
             MayEndHere(path, path.State.CopiesIn(element));
     }
 
-    private static string CountedForAWhile(Field keeper) =>
-        $"it is stored in {keeper.Words}, and its caller counts it only for a while";
+    private static Reason CountedForAWhile(Field keeper) =>
+        Remedy.OwnField.For($"it is stored in {keeper.Words}, and its caller counts it only for a while");
 
     /// <summary>The field that still has the bytes of a new copy after its caller has subtracted them.</summary>
     private static Field? FieldThatAlsoKeeps(Obligation result) =>
@@ -171,12 +174,8 @@ internal sealed class ReleaseCheck : Check
 
     /// <summary>An array has the same length when it is back in its pool.</summary>
     private static bool IsHarmlessUse(Obligation copy, UseKind kind) =>
-        IsOnlyOwner(copy)
+        copy.IsOnlyOwner
         || (kind == UseKind.Scalar && copy.Origin.Source.IsRented && copy.Layout.Type!.Has(TypeTraits.Array));
-
-    /// <summary>No attribute calls this object a copy. What its members allow after its disposal is their own business.</summary>
-    private static bool IsOnlyOwner(Obligation copy) =>
-        copy.Layout.Disposal == Disposal.Completes && (copy.IsContent || copy.Origin.Source.IsNewOwner);
 
     private static bool IsReleasedByNewOwner(Obligation copy) =>
         copy.Has(CopyFlags.Transferred) && (copy.Layout.NeedsRelease || copy.Has(CopyFlags.SubtractedByOwner));

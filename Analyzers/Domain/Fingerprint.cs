@@ -22,9 +22,8 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     /// <summary>Starts over with another state. Only the results of one instance are comparable.</summary>
     public void Read(State state)
     {
-        (_state, Essence, Place, _hasCheckedCopy) = (state, 0, 0, state.HasCheckedCopy || !state.HeldAmounts.IsEmpty);
+        (_state, Essence, _hasCheckedCopy) = (state, 0, state.HasCheckedCopy);
         _symbols.Clear();
-        Statuses.Clear();
         Details.Clear();
         VisitStack(state.Frame);
         Visit(state.Statics, 2);
@@ -50,12 +49,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     public ulong Essence { get; private set; }
 
     public List<Detail> Details { get; } = [];
-
-    /// <summary>The part of the essence that says where the path is.</summary>
-    public ulong Place { get; private set; }
-
-    /// <summary>What has happened to each copy, whatever refers to it.</summary>
-    public List<ulong> Statuses { get; } = [];
 
     /// <summary>The copies that no live value refers to.</summary>
     public List<Symbol> Unreachable { get; } = [];
@@ -89,8 +82,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
         if (!_state.Totals.HasFlag(TotalFlags.Adjusted))
             Details.Add(new(2, DetailKind.NoAdjustment, _state));
         Essence += (_state.IsDisposed ? 2u : 0) + 4 * (ulong)(_state.Totals & ~TotalFlags.Adjusted);
-        foreach (var held in _state.HeldAmounts)
-            Essence += Mix(Mix(Id(held.Site), (ulong)held.Since), Visit(held.Amount, 9).Hash);
         if (!ReferenceEquals(_state.Tally, Tally.Empty))
             CompleteTally();
         CompleteHeap();
@@ -117,16 +108,17 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
                 ]
                 : keys,
         };
-        foreach (var (collection, key, entry) in tally.Keys)
+        foreach (var known in tally.Keys)
         {
-            var name = Mix(collection.Id, Visit(key, 7).Hash);
-            Essence += Mix(name, entry is null ? 0 : Visit(entry, name).Hash);
+            var name = Mix(known.Collection.Id + (known.MayBeFilled ? 1u : 0), Visit(known.Key, 7).Hash);
+            Essence += Mix(name, known.Entry is null ? 0 : Visit(known.Entry, name).Hash);
         }
 
         tally = _state.Tally = tally with { Moved = tally.Moved.RemoveAll(move => !IsLive(move.List)) };
         foreach (var (list, collection) in tally.Moved)
             Essence += Mix(Visit(list, 8).Hash, collection?.Id ?? 0);
 
+        Essence += tally.Doubt is null ? 0 : Mix(9, 1);
         var hash = Mix(Mix((ulong)tally.Flags, Id(tally.Clearing?.Site)), Id(tally.Reset));
         foreach (var change in tally.Changes)
             hash = Mix(Mix(hash + (ulong)change.Kind, Id(change.Site)), Visit(change.Entry!, hash).Hash);
@@ -213,7 +205,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
     {
         if (frame.Caller is { } caller)
             VisitStack(caller);
-        Place = Mix(Mix(Place, Id(frame.Function)), (ulong)frame.Position);
         VisitFrame(frame, Mix(1, (ulong)frame.Depth), isRunning: true);
     }
 
@@ -376,8 +367,6 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
             Details.Add(new(Mix(name + 2, shape), DetailKind.Shape, symbol));
         var status = Status(symbol, content, name);
         Essence += status == 0 ? 0 : Mix(name, status);
-        if (content.Obligation is not null)
-            Statuses.Add(status);
         return holdsCopies
             || status != 0
             || (

@@ -49,10 +49,8 @@ internal static class DistinctVerdicts
         if (same is not [{ Verdict: { Doubt: { } doubt } verdict } first, _, ..])
             return same[0];
         var others = string.Join(", ", same.Skip(1).Select(found => $"'{found.Verdict.Origin!.Source.Name}'"));
-        return first with
-        {
-            Verdict = verdict with { Doubt = doubt with { Reason = $"{doubt.Reason}. The same holds for {others}" } },
-        };
+        var cause = doubt.Cause with { Text = $"{doubt.Reason}. The same holds for {others}" };
+        return first with { Verdict = verdict with { Doubt = doubt with { Cause = cause } } };
     }
 
     /// <summary>A wrong release without an exception says more than a missing one with it.</summary>
@@ -107,7 +105,7 @@ internal static class DistinctVerdicts
     private static bool IsImplied(FoundVerdict doubt) =>
         doubt.Check?.Outcome.RanOutOfBudget == true
             ? doubt.Verdict.Doubt!.Kind != DoubtKind.OutOfBudget
-            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source: { IsForeign: true, IsHeldAmount: false } };
+            : doubt.Verdict is { Doubt.IsShortcut: true, Origin.Source.IsForeign: true };
 
     /// <summary>A copy with a fault needs no note that something else about it is undecided.</summary>
     private static bool Covers(FoundVerdict fault, FoundVerdict doubt) =>

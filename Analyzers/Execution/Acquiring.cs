@@ -48,7 +48,7 @@ internal static class Acquiring
                 > 2 * Sampling.Bound
         )
             return Symbol.Unknown(
-                path.DoubtHere("the chain of owners is longer than the two that are checked"),
+                path.DoubtHere(Remedy.SplitMember.For("the chain of owners is longer than the two that are checked")),
                 field.Type
             );
         return Create(path, source.Layout, new(source, source.Site, 0), owner, field);
@@ -72,7 +72,9 @@ internal static class Acquiring
         var state = path.State;
         if (!path.Copies.Sources.Contains(origin.Source))
             path.Copies.Sources.Add(origin.Source);
-        var isOutOfFocus = path.Explorer.Options.Counter is not null || !IsInFocus(path, origin.Source, layout);
+        var isOutOfFocus =
+            path.Explorer.Options.Counter is not null
+            || (path.Explorer.Options.Focus is { } focus && focus != origin.Source);
         if (isOutOfFocus || (layout is CopyLayout && IsUndecidedAlready(path, origin)))
             return new Symbol(SymbolSource.Input, layout.Type)
             {
@@ -97,7 +99,7 @@ internal static class Acquiring
                     Obligation = new(origin, copy) { Start = path.Trail },
                     Progress = Balance.Reported(Portion.All & ~origin.Source.Portion),
                     Doubt = copy.IsWrapper
-                        ? new(origin.Site, $"it is not known when a '{copy.Type}' holds a copy")
+                        ? new(origin.Site, Remedy.ClearField.For($"it is not known when a '{copy.Type}' holds a copy"))
                         : null,
                 };
                 foreach (var check in path.Checks)
@@ -115,14 +117,6 @@ internal static class Acquiring
 
         return symbol;
     }
-
-    /// <summary>Payload is copied only where its lender is followed too.</summary>
-    private static bool IsInFocus(PathRun path, Acquisition source, Layout layout) =>
-        path.Explorer.Options.Focus is not { } focus
-        || focus == source
-        || (focus.Loan is Loan.Payload or Loan.Parsed && (source.Loan == Loan.Borrow || MayLend(layout)));
-
-    private static bool MayLend(Layout layout) => layout is not CopyLayout copy || !(copy.IsPlain || copy.IsPooled);
 
     private static bool IsOnlyCounted(Layout layout) =>
         ((layout as ListLayout)?.Element ?? layout)

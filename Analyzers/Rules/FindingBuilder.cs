@@ -38,6 +38,7 @@ internal static class FindingBuilder
         )
         {
             Keeper = keeper,
+            Remedy = verdict.Doubt?.Cause.Remedy ?? default,
             KeptAt = example?.Copy.Kept is { By: not RetainedBy.Caller, Site: SourceSite kept } ? kept.Location : null,
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),
@@ -90,14 +91,11 @@ internal static class FindingBuilder
                 Reason = ": " + exposed.Reason,
                 Properties = finding.Properties.Add(FindingProperties.LacksTracks, "true"),
             },
-            { Doubt: { Kind: DoubtKind.IdleCounter or DoubtKind.LateUse } minor } => finding with
+            { Doubt: { Kind: DoubtKind.IdleCounter } idle } => finding with
             {
                 Kind = FindingKind.Undecided,
-                Reason = ": " + minor.Reason,
-                Properties = finding.Properties.Add(
-                    minor.Kind == DoubtKind.LateUse ? FindingProperties.LateUse : FindingProperties.IdleCounter,
-                    "true"
-                ),
+                Reason = ": " + idle.Reason,
+                Properties = finding.Properties.Add(FindingProperties.IdleCounter, "true"),
             },
             { Doubt: { } doubt } => finding with
             {

@@ -18,7 +18,7 @@ public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, 
     {
         var holders = analysis.Holders(cancellationToken);
         return holders.HolderOf(finding) is not { } holder ? finding
-            : holders.IsAccepted(holder) ? null
+            : holders.IsAccepted(holder) || holders.Refutes(finding) ? null
             : finding with { Properties = finding.Properties.SetItems(HolderDiagnostic.PropertiesOf(holder)) };
     }
 }
