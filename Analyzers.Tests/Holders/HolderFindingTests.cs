@@ -93,6 +93,20 @@ public sealed class HolderFindingTests
         );
 
     [Fact]
+    public Task PinnedPageAcrossAnAwait_IsCountedUntilItIsUnpinned() =>
+        CheckAsync(
+            """
+            public interface IPool { [LendsMemory] Page Pin(); void Unpin([ReleasesMemory] Page page); }
+            public async Task SendAsync(IPool pool, Func<Task> turn)
+            {
+                var page = pool.Pin();
+                await turn();
+                pool.Unpin(page);
+            }
+            """
+        );
+
+    [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
         CheckAsync(
             """

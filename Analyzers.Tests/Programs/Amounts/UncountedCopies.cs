@@ -221,7 +221,7 @@ namespace SpilledAfterRefusal.Correct
                 return;
             byte[] body = entry.Data.ToArray();
             if (!trace.TryReserve(body.Length, out var room))
-                await File.WriteAllBytesAsync("spill", body);
+                await File.WriteAllBytesAsync("spill", body); // MT5001
             room?.Dispose();
         }
     }
@@ -378,7 +378,7 @@ namespace BufferIsSentAfterItsReservation.Faulty
             if (!trace.TryReserve(buffer.Capacity, out var room))
                 return;
             room.Dispose();
-            await buffer.CopyToAsync(output); // MT5001
+            await buffer.CopyToAsync(output); // MT1010, MT5001
         }
     }
 }

@@ -18,9 +18,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             if (OriginalOf(count, chain) is not null || CountTiming.IsRefused(count, chain))
                 return false;
             if (chain.Arrival.Kind == HolderKind.Await)
-                return !count.IsEnd
-                    && !CountTiming.MissesAwait(count, chain)
-                    && !CountTiming.BeginsAfterAwait(count, chain);
+                return count.IsEnd
+                    ? CountTiming.UnpinsAfterAwait(count, chain)
+                    : !CountTiming.MissesAwait(count, chain) && !CountTiming.BeginsAfterAwait(count, chain);
             if (CountTiming.RunsAfterWait(count, chain))
                 return false;
             return CountTiming.IsInsideTask(count, chain)

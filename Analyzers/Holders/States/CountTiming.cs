@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Lowering;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -20,7 +21,7 @@ internal static class CountTiming
             );
         if (count.End is not { } end || wait.Fact.IsTracked || !isArgument)
             return false;
-        var scope = end is LocalDeclarationStatementSyntax ? end.Parent! : end;
+        var scope = ScopeOf(end);
         if (count.Function == wait.Store.Function)
             return StatementOrder.IsBefore(scope, wait.Store.Syntax);
 
@@ -30,6 +31,13 @@ internal static class CountTiming
         );
         return outlivesCaller || isCalledLater || HasReturned(count.Function, wait);
     }
+
+    /// <summary><c>var page = cache.Pin(id); await SendAsync(page.Data); page.Unpin();</c>: the cache counts a pinned page.</summary>
+    public static bool UnpinsAfterAwait(Count count, Chain wait) =>
+        count.Kind == CountKind.Release
+        && !wait.Fact.IsCopy
+        && count.Function == wait.Store.Function
+        && !StatementOrder.IsBefore(ScopeOf(count.Syntax), wait.Store.Syntax);
 
     /// <summary><c>await turn; _bytes += copy.Length;</c></summary>
     public static bool BeginsAfterAwait(Count count, Chain wait) =>
@@ -85,6 +93,9 @@ internal static class CountTiming
     /// <summary>The function has returned the bytes, and so has ended its own counts. An iterator that yields them has not.</summary>
     private static bool HasReturned(FlowFunction function, Chain chain) =>
         chain.Links.Any(link => link.Step.Node == function.Outputs[0] && link.Syntax is not YieldStatementSyntax);
+
+    /// <summary>A <c>using</c> declaration takes effect at the end of its block.</summary>
+    private static SyntaxNode ScopeOf(SyntaxNode end) => end is LocalDeclarationStatementSyntax ? end.Parent! : end;
 
     private static IEnumerable<Link> Captures(Chain chain) =>
         chain.Links.Where(link => link.Step.Edge?.Kind == EdgeKind.Capture);
