@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Lowering;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
@@ -14,6 +15,7 @@ internal sealed class FlowGraph
     private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<SyntaxNode> _built = [];
     private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
     private readonly UserSearch _users;
 
@@ -53,9 +55,17 @@ internal sealed class FlowGraph
             method.ContainingType.DeclaringSyntaxReferences
         );
         if (!method.IsNested() && declarations.FirstOrDefault() is { } declaration)
-            new MemberBuilder(new(this, function, declaration.GetSyntax(Cancellation))).Build();
+        {
+            var syntax = declaration.GetSyntax(Cancellation);
+            _built.Add(syntax);
+            new MemberBuilder(new(this, function, syntax)).Build();
+        }
+
         return function;
     }
+
+    /// <summary>Whether a member is a method that has its graph already.</summary>
+    public bool IsBuilt(SyntaxNode? member) => member is BaseMethodDeclarationSyntax && _built.Contains(member);
 
     public FlowFunction Declare(IMethodSymbol method) =>
         _functions[method.Definition()] = new(method.Definition(), Shapes.ProjectOf(method)!);

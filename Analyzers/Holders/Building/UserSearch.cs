@@ -23,7 +23,7 @@ internal sealed class UserSearch(FlowGraph graph)
             from tree in FilesThatSee(member, project)
             from word in WordsFor(member)
             from token in Mentions.TokensOf(tree, word)
-            where MayUse(token.Parent!, member, project)
+            where !graph.IsBuilt(Mentions.MemberAround(token)) && MayUse(token.Parent!, member, project)
             from user in MethodsAround(token.Parent!, graph.ModelOf(project, tree))
             select user;
         return written.Concat(GeneratedUsers(member).OfType<IMethodSymbol>().Where(graph.Shapes.HasSource));

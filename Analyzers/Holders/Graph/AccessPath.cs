@@ -10,6 +10,10 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
 
     public int Length { get; } = 1 + (Rest?.Length ?? 0);
 
+    /// <summary>The innermost field that a class declares for its own use, with the slots below it.</summary>
+    public AccessPath? OwnField =>
+        Rest?.OwnField ?? (Head is { IsOwnField: true, Field.ContainingType.IsValueType: false } ? this : null);
+
     public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
 
     public IEnumerable<AccessPath> Suffixes

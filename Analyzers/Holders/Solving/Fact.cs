@@ -65,11 +65,8 @@ internal sealed record Acquisition(SyntaxNode Syntax, FlowFunction Function);
 /// <param name="Place">The way from the node to the destination. For an invocation, the position of the argument.</param>
 internal sealed record Write(WriteKind Kind, AccessPath? Place)
 {
-    /// <summary>The innermost field that a class declares for its own use, with the slots below it.</summary>
-    public AccessPath? OwnField =>
-        Place?.Suffixes.LastOrDefault(path =>
-            path.Head is { IsOwnField: true, Field.ContainingType.IsValueType: false }
-        );
+    /// <inheritdoc cref="AccessPath.OwnField"/>
+    public AccessPath? OwnField => Place?.OwnField;
 
     /// <summary>The field that answers for the bytes. A struct or a generic collection leaves that to the field that has it.</summary>
     public AccessPath? Holder => OwnField ?? Place?.Suffixes.FirstOrDefault(path => path.Head.Field is not null);

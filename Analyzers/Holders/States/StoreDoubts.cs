@@ -1,0 +1,74 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using static MemTrace.Analyzers.Holders.States.HolderState;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>The reasons why a store that no count covers is still no proved fault.</summary>
+internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals removals, CountCoverage coverage)
+{
+    public static StoreVerdict? AboutFlow(Chain chain) =>
+        chain.Fact switch
+        {
+            { IsPossible: true } => new(
+                Undecided,
+                "it is not known whether they pass one step of the chain",
+                chain.Links.FirstOrDefault(link => link.Step.Fact.IsPossible)?.Syntax
+            ),
+            { Content: Content.Unknown } when !chain.KeepsCachedArray => new(
+                Undecided,
+                "the type of the cached value is not known"
+            ),
+            { Extent: Extent.Fixed } => new(
+                Undecided,
+                "they are copied into a buffer whose size does not depend on them"
+            ),
+            _ => null,
+        };
+
+    /// <summary><c>if (!trace.TryReserve(size, out var room)) await SpillAsync(copy);</c></summary>
+    public StoreVerdict? AboutRefusal(Chain chain) =>
+        chain.Arrival.Kind == HolderKind.Await
+        && counts.Along(chain).Find(count => CountTiming.IsRefused(count, chain)) is { } refused
+            ? new(Undecided, "the wait may only spill them after their count was refused", refused.Syntax)
+            : null;
+
+    public StoreVerdict? AboutCount(Chain chain)
+    {
+        if (
+            chain.Functions.Select(counts.UnexplainedAddition).FirstOrDefault(found => found is not null) is
+            { } addition
+        )
+            return new(Undecided, "an amount that may be their size is counted", addition);
+        if (
+            chain is { IsEviction: true, Arrival.Field: { } list }
+            && caches.IsInCache(list)
+            && removals.IsEverEmptied(list)
+        )
+            return new(Undecided, "the cache may keep them only to use their buffer again");
+        if (chain is { Arrival.Kind: HolderKind.Await, Start: HolderScope { Holder.IsInEnumerator: false } })
+            return new(Undecided, "their count may be meant only for the time that they wait in a field");
+        if (counts.Along(chain).Find(count => MayCoverBothCopies(count, chain)) is { } shared)
+            return new(Undecided, "an amount that may be their size is counted", shared.Syntax);
+        if (counts.Along(chain).Find(count => CountTiming.BeginsAfterAwait(count, chain)) is { } late)
+            return new(Undecided, "it may be a short wait before their count begins", late.Syntax);
+        if (removals.FromCarrier(chain) is { } emptying)
+            return new(Undecided, "they may be removed from the object that is kept", emptying);
+        if (chain.Arrival.Field is not null && removals.After(chain) is { } removal)
+            return new(Undecided, "they may be removed before the call ends", removal);
+        return coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
+    }
+
+    /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>
+    private bool MayCoverBothCopies(Count count, Chain chain) =>
+        coverage.OriginalOf(count, chain) is { } original
+        && (
+            count.IsScaled || (original.Arrival.Field == chain.Arrival.Field && !AreFieldsOfOneObject(original, chain))
+        );
+
+    private static bool AreFieldsOfOneObject(Chain one, Chain other) =>
+        one.Writes.Any(first =>
+            first.Function.IsConstructor
+            && other.Writes.Any(second => second.To == first.To && second.Slot != first.Slot)
+        );
+}
