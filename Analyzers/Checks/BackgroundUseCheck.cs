@@ -43,11 +43,13 @@ internal sealed class BackgroundUseCheck : Check
                     state.Unwrap(argument) is Symbol { Copy: { } copy } passed
                     && (passed == copy || passed.Has(TypeTraits.View))
                 )
-                    Start(state, copy, path.Site, MayRunOn(call.Callee) && IsUnwatched(state.Frame));
+                    Start(state, copy, path.Site, RunsOnUnwatched(call.Callee, state.Frame));
 
                 var lenders = argument == call.Receiver ? [] : Borrows.LendersIn(state, argument);
                 if (lenders.Count > 0 && MayRunOn(call.Callee))
-                    lenders.ForEach(lender => Start(state, lender, path.Site, IsUnwatched(state.Frame)));
+                    lenders.ForEach(lender =>
+                        Start(state, lender, path.Site, RunsOnUnwatched(call.Callee, state.Frame))
+                    );
             }
         }
     }
@@ -135,10 +137,19 @@ internal sealed class BackgroundUseCheck : Check
             : null;
 
     /// <summary>A method of the project that is not async is usually done when it returns its task.</summary>
-    private static bool MayRunOn(Callee callee) =>
-        callee.Has(CalleeTraits.Virtual)
-            ? callee.IsLibrary || callee.Implementations is [] || callee.Implementations.Any(MayStartWork)
-            : callee.Body?.IsAsync != false;
+    private static bool MayRunOn(Callee callee) => callee.Has(CalleeTraits.Virtual) || callee.Body?.IsAsync != false;
+
+    /// <summary>Code that keeps a task for later may know that the implementations are done with its arguments. A dropped task keeps them.</summary>
+    private static bool RunsOnUnwatched(Callee callee, Frame caller)
+    {
+        var mayBeDone =
+            callee.Has(CalleeTraits.Virtual)
+            && !callee.IsLibrary
+            && caller.Function.Registers.IsRead(caller.Instruction.Result)
+            && callee.Implementations is [_, ..] targets
+            && !targets.Any(MayStartWork);
+        return MayRunOn(callee) && IsUnwatched(caller) && !mayBeDone;
+    }
 
     /// <summary>False for <c>{ wire.Write(data.Span); return _reply.Task; }</c>, whose task has none of the arguments.</summary>
     private static bool MayStartWork(Callee target) =>

@@ -10,6 +10,8 @@ namespace CostInNewNode.Correct
         [CountsMemory]
         long _cost;
 
+        public long CostOf(int key) => _nodes.TryGetValue(key, out var value) ? value.Value.Cost : 0;
+
         public void Put(int key, object value, long cost)
         {
             if (_nodes.Remove(key, out var old))
@@ -36,6 +38,8 @@ namespace CostInNewNode.Faulty
 
         [CountsMemory]
         long _cost;
+
+        public long CostOf(int key) => _nodes.TryGetValue(key, out var value) ? value.Value.Cost : 0;
 
         public void Put(int key, object value, long cost)
         {

@@ -335,17 +335,17 @@ namespace FlagDecidesOnlyTheSubtraction.Faulty
         [CountsMemory]
         long _bytes;
 
-        public void Add(Note note)
+        public void Add(Note item)
         {
-            _items.Enqueue(note);
-            _bytes += note.Body.Length;
+            _items.Enqueue(item);
+            _bytes += item.Body.Length;
         }
 
         public void Drop()
         {
-            var note = _items.Dequeue(); // MT2008
-            if (!note.IsShared)
-                _bytes -= note.Body.Length;
+            var item = _items.Dequeue(); // MT2008
+            if (!item.IsShared)
+                _bytes -= item.Body.Length;
         }
     }
 }

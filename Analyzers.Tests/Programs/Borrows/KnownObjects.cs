@@ -214,3 +214,33 @@ namespace ImplementationReturnsItsWrite.Faulty
         }
     }
 }
+
+namespace TaskOfAnInterfaceIsDropped.Faulty
+{
+    public interface IPeer
+    {
+        Task Ask(ReadOnlyMemory<byte> data);
+    }
+
+    public sealed class Peer(Stream wire) : IPeer
+    {
+        readonly TaskCompletionSource _answer = new();
+
+        public Task Ask(ReadOnlyMemory<byte> data)
+        {
+            wire.Write(data.Span);
+            return _answer.Task;
+        }
+    }
+
+    public class Client(EntryCache cache, MemoryTrace trace)
+    {
+        public void Run(IPeer peer)
+        {
+            var entries = cache.CopyRange(1, 2);
+            trace.Report(entries);
+            _ = peer.Ask(entries[0].Data); // MT2005
+            entries.Dispose();
+        }
+    }
+}
