@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Ir;
 
 namespace MemTrace.Analyzers.Rules;
@@ -6,8 +5,6 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The advice that ends a message of MT5001. The page of that rule has the same table.</summary>
 internal static class Remedies
 {
-    public static string For(string failure) => For(Failures.ReasonFor(failure).Remedy);
-
     public static string For(Remedy remedy) =>
         remedy switch
         {

@@ -501,3 +501,26 @@ namespace ReusedAndRentedBuffers.Faulty
         }
     }
 }
+
+namespace OnlyAStreamWithoutAnArrayGrows.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Framer(ICache cache)
+    {
+        private readonly MemoryStream _frame = new(new byte[1500]);
+        private readonly MemoryStream _log = new(1500); // uncounted
+
+        public void Write(int id)
+        {
+            new BinaryWriter(_frame).Write(cache.Get(id).Data);
+            _log.Write(cache.Get(id).Data);
+        }
+    }
+}

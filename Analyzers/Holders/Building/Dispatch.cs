@@ -71,7 +71,7 @@ internal sealed class Dispatch(FlowGraph graph)
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>
     private List<ITypeSymbol>? CreatedTypes(Node receiver)
     {
-        var origins = Traversal.From([receiver], AssignedTo);
+        var origins = Graphs.Closure([receiver], AssignedTo);
         var starts = origins.Where(node => node.ResultOf is not null || !AssignedTo(node).Any()).ToList();
         var areKnown =
             starts.Count > 0

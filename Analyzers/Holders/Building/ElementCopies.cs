@@ -18,7 +18,7 @@ internal static class ElementCopies
         if (element is null || loop is null)
             return;
         var reads =
-            from term in Traversal.From([element], OperandsOf)
+            from term in Graphs.Closure([element], OperandsOf)
             where !term.Shape.IsBuffer
             from read in term.In
             where read.IsAlias || term.ResultOf?.Call.Method.AssociatedSymbol is IPropertySymbol { IsIndexer: true }

@@ -26,12 +26,12 @@ internal sealed class Node(Shape shape, FlowFunction function)
     public Sink? Sink { get; set; }
 
     /// <summary>This node, and those that can have the same object after assignments.</summary>
-    public HashSet<Node> Aliases() =>
-        Traversal.From([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
+    public List<Node> Aliases() =>
+        Graphs.Closure([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
 
     /// <summary>The values that are added to this collection: <c>items.Add(value)</c>, <c>items[topic].Add(value)</c>.</summary>
     public IEnumerable<Node> Insertions() =>
-        from alias in Traversal.From([this], node =>
+        from alias in Graphs.Closure([this], node =>
             node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null })
                 .Select(edge => edge.To)
         )
@@ -41,8 +41,8 @@ internal sealed class Node(Shape shape, FlowFunction function)
 
     /// <summary>For a new array, the numbers and the other buffers that its length is computed from.</summary>
     public IEnumerable<Node> LengthTerms() =>
-        Traversal
-            .From(Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To), term =>
+        Graphs
+            .Closure(Out.Where(edge => edge.Kind == EdgeKind.Measure).Select(edge => edge.To), term =>
                 term.Shape.Kind == ShapeKind.Number
                     ? term.In.Where(edge => edge.Kind != EdgeKind.Load).Select(edge => edge.From)
                     : []
@@ -50,8 +50,8 @@ internal sealed class Node(Shape shape, FlowFunction function)
             .Where(term => term != this);
 
     /// <summary>This node, and those that its object can come from by assignments.</summary>
-    public HashSet<Node> Origins() =>
-        Traversal.From([this], node => node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));
+    public List<Node> Origins() =>
+        Graphs.Closure([this], node => node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));
 }
 
 /// <summary>Whether a node's object is created there, and what decides its size.</summary>

@@ -59,7 +59,7 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
 
     /// <summary>This shape, and those of the elements that it stands for.</summary>
     public Shape[] Layers =>
-        _layers ??= [.. Traversal.From([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
+        _layers ??= [.. Graphs.Closure([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
 
     /// <summary>What an object of a type in source can be at run time.</summary>
     public Shape[] SelfAndSubtypes =>

@@ -114,52 +114,17 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         if (write.Kind != WriteKind.Fill || load.Slot!.Field is null || fact.Write.Holder is not null)
             return fact with { Write = write };
 
-        // A field keeps what is copied into it if it grows. A file does not, and a scratch buffer is as large without it.
         var stored = PayloadTypes.AsBufferIn(load.To.Shape, fact) with
         {
             Path = null,
             Write = write with { Kind = WriteKind.Insert },
         };
-        if (load.To.Shape.Contents().Any(content => content.Shape is { IsBuffer: true, Grows: true }))
-            return stored;
-        var assigned = graph
-            .ValuesOf(load.Slot)
-            .SelectMany(value => value.Origins())
-            .Where(value => value.Shape.IsBuffer && !IsCountedWhole(value))
-            .ToList();
-        // _slabs.Add(new byte[SlabSize]): the list may grow for these bytes, or be a pool.
-        var getsMoreBuffers =
-            !load.To.Shape.IsBuffer
-            && assigned.Exists(value =>
-                value is { Allocation: not Allocation.None, Function.IsConstructor: false, Shape.IsOutput: false }
-            );
-        return assigned.Exists(value => value.Shape.Grows || IsMadeToFit(value)) ? stored
-            : getsMoreBuffers ? stored with { Extent = fact.IsMinor ? fact.Extent : Extent.Fixed }
-            : fact with { Write = write };
-    }
-
-    /// <summary><c>var slab = new byte[size]; _bytes += slab.Length;</c>: what is copied into it needs no further count.</summary>
-    private static bool IsCountedWhole(Node array) =>
-        !array.Shape.Grows
-        && Traversal
-            .From([array], node =>
-                node.Out.Where(edge => edge.IsAlias || edge.To.Shape.Kind == ShapeKind.Number).Select(edge => edge.To)
-            )
-            .Any(use => use.Sink?.Kind == SinkKind.Add);
-
-    /// <summary><c>_buffer = new byte[needed]</c> after construction, with a length that comes from an argument or from other bytes.</summary>
-    private static bool IsMadeToFit(Node array)
-    {
-        if (
-            array
-            is not {
-                Allocation: Allocation.New,
-                Function.IsConstructor: false,
-                Shape: { IsOutput: false, IsView: false }
-            }
-        )
-            return false;
-        return array.LengthTerms().Any(term => term.Shape.IsBuffer || term.Function.Inputs.Contains(term));
+        return BufferGrowth.Of(load, graph) switch
+        {
+            Growth.Never => fact with { Write = write },
+            Growth.ByBlocks when !fact.IsMinor => stored with { Extent = Extent.Fixed },
+            _ => stored,
+        };
     }
 
     private void Carry(Step step, Write write)

@@ -94,8 +94,8 @@ internal sealed class Caches(
             );
 
     private static bool WasReadFrom(Slot field, Step last) =>
-        Traversal
-            .From([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>())
+        Graphs
+            .Closure([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>())
             .Any(step => step is { Edge.Kind: EdgeKind.Load, Fact.Write: null } && step.Edge.Slot == field);
 
     private bool IsEntry(ITypeSymbol type) => entries.Any(entry => entry.MayBe(type));
@@ -112,7 +112,7 @@ internal sealed class Caches(
     private IEnumerable<Slot> StorageOf(IMethodSymbol source, int port)
     {
         var bodies = graph.Dispatch.ImplementationsOf(source, source.ContainingType).Select(graph.FunctionOf);
-        return from node in Traversal.From(bodies.Select(body => body.Outputs[port]).OfType<Node>(), OriginsOf)
+        return from node in Graphs.Closure(bodies.Select(body => body.Outputs[port]).OfType<Node>(), OriginsOf)
             from edge in node.In
             where edge is { Kind: EdgeKind.Load, Slot.Field: not null }
             select edge.Slot!;

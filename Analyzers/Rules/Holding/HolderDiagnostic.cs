@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Driver;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Symbols;
@@ -66,7 +67,7 @@ internal static class HolderDiagnostic
             file.GetRoot().GetFirstToken().GetLocation(),
             "The holders of cached bytes",
             ": " + reason,
-            Remedies.For(reason)
+            Remedies.For(Failures.ReasonFor(reason).Remedy)
         );
 
     public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -28,7 +29,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
         from use in SolutionCode.FieldsOf(type).Append((Symbol: type, Type: type.BaseType ?? type))
-        from generic in Traversal.From([use.Type], Shape.ArgumentsOf).OfType<INamedTypeSymbol>()
+        from generic in Graphs.Closure([use.Type], Shape.ArgumentsOf).OfType<INamedTypeSymbol>()
         where generic.IsGenericType && code.Shapes.HasSource(generic)
         select (User: use.Symbol, Type: generic)
     ).ToLookup(use => use.Type.OriginalDefinition, SymbolEqualityComparer.Default);

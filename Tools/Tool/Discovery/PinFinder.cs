@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
@@ -49,7 +50,7 @@ internal sealed class PinFinder(SolutionCode code)
 
     /// <summary>The instance fields that a method or its callees raise, or decrement.</summary>
     private IEnumerable<ISymbol> Stepped(IMethodSymbol method, bool upwards) =>
-        from reached in Traversal.From([(Method: method, Depth: 0)], Callees)
+        from reached in Graphs.Closure([(Method: method, Depth: 0)], Callees)
         from operation in OperationsOf(reached.Method)
         let update = NumberUpdate.Of(operation.Syntax)
         where upwards ? update is { Adds: true } : update is { Adds: false, IsStep: true }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -24,8 +25,8 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
         };
 
     public IEnumerable<ISymbol> Behind(Output output) =>
-        Traversal
-            .From(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload))
+        Graphs
+            .Closure(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload))
             .Select(StorageAt)
             .OfType<ISymbol>();
 

@@ -1,4 +1,4 @@
-namespace MemTrace.Analyzers.Ir;
+namespace MemTrace.Analyzers;
 
 internal static class Graphs
 {

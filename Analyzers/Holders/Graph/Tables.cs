@@ -1,21 +1,7 @@
 namespace MemTrace.Analyzers.Holders.Graph;
 
-internal static class Traversal
+internal static class Tables
 {
-    /// <summary>The starts, and all that can be reached from them. Cycles are allowed.</summary>
-    public static HashSet<T> From<T>(IEnumerable<T> starts, Func<T, IEnumerable<T>> successors)
-    {
-        var seen = new HashSet<T>();
-        var pending = new Queue<T>(starts.Where(seen.Add));
-        while (pending.Count > 0)
-        {
-            foreach (var next in successors(pending.Dequeue()).Where(seen.Add))
-                pending.Enqueue(next);
-        }
-
-        return seen;
-    }
-
     /// <summary>The value of a key, which is computed when it is first needed.</summary>
     public static TValue GetOrCompute<TKey, TValue>(
         this Dictionary<TKey, TValue> table,
