@@ -107,6 +107,17 @@ public sealed class HolderFindingTests
         );
 
     [Fact]
+    public Task PinnedPageInAField_IsCountedIfThatFieldUnpinsIt() =>
+        CheckAsync(
+            """
+            public interface IPool { [LendsMemory] Page Pin(); void Unpin([ReleasesMemory] Page page); }
+            private readonly Dictionary<int, Page> _pinned = [];
+            public void Pin(IPool pool, int id) => _pinned.Add(id, pool.Pin());
+            public void Unpin(IPool pool, int id) { if (_pinned.Remove(id, out var page)) pool.Unpin(page); }
+            """
+        );
+
+    [Fact]
     public Task AcceptedHolder_HidesBothRulesAndNoOtherHolder() =>
         CheckAsync(
             """

@@ -755,3 +755,105 @@ namespace IndexBesideAnOwnedDictionary.Correct
         }
     }
 }
+
+namespace NegativeFactorEndsTheCount.Faulty
+{
+    public sealed record Page(string Text);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Viewer(ICache cache)
+    {
+        private readonly List<string> _shown = []; // uncounted
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Show(int id)
+        {
+            var text = cache.Get(id).Text.ToUpperInvariant();
+            Interlocked.Add(ref _bytes, 2L * text.Length);
+            _shown.Add(text);
+            Interlocked.Add(ref _bytes, -2L * text.Length);
+        }
+    }
+}
+
+// The subtraction in Post undoes only its own addition.
+namespace PostingIsPutOff.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Outbox(ICache cache, MemoryTrace trace)
+    {
+        private readonly Channel<byte[]> _posted = Channel.CreateBounded<byte[]>(8);
+        private readonly Queue<Action> _later = []; // uncounted
+
+        public void Remind(int id)
+        {
+            var copy = cache.Get(id).Data.ToArray();
+            Schedule(() => Post(copy));
+        }
+
+        public void Retry(int id)
+        {
+            _ = PostLaterAsync(cache.Get(id).Data.ToArray()); // undecided
+        }
+
+        private void Schedule(Action work) => _later.Enqueue(work);
+
+        private async Task PostLaterAsync(byte[] copy)
+        {
+            await Task.Delay(1000);
+            Post(copy);
+        }
+
+        private void Post(byte[] copy)
+        {
+            trace.Add(copy.Length);
+            if (!_posted.Writer.TryWrite(copy))
+                trace.Subtract(copy.Length);
+        }
+    }
+}
+
+namespace RetryCountsOnlyOneOfTwoBuffers.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Jobs(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<(byte[] Body, byte[] Index)> _jobs = []; // uncounted
+
+        public void Offer() => Add((cache.Get(1).Data.ToArray(), cache.Get(2).Data.ToArray()));
+
+        public void Retry()
+        {
+            var job = _jobs.Dequeue();
+            trace.Subtract(job.Body.Length);
+            Add(job);
+        }
+
+        private void Add((byte[] Body, byte[] Index) job)
+        {
+            _jobs.Enqueue(job);
+            trace.Add(job.Body.Length);
+        }
+    }
+}

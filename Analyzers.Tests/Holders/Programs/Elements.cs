@@ -392,3 +392,43 @@ namespace WidenedSamplesAreKept.Faulty
         }
     }
 }
+
+namespace FieldsOfStructsAreCopiedOneByOne.Faulty
+{
+    public readonly record struct Reading(long Time, double Value);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        ReadOnlyMemory<Reading> Get(int id);
+    }
+
+    public sealed class Report(ICache cache)
+    {
+        private readonly StringWriter _rows = new(); // uncounted
+        private readonly List<long> _peaks = []; // undecided
+        private double[] _column = []; // uncounted
+        private byte[] _frame = []; // uncounted
+
+        public void Add(int id)
+        {
+            var readings = cache.Get(id);
+            var column = new double[readings.Length];
+            var frame = new MemoryStream();
+            var writer = new BinaryWriter(frame);
+            for (var i = 0; i < readings.Length; i++)
+                column[i] = readings.Span[i].Value;
+            foreach (var reading in readings.Span)
+            {
+                _rows.WriteLine($"{reading.Time},{reading.Value}");
+                writer.Write(reading.Value);
+            }
+            foreach (var reading in readings.Span)
+            {
+                if (reading.Value > 100)
+                    _peaks.Add(reading.Time);
+            }
+            (_column, _frame) = (column, frame.ToArray());
+        }
+    }
+}

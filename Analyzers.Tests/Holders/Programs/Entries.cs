@@ -441,3 +441,44 @@ namespace WithExpressionKeepsPayload.Faulty
         }
     }
 }
+
+namespace NameIsParsedByAReader.Correct
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Catalog(ICache cache)
+    {
+        private readonly HashSet<string> _tables = [];
+
+        public void Load(int id) => _tables.Add(ReadName(new(new MemoryStream(cache.Get(id).Data))));
+
+        private static string ReadName(BinaryReader reader) =>
+            System.Text.Encoding.UTF8.GetString(reader.ReadBytes(reader.ReadInt32()));
+    }
+}
+
+namespace LibraryObjectBesideTheBuffer.Undecided
+{
+    public sealed record Chunk(byte[] Blocks, List<LogEntry> Notes);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Chunk Get(int id);
+    }
+
+    public sealed class Editor(ICache cache)
+    {
+        private readonly List<LogEntry> _seen = []; // undecided
+
+        public void Read(int id) => _seen.Add(cache.Get(id).Notes[0]);
+
+        public void Move(int from, int to) => cache.Get(to).Notes.Add(cache.Get(from).Notes[0]);
+    }
+}

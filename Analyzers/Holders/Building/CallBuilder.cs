@@ -114,7 +114,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             call.Arguments[argument.Parameter!.Ordinal + 1] = member.Evaluate(argument.Value);
 
         var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
-        Finish(call, isLibrary ? Extents.OfCall(arguments) : Extent.Whole);
+        Finish(call, isLibrary ? Extents.OfCall(call.Method, arguments) : Extent.Whole);
         if (
             isLibrary
             && arguments.Find(Extents.IsLength) is { } length

@@ -24,28 +24,44 @@ internal static class ElementCopies
             where read.IsAlias || term.ResultOf?.Call.Method.AssociatedSymbol is IPropertySymbol { IsIndexer: true }
             where read.From.Shape.IsBuffer && read.From != destination
             select read;
-        writer.LinkAll([.. reads.Where(GrowsWithSource).Select(read => read.From)], destination, EdgeKind.Fill);
-
-        // Other loops pick a few values, as a parser does: offsets[slot] = page[2 * slot].
-        bool GrowsWithSource(Edge read) =>
-            read.From.Shape.Parts is [var kind] && destination.Shape.Parts.Contains(kind)
-            || (read.Syntax.Parent == loop && destination.Shape.Grows)
-            || destination
-                .Origins()
-                .Any(array =>
-                    array.Allocation == Allocation.New && array.LengthTerms().Any(term => term.Shape == read.From.Shape)
-                );
+        foreach (var read in reads.ToList())
+        {
+            // Other loops pick a few values, as a parser does: offsets[slot] = page[2 * slot].
+            if (HaveSameElements(read.From, destination) || IsSizedBy(destination, read.From))
+                writer.Link(read.From, destination, EdgeKind.Fill);
+            else if (read.Syntax.Parent == loop && (destination.Shape.Grows || destination.Shape.IsOutput))
+                writer.Link(read.From, destination, EdgeKind.Fill, isPossible: MayFilter(loop));
+        }
     }
 
-    /// <summary>An element passes arithmetic, and calls on numbers such as <c>Math.Clamp(value, 0, 255)</c> or <c>value.ToString("x2")</c>.</summary>
+    private static bool HaveSameElements(Node one, Node other) =>
+        one.Shape.Parts is [var element] && other.Shape.Parts.Contains(element);
+
+    private static bool IsSizedBy(Node destination, Node source) =>
+        destination
+            .Origins()
+            .Where(array => array.Allocation == Allocation.New)
+            .SelectMany(array => array.LengthTerms())
+            .Any(term => term.Shape == source.Shape || HaveSameElements(term, source));
+
+    /// <summary><c>foreach (var value in samples) if (value > limit) _peaks.Add(value);</c> may keep next to nothing.</summary>
+    private static bool MayFilter(SyntaxNode loop) =>
+        loop.DescendantNodes().Any(node => node is IfStatementSyntax or SwitchStatementSyntax);
+
+    /// <summary>An element passes arithmetic, formatting, reads of its fields, and calls on numbers such as <c>Math.Clamp(value, 0, 255)</c>.</summary>
     private static IEnumerable<Node> OperandsOf(Node value)
     {
         var arguments = value.ResultOf?.Call.Arguments.OfType<Node>().ToList();
         return arguments?.TrueForAll(argument => argument.Shape.Kind == ShapeKind.Number) == true
             ? arguments
-            : value
-                .In.Where(edge => edge.IsAlias || edge.Kind is EdgeKind.Scale or EdgeKind.Negate)
-                .Select(edge => edge.From)
-                .Where(operand => !operand.Shape.IsBuffer);
+            : value.In.Where(PassesElement).Select(edge => edge.From);
     }
+
+    private static bool PassesElement(Edge edge) =>
+        edge.Kind switch
+        {
+            EdgeKind.Load => edge.From.Shape.Type.IsUnmanagedType,
+            EdgeKind.Copy => edge.From.Shape.Kind is ShapeKind.Text or ShapeKind.Number,
+            _ => !edge.From.Shape.IsBuffer && (edge.IsAlias || edge.Kind is EdgeKind.Scale or EdgeKind.Negate),
+        };
 }

@@ -97,23 +97,26 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         if (type?.SpecialType == SpecialType.System_String)
             return Text([left, right]);
         if (kind is BinaryOperatorKind.Multiply or BinaryOperatorKind.LeftShift)
-        {
-            var factor = operation
-                .ChildOperations.Select(operand => operand.ConstantValue.Value)
-                .Max(constant => constant as long? ?? constant as int?);
-            var product = writer.Link(
-                left,
-                writer.Value(type),
-                EdgeKind.Scale,
-                factor: kind == BinaryOperatorKind.Multiply ? factor : null
-            );
-            return writer.Link(right, product, EdgeKind.Scale, factor: factor);
-        }
+            return Multiply(left, right, kind == BinaryOperatorKind.Multiply ? ConstantIn(operation) : null, type);
         return writer.Link(
             right,
             writer.Link(left, writer.Value(type)),
             kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move
         );
+    }
+
+    private static long? ConstantIn(IOperation product) =>
+        product
+            .ChildOperations.Select(operand => operand.ConstantValue.Value)
+            .Max(constant => constant as long? ?? constant as int?);
+
+    /// <summary><c>-2 * size</c> is <c>-(2 * size)</c>, so adding it subtracts.</summary>
+    private Node? Multiply(Node? left, Node? right, long? factor, ITypeSymbol? type)
+    {
+        var product = writer.Value(type);
+        foreach (var operand in new[] { left, right })
+            writer.Link(operand, product, EdgeKind.Scale, factor: factor < 0 ? -factor : factor);
+        return factor < 0 ? writer.Link(product, writer.Value(type), EdgeKind.Negate) : product;
     }
 
     /// <summary>A chain such as <c>a + b + c</c> can be thousands of operators deep, so its left side is a loop.</summary>
@@ -132,10 +135,10 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     private Node? Derive(IOperation operation, EdgeKind kind) =>
         writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Value(operation.Type), kind);
 
-    /// <summary>Only text is copied into a string. An array gives the name of its type.</summary>
+    /// <summary>Only text and numbers are copied into a string. An array gives the name of its type.</summary>
     private Node? Text(IEnumerable<Node?> parts) =>
         writer.LinkAll(
-            parts.Where(part => part?.Shape.Kind == ShapeKind.Text),
+            parts.Where(part => part?.Shape.Kind is ShapeKind.Text or ShapeKind.Number),
             writer.Value(writer.Member.Project.Compilation.GetSpecialType(SpecialType.System_String)),
             EdgeKind.Copy
         );

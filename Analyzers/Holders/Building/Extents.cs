@@ -25,14 +25,14 @@ internal static class Extents
                     or "newSize"
             };
 
-    public static Extent OfCall(IReadOnlyList<IArgumentOperation> arguments)
+    public static Extent OfCall(IMethodSymbol method, IReadOnlyList<IArgumentOperation> arguments)
     {
         if (arguments.FirstOrDefault(argument => argument.Value is IRangeOperation) is { } range)
             return OfRange(range.Value);
         var start = arguments.FirstOrDefault(argument =>
             argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset"
         );
-        return Of(start?.Value, arguments.FirstOrDefault(IsLength)?.Value);
+        return Of(start?.Value, arguments.FirstOrDefault(IsLength)?.Value, hasPosition: method.HasTag("advances"));
     }
 
     public static Extent OfRange(IOperation operation) =>
@@ -51,11 +51,11 @@ internal static class Extents
         : length?.ConstantValue.HasValue == true ? Allocation.Fixed
         : Allocation.New;
 
-    private static Extent Of(IOperation? start, IOperation? length)
+    private static Extent Of(IOperation? start, IOperation? length, bool hasPosition = false)
     {
         if (IsSmall(length))
             return Extent.Small;
-        var skipsBytes = ExpressionBuilder.WithoutConversions(start) is { ConstantValue.Value: not 0 };
+        var skipsBytes = hasPosition || ExpressionBuilder.WithoutConversions(start) is { ConstantValue.Value: not 0 };
 
         // Slice(entry.Offset, entry.Length) selects all that the entry has.
         var isStoredLength = length

@@ -22,8 +22,18 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     public IEnumerable<Fact> InMember(Shape member, Fact entry)
     {
         var kind = KindIn(entry.Entry!);
-        var depth = shapes.Has(entry.Entry!, kind, depth: 1) ? 1 : 2;
-        return Find(member, entry, kind, part => shapes.Has(part, kind, depth));
+        var hasOwnBuffer = shapes.Has(entry.Entry!, kind, depth: 1);
+
+        // A tag or a document of a library can return bytes, and may have none.
+        return Find(member, entry, kind, part => shapes.Has(part, kind, depth: hasOwnBuffer ? 1 : 2))
+            .Select(part =>
+                hasOwnBuffer && entry.Entry!.Kind == ShapeKind.Object && part.Entry?.Kind == ShapeKind.Library
+                    ? part with
+                    {
+                        IsPossible = true,
+                    }
+                    : part
+            );
     }
 
     /// <summary>The result of <c>entry with { Data = … }</c>. It is still payload if another member has some.</summary>

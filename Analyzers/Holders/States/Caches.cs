@@ -60,7 +60,7 @@ internal sealed class Caches(
         if (Storage.Contains(field))
             return true;
         if (IsInEntry(field))
-            return getsEntry || ReplacesPayload(arrival);
+            return getsEntry || fact is { Entry: not null, IsCopy: false } || ReplacesPayload(arrival);
         // _pool.Recent.Add(this): an entry registers with an object that it refers to.
         var isBehindEntry = fact.Write.Place!.Slots.Any(IsInEntry);
         if (getsEntry && (slots.Exists(IsInCache) || isBehindEntry || IsEndOfList(field)))

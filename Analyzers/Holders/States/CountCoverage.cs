@@ -11,18 +11,22 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     public Count? CountOf(Chain chain)
     {
         var along = counts.Along(chain);
-        return along.Find(Covers);
+        return along.Find(count => IsInForce(count) && OriginalOf(count, chain) is null && Lasts(count));
 
-        bool Covers(Count count)
+        // A helper that counts too late may also subtract. That ends only its own count.
+        bool IsInForce(Count count) =>
+            !CountTiming.IsRefused(count, chain)
+            && !along.Exists(begun => begun.Syntax == count.Syntax && IsLate(begun));
+
+        bool IsLate(Count count) =>
+            CountTiming.RunsAfterWait(count, chain) || CountTiming.BeginsAfterAwait(count, chain);
+
+        bool Lasts(Count count)
         {
-            if (OriginalOf(count, chain) is not null || CountTiming.IsRefused(count, chain))
-                return false;
             if (chain.Arrival.Kind == HolderKind.Await)
                 return count.IsEnd
                     ? CountTiming.UnpinsAfterAwait(count, chain)
-                    : !CountTiming.MissesAwait(count, chain) && !CountTiming.BeginsAfterAwait(count, chain);
-            if (CountTiming.RunsAfterWait(count, chain))
-                return false;
+                    : !CountTiming.MissesAwait(count, chain);
             return CountTiming.IsInsideTask(count, chain)
                 || (
                     count.Kind == CountKind.Lasting
@@ -32,11 +36,11 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         }
     }
 
-    /// <summary><c>_last = copy; _bytes += _last.Length;</c>. An element that is counted on its way to another field does not measure this one.</summary>
+    /// <summary><c>_last = copy; _bytes += _last.Length;</c>. An element that is counted on its way into a field, as for a retry, measures only itself.</summary>
     public Count? MeasureOf(Slot field) =>
         counts
             .OfContent(field)
-            .FirstOrDefault(count => count.Kind == CountKind.Lasting && !stores.Beside(field, count.Bytes).Any());
+            .FirstOrDefault(count => count.Kind == CountKind.Lasting && !stores.Of(count.Bytes).Any());
 
     /// <summary>The release of a pinned page. It also covers a view of that page in the same object.</summary>
     public Count? ReleaseOf(Chain chain, Slot field)
@@ -88,7 +92,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             .Along(chain)
             .Exists(other => !other.IsEnd && other.Bytes == count.Bytes && other.Syntax != count.Syntax);
         var originals =
-            from other in isCountedTwice ? [] : stores.Beside(null, count.Bytes)
+            from other in isCountedTwice ? [] : stores.Of(count.Bytes)
             where other.Fact.IsCopy && other.SameBytes.Contains(count.Bytes)
             where CountTiming.Coexist(other, chain) && removals.After(other) is null
             select other;

@@ -39,12 +39,16 @@ internal static class CountTiming
         && count.Function == wait.Store.Function
         && !StatementOrder.IsBefore(ScopeOf(count.Syntax), wait.Store.Syntax);
 
-    /// <summary><c>await turn; _bytes += copy.Length;</c></summary>
-    public static bool BeginsAfterAwait(Count count, Chain wait) =>
-        wait.Arrival.Kind == HolderKind.Await
-        && !count.IsEnd
-        && count.Function == wait.Store.Function
-        && StatementOrder.IsBefore(wait.Store.Syntax, count.Syntax);
+    /// <summary><c>await turn; _bytes += copy.Length;</c>, in the member that has the copy or in a task that it starts.</summary>
+    public static bool BeginsAfterAwait(Count count, Chain chain) =>
+        chain.Arrival.Kind switch
+        {
+            HolderKind.Await => !count.IsEnd
+                && count.Function == chain.Store.Function
+                && StatementOrder.IsBefore(chain.Store.Syntax, count.Syntax),
+            HolderKind.Task => count.IsDelayed && IsInsideTask(count, chain),
+            _ => false,
+        };
 
     /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
     public static bool RunsAfterWait(Count count, Chain chain) =>
@@ -97,6 +101,7 @@ internal static class CountTiming
     /// <summary>A <c>using</c> declaration takes effect at the end of its block.</summary>
     private static SyntaxNode ScopeOf(SyntaxNode end) => end is LocalDeclarationStatementSyntax ? end.Parent! : end;
 
+    /// <summary>The code that captures the bytes, and the calls that get the new closure or task.</summary>
     private static IEnumerable<Link> Captures(Chain chain) =>
         chain.Links.Where(link => link.Step.Edge?.Kind == EdgeKind.Capture);
 }

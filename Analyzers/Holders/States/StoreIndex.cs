@@ -13,7 +13,11 @@ internal sealed class StoreIndex
     public StoreIndex(IEnumerable<Chain> chains, Caches caches)
     {
         var stores = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
-        _byBytes = new(() => stores.SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes)).ToLookup(pair => pair.bytes, pair => pair.chain));
+        _byBytes = new(() =>
+            stores
+                .SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes))
+                .ToLookup(pair => pair.bytes, pair => pair.chain)
+        );
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
         // What a cache inserts into its storage also goes into its other lists.
@@ -28,9 +32,12 @@ internal sealed class StoreIndex
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);
 
-    /// <summary>The stores of some bytes, or of copies of them, into any other field than the given one.</summary>
+    /// <summary>The stores of some bytes, or of copies of them.</summary>
+    public IEnumerable<Chain> Of(Identity bytes) => _byBytes.Value[bytes];
+
+    /// <summary>Those into any other field than the given one.</summary>
     public IEnumerable<Chain> Beside(Slot? field, Identity bytes) =>
-        _byBytes.Value[bytes].Where(other => other.Arrival.Field != field);
+        Of(bytes).Where(other => other.Arrival.Field != field);
 
     /// <summary>The stores of the very same bytes into other fields.</summary>
     public IEnumerable<Chain> SiblingsOf(Chain chain) =>
