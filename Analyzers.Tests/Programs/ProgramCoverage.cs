@@ -55,17 +55,25 @@ internal static class ProgramCoverage
         var model = SharedAnalysis.Of(compilation, options).Project(token)!.Context(token).ModelOf(tree);
         Assert.All(TrackedUses.In(model), use => Assert.Single(coverage.Copies, place => place.Site.Span == use.Span));
         Assert.DoesNotContain(coverage.Copies, place => place is { Gap: not null, Findings: [] });
-        AssertAgreesWithComments(program, coverage);
+        AssertAgreesWithComments(
+            program,
+            coverage,
+            SharedAnalysis.Of(compilation, options).Holders(token).In(_ => true, token)
+        );
     }
 
-    private static void AssertAgreesWithComments(StoredProgram program, ProjectCoverage coverage)
+    /// <summary>The findings of holders belong to no place that acquires a copy.</summary>
+    private static void AssertAgreesWithComments(
+        StoredProgram program,
+        ProjectCoverage coverage,
+        IEnumerable<Diagnostic> holders
+    )
     {
-        var rulesWithoutPlaces = AnalyzerRules
-            .SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id)
-            .Append("MT1010");
+        var rulesWithoutPlaces = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
         var expected = ExpectedFindings
             .In(program.PaddedSource)
             .Where(comment => !rulesWithoutPlaces.Any(comment.StartsWith))
+            .Except(holders.Select(Describe))
             .ToHashSet();
         List<Place> places = [.. coverage.Copies, .. coverage.Counters];
         var listed = places.SelectMany(place => place.Reasons);

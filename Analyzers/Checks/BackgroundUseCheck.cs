@@ -176,11 +176,13 @@ internal sealed class BackgroundUseCheck : Check
                 || (IsPassedOn(read) && IsOnlyAwaited(function, read.Result, seen))
             );
 
+    /// <summary>A model that calls a delegate, as in <c>task.ContinueWith(_ => copy.Dispose())</c>, lets that code see the end of the task.</summary>
     private static bool IsPassedOn(Instruction read) =>
         read.Op == OpCode.Move
         || (
-            read.Data is Callee { Kind: CalleeKind.Inline, Body.Kind: FunctionKind.Synthetic }
+            read.Data is Callee { Kind: CalleeKind.Inline, Body: { Kind: FunctionKind.Synthetic } model }
             && read.Type?.Has(TypeTraits.Task) == true
+            && !CallTree.Contains(model, step => step.Op == OpCode.Invoke, _ => true)
         );
 
     /// <summary>Code that drops a task with a rented buffer may know that the task completes at once, so that stays undecided.</summary>

@@ -71,6 +71,12 @@ internal sealed class Caches(
         return isLibraryCache || slots.Exists(IsStorage);
     }
 
+    /// <summary><c>_hot[id] = cache.Get(id);</c> in a class that lends from <c>_hot</c>. Nothing shows that this second cache counts.</summary>
+    public bool EntersOtherCache(Chain chain) =>
+        chain is { Start: SourceScope { Source.ContainingType: var origin }, Fact.Write.Place.Head: var outermost }
+        && IsStorage(outermost)
+        && !graph.Shapes.Of(outermost.Field!.ContainingType).MayBe(origin);
+
     /// <summary>Whether a field is in a cache, or in a class that is nested in one.</summary>
     public bool IsInCache(Slot slot) =>
         slot.Field?.ContainingType is { } owner && (Classes.Contains(owner) || Classes.Contains(owner.ContainingType));

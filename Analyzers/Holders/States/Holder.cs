@@ -40,7 +40,7 @@ internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode
     public ISymbol? Counter { get; init; }
 
     /// <summary>The store is harmless for a reason that the paths do not know: a cache's storage, a pin, or the size of an entry's payload.</summary>
-    public bool OverrulesPaths { get; init; } = State == HolderState.Cache;
+    public bool OverrulesPaths { get; init; }
 
     /// <summary>The holder has the bytes, and gets no warning for them. So a flow must go on through it.</summary>
     public bool MayBeCounted { get; init; } = State == HolderState.Counted;
