@@ -549,3 +549,15 @@ namespace HelperReturnsItsTaskThroughWhenAny.Undecided
         private Task<CachedEntries> FirstAsync() => Task.WhenAny(reader.ReadAsync()).Unwrap(); // MT5001
     }
 }
+
+namespace ContinuationDisposesAfterTheWork.Correct
+{
+    public sealed class Worker
+    {
+        public void Start(Cache cache)
+        {
+            var lease = cache.RentReported();
+            _ = Task.Run(() => Console.Write(lease.Count)).ContinueWith(_ => lease.Dispose()); // MT5001
+        }
+    }
+}

@@ -39,7 +39,8 @@ internal sealed class Caches(
             SymbolEqualityComparer.Default
         );
 
-    public bool IsStorage(Slot slot) => Storage.Contains(slot) && IsInCache(slot);
+    /// <summary>The cache itself declares the field. An object of a nested class may be kept anywhere.</summary>
+    public bool IsStorage(Slot slot) => Storage.Contains(slot) && Classes.Contains(slot.Field!.ContainingType);
 
     /// <summary>For an insertion into a .NET collection of a cache that is not its storage, that storage. Otherwise null.</summary>
     public Slot? StorageBeside(Arrival arrival) =>
@@ -68,7 +69,7 @@ internal sealed class Caches(
 
         // The storage of a generic cache is reached through the field that has the cache.
         var isLibraryCache = !graph.Shapes.HasSource(field.Type!) && DeclaresSource(field.Type!);
-        return isLibraryCache || slots.Exists(IsStorage);
+        return isLibraryCache || slots.Exists(slot => Storage.Contains(slot) && IsInCache(slot));
     }
 
     /// <summary><c>_hot[id] = cache.Get(id);</c> in a class that lends from <c>_hot</c>. Nothing shows that this second cache counts.</summary>
