@@ -31,11 +31,8 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         }
 
         // _jobs.Dequeue().Owner.Keep(copy): the job is dropped, but others may refer to its owner too.
-        if (
-            owners > 0
-            && write.OwnField is not null
-            && node is { Allocation: Allocation.Fixed, Shape.Kind: ShapeKind.Object }
-        )
+        var isRemovedElement = node is { Allocation: Allocation.Fixed, Shape.Kind: ShapeKind.Object };
+        if (isRemovedElement && owners > 0 && write.OwnField is not null)
             Keep(
                 GetsNewObject(write.Place!.Head)
                     ? new(step.Scope, node, step.Fact with { IsPossible = true }, step)
