@@ -23,9 +23,11 @@ public sealed class OwnCacheFixTests
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
-        // A counter is unused once its only update has gone to the right one.
+        // A counter is unused once its only update has gone to the right one. A fix subtracts an element at its removal, before any send.
         Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
-            IsFaultOrDoubt(finding) && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)
+            IsFaultOrDoubt(finding)
+            && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)
+            && !IsUndecidedSend(finding)
         );
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
@@ -51,6 +53,9 @@ public sealed class OwnCacheFixTests
         Assert.Contains(await workspace.FindingsAsync(), finding => finding.Severity == DiagnosticSeverity.Warning);
         return workspace;
     }
+
+    private static bool IsUndecidedSend(Diagnostic finding) =>
+        finding.Id == "MT5001" && finding.Properties.GetValueOrDefault(FindingProperties.HolderKind) == "Await";
 
     private static bool IsFaultOrDoubt(Diagnostic finding) =>
         finding.Severity == DiagnosticSeverity.Warning || finding.Id == "MT5001";
