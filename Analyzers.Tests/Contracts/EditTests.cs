@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using MemTrace.Analyzers.Names;
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Text;
 using Xunit;

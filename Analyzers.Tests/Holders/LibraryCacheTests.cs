@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 

@@ -13,29 +13,26 @@ public class LayerTests
     /// <summary>The layers that know nothing of Roslyn.</summary>
     private static readonly string[] Core =
     [
-        "Ir",
-        "Models",
-        "Flows",
-        "Domain",
-        "Execution",
-        "Checks",
-        "Counters",
-        "Verdicts",
+        "Paths.Ir",
+        "Paths.Models",
+        "Paths.Flows",
+        "Paths.Domain",
+        "Paths.Execution",
+        "Paths.Checks",
+        "Paths.Verdicts",
+        "Counters.Tallies",
     ];
 
     /// <summary>The layers that read symbols and syntax.</summary>
     private static readonly string[] Front =
     [
-        "Threading",
-        "Options",
-        "Symbols",
-        "Spellings",
-        "Names",
+        "Common",
         "Contracts",
         "Generator",
-        "Lowering",
-        "Inference",
-        "Driver",
+        "Paths.Lowering",
+        "Paths.Inference",
+        "Paths.Members",
+        "Counters.Members",
         "Holders",
         "Rules",
     ];
@@ -46,8 +43,13 @@ public class LayerTests
     [Fact]
     public void Every_folder_is_a_layer()
     {
-        var folders = Directory.GetDirectories(Path.Combine(Repository.Folder, "Analyzers")).Select(Path.GetFileName);
-        Assert.Equal(Layers.Order(), folders.Except(["bin", "obj"]).Order());
+        var folders =
+            from top in FoldersIn("").Except(["bin", "obj"])
+            from layer in Layers.Contains(top)
+                ? [top]
+                : FoldersIn(top).Select(inner => $"{top}.{inner}").DefaultIfEmpty(top)
+            select layer;
+        Assert.Equal(Layers.Order(), folders.Order());
     }
 
     /// <summary>A file can reach another layer only by its name, as long as its own namespace is that of its folder.</summary>
@@ -62,8 +64,8 @@ public class LayerTests
                 (
                     node is BaseNamespaceDeclarationSyntax own
                     && !own.Name.ToString().StartsWith(Root + layer, StringComparison.Ordinal)
-                ) || later.Contains(NamespaceIn(node))
-            select $"{tree.FilePath}: {NamespaceIn(node) ?? "namespace"}"
+                ) || later.Any(other => Names(node, other))
+            select $"{tree.FilePath}: {node as NameSyntax}"
         );
 
     [Fact]
@@ -89,27 +91,31 @@ public class LayerTests
     [Fact]
     public void No_engine_type_is_partial() =>
         Assert.Empty(
-            from tree in Parse([.. Core, "Lowering", "Inference", "Driver"])
+            from tree in Parse([
+                .. Core,
+                "Paths.Lowering",
+                "Paths.Inference",
+                "Paths.Members",
+                "Counters.Members",
+                "Rules.Driver",
+            ])
             from type in tree.GetRoot().DescendantNodes().OfType<TypeDeclarationSyntax>()
             where type.Modifiers.Any(SyntaxKind.PartialKeyword)
             select type.Identifier.Text
         );
 
-    /// <summary>The name that follows the root namespace, or that starts a qualified type name.</summary>
-    private static string? NamespaceIn(SyntaxNode node) =>
-        node switch
-        {
-            QualifiedNameSyntax { Left: var left, Right: var right } when left + "." == Root => right.ToString(),
-            QualifiedNameSyntax { Left: IdentifierNameSyntax first } => first.ToString(),
-            _ => null,
-        };
+    /// <summary>Whether a name is that of a layer, in full or as the start of a qualified type name.</summary>
+    private static bool Names(SyntaxNode node, string layer) =>
+        node is QualifiedNameSyntax name
+        && (name.ToString() == Root + layer || $".{layer}".EndsWith($".{name.Left}", StringComparison.Ordinal));
+
+    private static string FolderOf(string layer) => Path.Combine([Repository.Folder, "Analyzers", .. layer.Split('.')]);
+
+    private static IEnumerable<string> FoldersIn(string layer) =>
+        new DirectoryInfo(FolderOf(layer)).GetDirectories().Select(folder => folder.Name);
 
     private static IEnumerable<SyntaxTree> Parse(string[] layers) =>
         from layer in layers
-        from path in Directory.GetFiles(
-            Path.Combine(Repository.Folder, "Analyzers", layer),
-            "*.cs",
-            SearchOption.AllDirectories
-        )
+        from path in Directory.GetFiles(FolderOf(layer), "*.cs", SearchOption.AllDirectories)
         select CSharpSyntaxTree.ParseText(File.ReadAllText(path), path: path);
 }

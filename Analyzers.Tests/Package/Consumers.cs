@@ -82,7 +82,7 @@ public sealed class Consumers : IAsyncLifetime
         Assert.True(File.Exists(path), _build.Output);
         Assert.All(Messages(consumer), message => Assert.Matches(" (MT|MEMTRACE)", message.Code));
         IReadOnlyList<SarifResult> findings = SarifLog.Read(path);
-        Assert.DoesNotContain(findings, finding => finding.Message.Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
+        Assert.DoesNotContain(findings, finding => finding.Message.Contains(Analyzers.Paths.Members.Failures.Prefix, StringComparison.Ordinal));
         return findings;
     }
 

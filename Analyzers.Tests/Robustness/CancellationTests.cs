@@ -1,8 +1,8 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;

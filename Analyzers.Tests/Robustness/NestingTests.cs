@@ -1,6 +1,6 @@
 using System.Text;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Analyzers.Verdicts;
 
 namespace MemTrace.Analyzers.Tests.Robustness;
 

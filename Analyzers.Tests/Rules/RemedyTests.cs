@@ -1,5 +1,5 @@
 using System.Globalization;
-using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;

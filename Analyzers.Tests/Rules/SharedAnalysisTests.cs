@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Analyzers.Threading;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;

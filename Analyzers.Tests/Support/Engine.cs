@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Support;

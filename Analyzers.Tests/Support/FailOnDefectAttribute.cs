@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Tests.Support;
 using Xunit.v3;
 

@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Analyzers.Tests.Support;
 

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Support;

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 
 namespace MemTrace.Analyzers.Contracts;
 

@@ -1,5 +1,5 @@
-using MemTrace.Analyzers.Spellings;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;

@@ -1,7 +1,7 @@
-using MemTrace.Analyzers.Spellings;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Symbols;
 
 namespace MemTrace.Analyzers.Contracts;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Spellings;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
-using MemTrace.Analyzers.Symbols;
-using MemTrace.Analyzers.Names;
 
 namespace MemTrace.Analyzers.Contracts;
 

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
-using MemTrace.Analyzers.Symbols;
 
 namespace MemTrace.Analyzers.Contracts;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
-using MemTrace.Analyzers.Names;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

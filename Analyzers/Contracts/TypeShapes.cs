@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
-using MemTrace.Analyzers.Spellings;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;

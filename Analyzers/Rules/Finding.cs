@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules;

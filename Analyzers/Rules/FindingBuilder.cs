@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

@@ -1,7 +1,7 @@
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;

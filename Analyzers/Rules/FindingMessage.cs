@@ -1,6 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

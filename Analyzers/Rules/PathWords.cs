@@ -1,8 +1,8 @@
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

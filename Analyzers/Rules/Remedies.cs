@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Analyzers.Rules;
 

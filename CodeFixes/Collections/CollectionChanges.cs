@@ -1,9 +1,8 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Models;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;

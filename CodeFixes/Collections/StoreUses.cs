@@ -1,7 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Models;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Paths.Models;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;

@@ -1,9 +1,9 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 

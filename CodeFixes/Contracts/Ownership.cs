@@ -1,7 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;

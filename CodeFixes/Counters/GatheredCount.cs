@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;

@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;

@@ -1,6 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Models;
+using MemTrace.Analyzers.Paths.Models;
 using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

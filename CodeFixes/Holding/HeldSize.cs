@@ -1,5 +1,4 @@
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;

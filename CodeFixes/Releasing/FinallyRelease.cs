@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;

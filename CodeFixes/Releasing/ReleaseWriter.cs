@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;

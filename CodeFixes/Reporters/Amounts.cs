@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
 
 namespace MemTrace.CodeFixes.Reporters;
 

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Verdicts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;

@@ -2,8 +2,8 @@ using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Symbols;
 using MemTrace.CodeFixes.Copies;
 
 namespace MemTrace.CodeFixes.Reporters;

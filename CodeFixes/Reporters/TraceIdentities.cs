@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

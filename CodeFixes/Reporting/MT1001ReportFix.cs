@@ -3,7 +3,7 @@ using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;

@@ -66,7 +66,7 @@ internal static class ProgramJudge
             .GetAnalyzerDiagnosticsAsync(cancellationToken).ConfigureAwait(false);
         if (crash is not null)
             throw crash;
-        Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.ToString().Contains(Analyzers.Driver.Failures.Prefix, StringComparison.Ordinal));
+        Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.ToString().Contains(Analyzers.Paths.Members.Failures.Prefix, StringComparison.Ordinal));
         var byTree = diagnostics.ToLookup(diagnostic => diagnostic.Location.SourceTree);
         return [.. trees.Select((tree, i) => byTree[tree].Where(diagnostic => diagnostic.Id is not ("MT1006" or "MT1009")).Select(diagnostic => Finding(diagnostic, roots[i], LoadedPrograms.Prefix(i).Length)).ToImmutableArray())];
     }

@@ -1,6 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Options;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Names;
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

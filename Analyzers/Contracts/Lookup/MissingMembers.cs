@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using static MemTrace.Analyzers.Contracts.AnnotationProblemKind;

@@ -1,7 +1,7 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Models;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;

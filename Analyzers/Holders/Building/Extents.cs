@@ -1,5 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 

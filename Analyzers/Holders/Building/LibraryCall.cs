@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 

@@ -1,6 +1,5 @@
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Models;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Graph;

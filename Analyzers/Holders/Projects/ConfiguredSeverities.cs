@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Threading;
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Projects;

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 

@@ -1,6 +1,7 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;

@@ -1,8 +1,8 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Names;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;

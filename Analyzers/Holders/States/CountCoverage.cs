@@ -1,6 +1,7 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 
 namespace MemTrace.Analyzers.Holders.States;
 

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;

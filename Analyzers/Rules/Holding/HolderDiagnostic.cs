@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Paths.Members;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;

@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Analyzers.Rules.Releasing;
 

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Options;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules.Holding;
-using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

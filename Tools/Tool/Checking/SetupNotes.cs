@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Options;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 

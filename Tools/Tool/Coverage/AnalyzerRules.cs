@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Analyzers.Rules.Reporting;
-using MemTrace.Analyzers.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

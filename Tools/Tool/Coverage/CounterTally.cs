@@ -1,8 +1,10 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Counters.Members;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Coverage;

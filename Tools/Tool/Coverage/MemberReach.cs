@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Tool.Coverage;
 

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Coverage;

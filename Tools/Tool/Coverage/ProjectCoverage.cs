@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

@@ -1,6 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
 

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
-using MemTrace.Analyzers.Options;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

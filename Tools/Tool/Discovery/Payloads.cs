@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Discovery;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Execution;
+using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Projects;
 

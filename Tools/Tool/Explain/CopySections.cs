@@ -1,5 +1,5 @@
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Tool.Explain;
 

@@ -1,7 +1,8 @@
-using MemTrace.Analyzers.Counters;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Counters.Members;
+using MemTrace.Analyzers.Counters.Tallies;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Explain;

@@ -1,8 +1,9 @@
-using MemTrace.Analyzers.Checks;
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Checks;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

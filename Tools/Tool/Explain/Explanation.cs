@@ -1,7 +1,7 @@
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Lowering;
-using MemTrace.Analyzers.Options;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 

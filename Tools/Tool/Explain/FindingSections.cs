@@ -1,8 +1,9 @@
 using System.Globalization;
-using MemTrace.Analyzers.Driver;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 

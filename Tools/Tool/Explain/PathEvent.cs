@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Tool.Explain;
 

@@ -1,7 +1,7 @@
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Ir;
-using MemTrace.Analyzers.Lowering;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Tool.Explain;

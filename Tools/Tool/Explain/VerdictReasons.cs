@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Domain;
-using MemTrace.Analyzers.Execution;
-using MemTrace.Analyzers.Verdicts;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Tool.Explain;
 

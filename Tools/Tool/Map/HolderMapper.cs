@@ -1,10 +1,10 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
-using MemTrace.Analyzers.Symbols;
-using MemTrace.Analyzers.Verdicts;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;

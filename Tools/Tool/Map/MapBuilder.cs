@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Symbols;
+using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;

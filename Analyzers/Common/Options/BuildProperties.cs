@@ -1,0 +1,36 @@
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Common;
+
+/// <summary>The MSBuild properties that the analyzers and fixes read. An unset property arrives as an empty string.</summary>
+internal static class BuildProperties
+{
+    public const string Pools = "build_property.MemTracePools";
+    public const string FollowReferences = "build_property.MemTraceFollowReferences";
+    public const string LibraryCaches = "build_property.MemTraceLibraryCaches";
+    private const string TestProject = "build_property.IsTestProject";
+    private const string Fixes = "build_property.MemTraceFixes";
+
+    public static bool ChecksPools(AnalyzerOptions options) => IsOn(options, Pools);
+
+    public static string? InvalidPoolsValue(AnalyzerOptions options) =>
+        Read(options, Pools) is { Length: > 0 } value && !bool.TryParse(value, out _) ? value : null;
+
+    public static bool FollowsReferences(AnalyzerOptions options) => IsOn(options, FollowReferences);
+
+    public static bool ChecksLibraryCaches(AnalyzerOptions options) => IsOn(options, LibraryCaches);
+
+    /// <summary>Null if the project does not say.</summary>
+    public static bool? IsTestProject(AnalyzerOptions options) =>
+        bool.TryParse(Read(options, TestProject), out var isTest) ? isTest : null;
+
+    /// <summary>A misspelled value counts as <c>Attributes</c>, so that a typo cannot change what a program does.</summary>
+    public static bool FixesOnlyAttributes(AnalyzerOptions options) =>
+        Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
+
+    private static bool IsOn(AnalyzerOptions options, string key) =>
+        bool.TryParse(Read(options, key), out var isOn) && isOn;
+
+    private static string Read(AnalyzerOptions options, string key) =>
+        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";
+}

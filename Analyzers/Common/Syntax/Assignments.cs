@@ -1,0 +1,33 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Common.Syntax;
+
+/// <summary>Finds the variables that code may assign, without binding it.</summary>
+internal static class Assignments
+{
+    public static IEnumerable<string> NamesIn(SyntaxNode code) =>
+        code.DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Where(MayBeWritten)
+            .Select(name => name.Identifier.ValueText);
+
+    /// <summary>Whether a use is a statement that only changes its variable.</summary>
+    public static bool IsOnlyWritten(ExpressionSyntax use) =>
+        MayBeWritten(use) && use.Parent?.Parent is ExpressionStatementSyntax;
+
+    public static bool MayBeWritten(ExpressionSyntax use) =>
+        use.Parent switch
+        {
+            MemberAccessExpressionSyntax access => access.Name == use && MayBeWritten(access),
+            MemberBindingExpressionSyntax or ParenthesizedExpressionSyntax => MayBeWritten(
+                (ExpressionSyntax)use.Parent
+            ),
+            AssignmentExpressionSyntax assignment => assignment.Left == use,
+            ArgumentSyntax argument => argument.Parent is TupleExpressionSyntax
+                || !argument.RefKindKeyword.IsKind(SyntaxKind.None),
+            PrefixUnaryExpressionSyntax unary => !unary.IsKind(SyntaxKind.LogicalNotExpression),
+            var other => other is PostfixUnaryExpressionSyntax or RefExpressionSyntax,
+        };
+}

@@ -1,0 +1,58 @@
+using MemTrace.Analyzers.Counters.Tallies;
+using MemTrace.Analyzers.Paths.Domain;
+
+namespace MemTrace.Analyzers.Counters.Members;
+
+/// <summary>Decides which mismatches of a counter are shown, once those of all members are known.</summary>
+/// <param name="users">The code that uses the counter.</param>
+/// <param name="subtractsRemovals">Some member subtracts the sizes of elements, or a counter gets the same amounts as this trace.</param>
+internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
+{
+    public (List<Mismatch> Faults, Mismatch? Doubt) Apply(List<Mismatch> all)
+    {
+        var found = all.Select(mismatch => Weigh(mismatch, all)).OrderBy(mismatch => mismatch.Site.Position).ToList();
+        if (found.Find(SpoilsCounter) is { } whole)
+            return ([], IsShownDoubt(whole) ? whole : null);
+        var faults = found.FindAll(IsShownFault);
+        return (faults, found.Find(doubt => IsShownDoubt(doubt) && !faults.Exists(fault => fault.Site == doubt.Site)));
+    }
+
+    /// <summary>An update without a change to a collection may count something else, if another such update takes it back.</summary>
+    private Mismatch Weigh(Mismatch mismatch, List<Mismatch> all) =>
+        mismatch.Sign != 0
+        && ((mismatch.Sign > 0 && !subtractsRemovals) || all.Exists(other => other.Sign == -mismatch.Sign))
+            ? mismatch with
+            {
+                Kind = MismatchKind.OtherAmount,
+                Reason = Mismatch.NoElement,
+                DependsOnCallers = false,
+            }
+            : mismatch;
+
+    /// <summary>A counter that changes for other reasons, and never for a removal, may only seem to measure the collection.</summary>
+    private bool SpoilsCounter(Mismatch mismatch) =>
+        mismatch.Kind is MismatchKind.Disagreement or MismatchKind.InFlight
+        || (mismatch.Kind == MismatchKind.OtherAmount && users.Counter.IsCounter && !subtractsRemovals);
+
+    /// <summary>Other code may subtract from a trace what this type removes. A replaced element goes to no other code.</summary>
+    private bool IsShownFault(Mismatch mismatch)
+    {
+        var isOwnDuty =
+            users.Counter.IsCounter || subtractsRemovals || (mismatch.IsReplacement && users.SubtractsFromTrace());
+        return mismatch.Kind is MismatchKind.Fault or MismatchKind.OnException && isOwnDuty;
+    }
+
+    /// <summary>A trace counts much else by its nature. Its doubts are about an element, or a subtraction that undoes nothing.</summary>
+    private bool IsShownDoubt(Mismatch mismatch)
+    {
+        var isAboutElement =
+            mismatch is { Kind: MismatchKind.Unclear } and ({ HasUpdate: true } or { Change: not null });
+        var isStraySubtraction =
+            mismatch is { Kind: MismatchKind.OtherAmount, Sign: < 0, DependsOnCallers: true, IsFromContent: false };
+        var mayBeWrongSubtraction =
+            mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true, Sign: 0, Change: ChangeKind.Removed };
+        var mattersForTrace = mayBeWrongSubtraction || (subtractsRemovals && (isAboutElement || isStraySubtraction));
+        return mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
+            && (users.Counter.IsCounter || mattersForTrace);
+    }
+}

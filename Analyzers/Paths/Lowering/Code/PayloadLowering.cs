@@ -1,0 +1,188 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Models;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Paths.Lowering;
+
+/// <summary>Lowers what a call does to borrowed payload. The rows of <c>Payload.models</c> say which calls copy it.</summary>
+internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
+{
+    private readonly IMethodSymbol _method = call.Method;
+
+    /// <summary>The type of the object that the call makes or returns. An untyped copy has the type of its original.</summary>
+    private ITypeSymbol ResultType =>
+        call.IsCreation ? _method.ContainingType
+        : _method.ReturnType.SpecialType == SpecialType.System_Object && HasRow("copies") ? ReceiverType
+        : _method.ReturnType;
+
+    private ITypeSymbol ReceiverType => call.Instance?.WithoutConversions().Type ?? _method.ContainingType;
+
+    /// <summary>The receiver, if there is one, and the arguments that are passed by value.</summary>
+    private List<(int Value, ITypeSymbol Type)> Operands
+    {
+        get
+        {
+            var arguments = _method
+                .Parameters.Where(parameter => parameter.RefKind is RefKind.None or RefKind.In)
+                .Select(parameter => (call.OperandFor(parameter), TypeOf(parameter)));
+            return call.Operands.Length > _method.Parameters.Length
+                ? [(call.Operands[0], _method.ContainingType), .. arguments]
+                : [.. arguments];
+        }
+    }
+
+    /// <summary>Whether the call returns a new object with the bytes of its only operand.</summary>
+    public bool IsClone =>
+        HasRow("copies") && call.Operands.Length == 1 && code.TypeOf(ResultType)!.Has(TypeTraits.ByteBuffer);
+
+    /// <summary>A model of a list would look at the bytes one by one.</summary>
+    public bool TakesBytesAsWhole => WritesBytes || MakesGrowingBuffer;
+
+    private bool MakesGrowingBuffer =>
+        code.Context.Contracts.HasLenders
+        && call.IsCreation
+        && IsBytesOrText(ResultType)
+        && code.TypeOf(ResultType)!.Has(TypeTraits.Growing);
+
+    /// <summary>Whether the call puts bytes into its receiver.</summary>
+    private bool WritesBytes =>
+        code.Context.Contracts.HasLenders
+        && HasRow("writes")
+        && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
+
+    /// <summary>Whether the call makes a writer or stream around its first argument.</summary>
+    public bool MakesWriter =>
+        code.Context.Contracts.HasLenders
+        && call.IsCreation
+        && call.Operands.Length > 0
+        && (HasRow("feeds") || Creations.IsOverFixedBytes(_method));
+
+    private bool MayResizeReceiver =>
+        code.Context.Contracts.HasReports
+        && (HasRow("writes") || HasRow("resizes"))
+        && ByteHolders.IsOne((call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type);
+
+    /// <summary>Lowers what comes before the call: a task holds the values that it gets.</summary>
+    public void LowerStart(bool isAwaited)
+    {
+        // The members of a task only combine tasks and results, unless they get work to do.
+        var isCombinator =
+            _method.ContainingType.IsTask()
+            && !_method.Parameters.Any(parameter => parameter.Type.TypeKind == TypeKind.Delegate);
+        var startsTask = _method.ReturnType.IsTask() && !isCombinator;
+        if (code.Context.Contracts.HasLenders && (isAwaited || startsTask))
+            code.Do(OpCode.Check, [.. HeldOperands()], isAwaited ? Boundary.Awaited : Boundary.Started);
+    }
+
+    /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
+    public int LowerEnd(int result)
+    {
+        if (ReservationOf(result) is { } reservation)
+        {
+            var isUntested = call.Arguments is [{ Parent.Parent: IExpressionStatementOperation }, ..];
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), reservation], isUntested);
+        }
+
+        if (MayResizeReceiver)
+            code.Do(OpCode.Resize, [call.Operands[0]]);
+        if (!code.Context.Contracts.HasLenders)
+            return result;
+        if (MakesWriter)
+            return code.Emit(OpCode.Attach, [call.Operands[0], result], type: code.TypeOf(ResultType));
+        var encodes = HasRow("encodes");
+        var objects = Operands
+            .FindAll(operand => encodes || IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
+            .ConvertAll(operand => operand.Value);
+        var copies = encodes || HasRow("copies") || (code.MayHavePayloadText && HasRow("edits"));
+        if (copies && IsBytesOrText(ResultType))
+        {
+            code.MayHavePayloadText |= ResultType.SpecialType == SpecialType.System_String;
+            return objects.Count == 0
+                ? result
+                : code.Emit(OpCode.CopyPayload, [result, .. objects], Source(Loan.Payload));
+        }
+
+        if (HasRow("parses") && !PlainTypes.IsScalar(ResultType))
+            code.Do(OpCode.WritePayload, [result, .. objects], Source(Loan.Parsed));
+        else if (HasRow("copies") && objects is [_, .., var last])
+            code.Do(OpCode.WritePayload, [last, .. objects.Take(objects.Count - 1)], Source(Loan.Payload));
+        else if (encodes || WritesBytes)
+            code.Do(OpCode.WritePayload, [.. objects], Source(Loan.Payload));
+
+        return result;
+    }
+
+    public static bool IsBytesOrText(ITypeSymbol type) =>
+        (TypeShapes.ElementOf(type) ?? SegmentElement(type))?.SpecialType
+            is SpecialType.System_Byte
+                or SpecialType.System_Char;
+
+    private static ITypeSymbol? SegmentElement(ITypeSymbol type) =>
+        type.MetadataName == "ReadOnlySequence`1" ? HeldIn(type) : null;
+
+    /// <summary>Such as a stream, a writer or a reader. Tokens, numbers and collections of other elements hold none.</summary>
+    private static bool MayHoldBytes(ITypeSymbol type) =>
+        (type.IsReferenceType || type.IsRefLikeType) && TypeShapes.ElementOf(type) is null;
+
+    /// <summary>Only the argument shows what an <c>Array</c> holds.</summary>
+    private ITypeSymbol TypeOf(IParameterSymbol parameter) =>
+        parameter.Type.SpecialType == SpecialType.System_Array
+        && call.ArgumentFor(parameter)?.Value.WithoutConversions().Type is { } array
+            ? array
+            : parameter.Type;
+
+    /// <summary>A task cannot hold a span, and the result of another task does not exist yet. A string may be decoded payload.</summary>
+    private static bool CanBeHeld(ITypeSymbol type) =>
+        !type.IsRefLikeType
+        && !type.IsTask()
+        && (type.SpecialType == SpecialType.System_String || !PlainTypes.IsPlain(type));
+
+    private IEnumerable<int> HeldOperands() =>
+        call
+            .Operands.Take(call.Instance is null || call.Instance.Type.IsTask() ? 0 : 1)
+            .Concat(_method.Parameters.Where(parameter => CanBeHeld(parameter.Type)).Select(call.OperandFor));
+
+    /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>
+    private int? ReservationOf(int result)
+    {
+        if (!_method.IsInSource() && ModelTable.Shipped.HasTag("reserves", _method.ContainingType.Name, _method.Name))
+            return code.Choose(result, () => call.Operands[0], code.Null);
+        var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
+        return IsReservation(_method, code.Context) ? given.Append(result).First() : null;
+    }
+
+    /// <summary>A trace that takes a number, and gives out something that is reported already, has reserved that many bytes.</summary>
+    public static bool IsReservation(IMethodSymbol method, LoweringContext context)
+    {
+        var contract = context.Contracts.For(method);
+        var isReported = contract
+            .Parameters.Select(parameter => parameter.Tracks)
+            .Append(contract.Tracks)
+            .Any(tracks => tracks?.Portion == MemoryPortion.None);
+        return isReported
+            && method.Parameters is [var amount, ..]
+            && NumericTypes.IsNumeric(amount.Type)
+            && context.TypeOf(method.ContainingType).Has(TypeTraits.Trace);
+    }
+
+    /// <summary>A copy in a destination is not the destination itself, so it has a type of its own.</summary>
+    private Acquisition Source(Loan loan)
+    {
+        var compilation = code.Context.Compilation;
+        var type = IsBytesOrText(ResultType)
+            ? ResultType
+            : compilation.CreateArrayTypeSymbol(compilation.GetSpecialType(SpecialType.System_Byte));
+        return ContractLowering.Loaned(code, MemberWords.Of(_method), type, loan) with
+        {
+            IsExpanded = HasRow("expands"),
+            SizeUses = copy => code.Context.SizeFlowsOf(code.Member.Method.ContainingType).Of(copy),
+        };
+    }
+
+    private bool HasRow(string tag) =>
+        _method.IsLibrary()
+        && ModelTable.Shipped.HasTag(tag, _method.ContainingType.Name, call.IsCreation ? "new" : _method.Name);
+}

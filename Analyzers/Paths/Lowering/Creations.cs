@@ -1,0 +1,68 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
+using MemTrace.Analyzers.Paths.Models;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Paths.Lowering;
+
+/// <summary>Looks up in the source how the object in a variable was made. The paths of a member seldom see that.</summary>
+internal static class Creations
+{
+    private const int MaxAssignments = 4;
+
+    /// <summary>The expression that a value comes from, through variables that are assigned once. A writer stands for its channel.</summary>
+    public static IOperation? Of(LoweringContext context, IOperation? value)
+    {
+        for (var i = 0; i < MaxAssignments; i++)
+        {
+            value = value?.WithoutConversions();
+            if (value is IPropertyReferenceOperation { Property.ContainingType.Name: "Channel" } writer)
+                value = writer.Instance;
+            var variable = (value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local;
+            if (variable is null)
+                return value;
+            value = ValuesOf(context, variable) is [var only] ? Bind(context, only) : null;
+        }
+
+        return null;
+    }
+
+    /// <summary>The constructors of the objects in a field, as in <c>readonly ISink _sink = new Hasher();</c>. None if it may get any other value.</summary>
+    public static List<IMethodSymbol> ConstructorsFor(LoweringContext context, ISymbol field)
+    {
+        var isSetOnlyByItsType =
+            field.DeclaredAccessibility == Accessibility.Private
+            || field is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null, IsVirtual: false };
+        var made = (isSetOnlyByItsType ? ValuesOf(context, field) : []).ConvertAll(value =>
+            (Bind(context, value) as IObjectCreationOperation)?.Constructor
+        );
+        return made is [] || made.Contains(null) || HasOtherWrites() ? [] : [.. made.OfType<IMethodSymbol>()];
+
+        // Such as 'Interlocked.Exchange(ref _sink, other)'.
+        bool HasOtherWrites() =>
+            context.NamesAround(field).UsesOf(field.Name).Count(Assignments.MayBeWritten)
+            > context.Fields.AssignedValues(field).Count();
+    }
+
+    /// <summary>Whether a constructor makes a buffer that cannot grow, as in <c>new MemoryStream(page)</c>.</summary>
+    public static bool IsOverFixedBytes(IMethodSymbol constructor) =>
+        constructor.Parameters is [{ Type: IArrayTypeSymbol }, ..]
+        && ModelTable.Shipped.HasTag("grows", constructor.ContainingType.Name, "*")
+        && ModelTable.Shipped.HasTag("wraps", constructor.ContainingType.Name, "new");
+
+    private static List<ExpressionSyntax> ValuesOf(LoweringContext context, ISymbol variable)
+    {
+        if (
+            variable.DeclaringSyntaxReferences is not [var declaration]
+            || !context.Compilation.ContainsSyntaxTree(declaration.SyntaxTree)
+        )
+            return [];
+        var initial = declaration.GetSyntax(context.Cancellation).ChildNodes().OfType<EqualsValueClauseSyntax>();
+        return [.. initial.Select(clause => clause.Value), .. context.Fields.AssignedValues(variable)];
+    }
+
+    private static IOperation? Bind(LoweringContext context, ExpressionSyntax value) =>
+        context.ModelOf(value.SyntaxTree).GetOperation(value, context.Cancellation);
+}

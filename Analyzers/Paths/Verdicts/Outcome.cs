@@ -1,0 +1,106 @@
+using MemTrace.Analyzers.Paths.Checks;
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+
+namespace MemTrace.Analyzers.Paths.Verdicts;
+
+/// <summary>The verdicts for one entry function.</summary>
+/// <param name="Verdicts">A clean copy has none.</param>
+/// <param name="Runs">The exploration that they come from. There is none if the analysis has failed.</param>
+internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
+{
+    /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
+    public List<Attempt> Attempts { get; } = [];
+
+    public bool RanOutOfBudget => Has(DoubtKind.OutOfBudget);
+
+    public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);
+
+    public int Doubts => Verdicts.Count - Faults;
+
+    public IEnumerable<CopyEnd> Ends => Runs.SelectMany(run => run.Copies.Ends);
+
+    public IEnumerable<Violation> Violations => Runs.SelectMany(run => run.Exploration.Violations);
+
+    public IEnumerable<KeptPath> KeptPaths => Runs.SelectMany(run => run.Checks.KeptCopies.Paths);
+
+    public Summary Summary => field ??= Summarize();
+
+    /// <summary>Explores once.</summary>
+    public static Outcome Of(Function entry, Site member, ExecutionOptions options)
+    {
+        var run = Run.Of(entry, options);
+        var doubt = run.Copies.Abandoned.FirstOrDefault().Doubt;
+        List<Verdict> verdicts =
+        [
+            .. new CopyVerdicts(run, options).Decide(),
+            .. run.Checks.Contracts.ReportedParameters.Select(report => new Verdict(
+                FindingKind.UnmentionedReport,
+                report.Key,
+                null
+            )
+            {
+                Report = report.Value,
+                Doubt = doubt,
+            }),
+            .. Gaps.AbandonedCopies(run, member),
+            .. Gaps.OwnDoubts(run, member),
+        ];
+        var seemsClean = verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion);
+        if ((Gaps.UnexploredCode(run, member) ?? (seemsClean ? Gaps.EndlessLife(run, member) : null)) is { } gap)
+            verdicts.Add(gap);
+        if (options.Doubt is { } reason)
+            verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });
+        if (options.Observer is null)
+            run.Exploration.DropPaths();
+        return new(verdicts, [run]);
+    }
+
+    public bool Has(DoubtKind kind) => Verdicts.Exists(verdict => verdict.Doubt?.Kind == kind);
+
+    public bool HasEntered(Function function) => Runs.Any(run => run.Coverage.Entered.ContainsKey(function));
+
+    /// <summary>Whether a function has run, itself or through its summary.</summary>
+    public bool HasRun(Function function) =>
+        HasEntered(function) || Runs.Any(run => run.Coverage.Summarized.Contains(function));
+
+    public bool HasSkipped(Callee callee) => Runs.Any(run => run.Coverage.Skipped.Contains(callee));
+
+    private Summary Summarize()
+    {
+        var leavesCopies = Runs.Any(run => run.Checks.Summary.LeavesCopies || run.Copies.FillsArgument);
+
+        // Whether such a fault happens depends on the caller, so the body runs there.
+        var hasLatentFault = Verdicts.Exists(verdict =>
+            verdict.Example
+                is {
+                    Kind: not ViolationKind.Exposed,
+                    Copy: { IsPayload: true } or { Origin.Source.Kind: not AcquisitionKind.Call }
+                }
+        );
+        if (RanOutOfBudget)
+            return Summary.Unfinished;
+        var summary =
+            Runs is [{ Copies.FillsArgument: false } only] && !hasLatentFault
+                ? only.Checks.Summary.ToSummary()
+                : new(leavesCopies, []);
+        return summary with
+        {
+            LeavesCopiesToOtherTypes = Runs.Any(run =>
+                run.Checks.Summary.LeavesCopiesToOtherTypes || run.Copies.FillsArgument
+            ),
+            BorrowUse = FindBorrowUse(),
+        };
+    }
+
+    /// <summary>A caller may rule out a fault by its arguments, so it has to run a member that has one.</summary>
+    private BorrowUse FindBorrowUse() =>
+        Runs is [{ Copies.FillsArgument: false } run]
+        && !Verdicts.Exists(verdict => verdict is { IsAboutBorrowedBytes: true, IsSuggestion: false, Doubt: null })
+            ? run.Checks.Summary.BorrowUse
+            : BorrowUse.Any;
+
+    public string? NameOf(Origin origin) =>
+        Runs.Select(run => run.Copies.NameOf(origin)).FirstOrDefault(name => name is not null);
+}
