@@ -60,7 +60,7 @@ internal static class PathWords
         var copy = example.Copy;
         var isLoss = example.Kind is ViolationKind.Unreported or ViolationKind.Unreleased;
         var isAfterRelease = example.Kind is ViolationKind.ReleasedTwice or ViolationKind.UsedAfterRelease;
-        if (copy.Has(CopyFlags.Stored))
+        if (copy.Has(PlaceFlags.Stored))
             return isLoss && copy.StoredIn is { } keeper ? $"it is stored in {keeper.Words}" : null;
         if (!isAfterRelease && example.Kind != ViolationKind.ReportedTwice)
             return null;

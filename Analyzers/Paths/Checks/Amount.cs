@@ -109,7 +109,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
     {
         if (CopyWithOtherNumber(number) is { } copy)
         {
-            if (!_state[copy].Obligation!.Has(CopyFlags.NeedsNumber))
+            if (!_state[copy].Obligation!.Has(AmountFlags.NeedsNumber))
                 path.Abandon(
                     [copy],
                     path.DoubtHere(
@@ -132,7 +132,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
 
         var isCounted =
             _state.ObligationOf(copy) is { Resize: null, Layout.NeedsRelease: false } obligation
-            && obligation.Has(CopyFlags.AsNumber);
+            && obligation.Has(AmountFlags.AsNumber);
         return isCounted && !path.Explorer.Options.SizeUses(type).HasFlag(SizeUses.ReleasesStored) ? copy : null;
     }
 
@@ -218,7 +218,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         var isTakenBackByTrace = copy.Layout.NeedsRelease && how.NeedsNumberBack?.Invoke(copy.Layout.Type!) == true;
         var uses = (path.ForeignCall() is null ? null : copy.Origin.Source.SizeUses) ?? path.Explorer.Options.SizeUses;
         var needsNumber = isTakenBackByTrace || (part.Type is { } type && uses(type).HasFlag(SizeUses.Releases));
-        _state.Flag(part.Copy!, CopyFlags.AsNumber | (needsNumber ? CopyFlags.NeedsNumber : CopyFlags.None));
+        _state.Flag(part.Copy!, AmountFlags.AsNumber | (needsNumber ? AmountFlags.NeedsNumber : AmountFlags.None));
     }
 
     /// <summary>Bytes that were subtracted may be added again, for example to another trace.</summary>
@@ -276,7 +276,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
                 _state[other].Obligation!.Origin == _state[copy].Obligation!.Origin
             );
             if (hasCountedSibling && copy.Parent is not null && path.Instruction.Region.Handler is null)
-                _state.Flag(copy, CopyFlags.LeftOut);
+                _state.Flag(copy, AmountFlags.LeftOut);
             else if (!hasCountedSibling && mayBeMistaken)
                 Suspect(copy, "it is the size of another copy", AmountFault.OtherCopy);
         }

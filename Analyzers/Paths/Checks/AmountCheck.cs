@@ -53,12 +53,12 @@ internal sealed class AmountCheck : Check
         {
             var isSubtracted = value.Terms.Any(term => term.Symbol == size && term.Factor < 0);
             if (!isSubtracted && !path.State.ObligationAround(size).IsContent)
-                path.State.Flag(size.Copy!, CopyFlags.SizeStored);
+                path.State.Flag(size.Copy!, AmountFlags.SizeStored);
         }
     }
 
     public override void OnCall(PathRun path, UnknownCall call) =>
-        call.Sizes.ForEach(size => path.State.Flag(size.Copy!, CopyFlags.SizeLent));
+        call.Sizes.ForEach(size => path.State.Flag(size.Copy!, AmountFlags.SizeLent));
 
     /// <summary>The state forgets an object after its last use, so what it holds is noted as each call ends.</summary>
     public override void OnReturn(PathRun path, Value result)
@@ -94,7 +94,7 @@ internal sealed class AmountCheck : Check
     public override void OnEnd(PathRun path, Symbol copy, Thrown? exception)
     {
         if (path.State[copy].Obligation!.IsBesideItsCounter)
-            path.State.Flag(copy, CopyFlags.SizeStored);
+            path.State.Flag(copy, AmountFlags.SizeStored);
         if (!path.State.OwesOnlyNumber(copy))
             return;
 
@@ -114,7 +114,8 @@ internal sealed class AmountCheck : Check
         if (layout.NeedsRelease ? uses.HasFlag(SizeUses.Reports) : uses != SizeUses.None)
             path.State.Flag(
                 copy,
-                CopyFlags.AsNumber | (uses.HasFlag(SizeUses.ReleasesCurrent) ? CopyFlags.NeedsNumber : CopyFlags.None)
+                AmountFlags.AsNumber
+                    | (uses.HasFlag(SizeUses.ReleasesCurrent) ? AmountFlags.NeedsNumber : AmountFlags.None)
             );
     }
 }

@@ -72,7 +72,7 @@ internal sealed class BackgroundUseCheck : Check
         {
             if (state[copy].Obligation is not { LaterUse: { } call } used || IsInside(state, call))
                 continue;
-            state.Update(copy, _ => used.Without(CopyFlags.InDroppedTask) with { LaterUse = null });
+            state.Update(copy, _ => used.Without(PlaceFlags.InDroppedTask) with { LaterUse = null });
 
             // While a callee awaits that work, its own task has the copy.
             var isCallee =
@@ -113,7 +113,7 @@ internal sealed class BackgroundUseCheck : Check
 
     /// <summary>A task that is returned or dropped outlives the current instruction. Other work may be over by then.</summary>
     public static bool SurelyRunsOn(PathRun path, Obligation copy) =>
-        PendingUse(path, copy) is { } call && (copy.Has(CopyFlags.InDroppedTask) || IsReturned(path, call));
+        PendingUse(path, copy) is { } call && (copy.Has(PlaceFlags.InDroppedTask) || IsReturned(path, call));
 
     private static bool IsReturned(PathRun path, Site call) =>
         path.LastJump is { } exit && exit != call && exit.Contains(call);
@@ -124,10 +124,10 @@ internal sealed class BackgroundUseCheck : Check
         {
             if (
                 state[copy].Obligation is { LaterUse: { } call } started
-                && started.Has(CopyFlags.InDroppedTask)
+                && started.Has(PlaceFlags.InDroppedTask)
                 && !IsInside(state, call)
             )
-                state.Update(copy, obligation => obligation.Without(CopyFlags.InDroppedTask));
+                state.Update(copy, obligation => obligation.Without(PlaceFlags.InDroppedTask));
         }
     }
 
@@ -194,8 +194,8 @@ internal sealed class BackgroundUseCheck : Check
                 !isUnwatched && obligation.LaterUse is { } outer && outer != call && IsInside(state, outer);
             if (isPartOfTask || obligation.Layout is { NeedsRelease: false, IsPlain: false, IsOnlyCounted: false })
                 return obligation;
-            var started = obligation.Without(CopyFlags.InDroppedTask) with { LaterUse = call };
-            return isUnwatched && !obligation.Origin.Source.IsRented ? started.With(CopyFlags.InDroppedTask) : started;
+            var started = obligation.Without(PlaceFlags.InDroppedTask) with { LaterUse = call };
+            return isUnwatched && !obligation.Origin.Source.IsRented ? started.With(PlaceFlags.InDroppedTask) : started;
         });
 
     private static bool IsInside(State state, Site call) =>

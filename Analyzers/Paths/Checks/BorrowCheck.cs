@@ -74,7 +74,7 @@ internal sealed class BorrowCheck : Check
         {
             if (
                 state.ObligationOf(lender) is { Kept: { By: RetainedBy.Object } kept, IsBorrow: true } borrow
-                && !borrow.Has(CopyFlags.BorrowsCounted)
+                && !borrow.Has(BorrowFlags.Counted)
             )
                 Fail(path, lender, kept);
         }
@@ -157,7 +157,7 @@ internal sealed class BorrowCheck : Check
         if (state.ObligationOf(copy) is not { Kept: { } kept } lender || exception is { IsExplicit: false })
             return;
 
-        var isUncounted = !lender.Has(CopyFlags.BorrowsCounted) && (lender.IsBorrow || state.HasReleasedLender(copy));
+        var isUncounted = !lender.Has(BorrowFlags.Counted) && (lender.IsBorrow || state.HasReleasedLender(copy));
         if (isUncounted && lender.KeptPortion is null or Portion.None)
             Fail(path, copy, kept);
     }
@@ -208,11 +208,11 @@ internal sealed class BorrowCheck : Check
     }
 
     /// <summary>Only the reservations of the analyzed member are watched. A callee that reserves has a check of its own.</summary>
-    private static CopyFlags FlagsForCounted(State state, Symbol lender, bool isReservation)
+    private static BorrowFlags FlagsForCounted(State state, Symbol lender, bool isReservation)
     {
         var isInMember = state.Frame.Stack.Count(frame => frame.Function.Kind != FunctionKind.Synthetic) == 1;
-        var isOnlyReserved = isReservation && isInMember && !state[lender].Obligation!.Has(CopyFlags.BorrowsCounted);
-        return CopyFlags.BorrowsCounted | (isOnlyReserved ? CopyFlags.BorrowsReserved : CopyFlags.None);
+        var isOnlyReserved = isReservation && isInMember && !state[lender].Obligation!.Has(BorrowFlags.Counted);
+        return BorrowFlags.Counted | (isOnlyReserved ? BorrowFlags.Reserved : BorrowFlags.None);
     }
 
     /// <summary>A task holds the value from now on. Where a copy has lent it, the task matters only at the release of that copy.</summary>
@@ -278,14 +278,14 @@ internal sealed class BorrowCheck : Check
             else if (path.State[lender].Obligation!.IsPayload)
                 path.State.Update(lender, obligation => obligation with { Kept = obligation.Kept ?? kept });
             if (MayBeInAllowance(path.State, lender))
-                path.State.Flag(lender, CopyFlags.MayBeCounted);
+                path.State.Flag(lender, AmountFlags.MayBeCounted);
         }
     }
 
     /// <summary>The size of a growing buffer is not known in advance, so code may reserve an upper limit for it.</summary>
     private static bool MayBeInAllowance(State state, Symbol copy) =>
         state[copy].Obligation!.Destination?.Has(TypeTraits.Growing) == true
-        && state.Copies.Any(room => state[room].Obligation!.Has(CopyFlags.Allowance) && !state.IsReleased(room));
+        && state.Copies.Any(room => state[room].Obligation!.Has(ReservationFlags.Allowance) && !state.IsReleased(room));
 
     /// <summary>A borrow may be returned only while its lender is counted.</summary>
     private static void Return(PathRun path, Value result, bool mayLend)
@@ -341,7 +341,7 @@ internal sealed class BorrowCheck : Check
     }
 
     /// <summary>Records the fault, and flags the lender so that it is not found again.</summary>
-    public static void Fail(PathRun path, Symbol lender, Retention kept, CopyFlags? done = null)
+    public static void Fail(PathRun path, Symbol lender, Retention kept)
     {
         var obligation = path.State[lender].Obligation!;
         kept = obligation.Kept ?? kept;
@@ -352,6 +352,6 @@ internal sealed class BorrowCheck : Check
                 InCallee = kept.InCallee,
             }
         );
-        path.State.Flag(lender, done ?? (obligation.IsBorrow ? CopyFlags.Exempt : CopyFlags.BorrowsCounted));
+        path.State.Update(lender, done => done.IsBorrow ? done.With(CopyFlags.Exempt) : done.With(BorrowFlags.Counted));
     }
 }

@@ -45,7 +45,7 @@ internal sealed class ContractCheck : Check
                 break;
             case Boundary.Visible:
                 path.State.CopiesBehind([.. values, path.State.Statics])
-                    .ForEach(copy => path.State.Flag(copy, CopyFlags.Visible));
+                    .ForEach(copy => path.State.Flag(copy, PlaceFlags.Visible));
                 break;
             case Boundary.Declined:
                 Decline(path, values[0]);
@@ -63,7 +63,7 @@ internal sealed class ContractCheck : Check
         )
             return;
 
-        if (state.Achieved(copy) != Progress.None || parameter.Has(CopyFlags.Used))
+        if (state.Achieved(copy) != Progress.None || parameter.Has(PlaceFlags.Used))
             return;
         if (exception.IsFromOtherCode && state.AwaitsRelease(copy) && !parameter.Origin.Source.IsOfCaller)
             _rejections.Add(
@@ -117,7 +117,7 @@ internal sealed class ContractCheck : Check
 
             // A buffer that stays in a field is only lent. The field lacks an attribute, and the member does not.
             var isLent =
-                obligation.Has(CopyFlags.InExistingObject)
+                obligation.Has(PlaceFlags.InExistingObject)
                 && (obligation.Origin.Source.Portion == Portion.None || result.Has(TypeTraits.View));
             if (isInCallersObject || (isLent && obligation.StoredIn is not null))
                 continue;

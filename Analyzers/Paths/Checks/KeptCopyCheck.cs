@@ -48,7 +48,7 @@ internal sealed class KeptCopyCheck : Check
         foreach (var copy in UsableThrough(state, outer.Append(state.Statics), entersOwner: true))
         {
             if (state[copy].Obligation is { IsContent: false })
-                state.Flag(copy, CopyFlags.OutlivesCall);
+                state.Flag(copy, PlaceFlags.OutlivesCall);
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class KeptCopyCheck : Check
     private static void Flag(State state, IEnumerable<Value> values)
     {
         foreach (var copy in UsableThrough(state, values, entersOwner: false))
-            state.Flag(copy, CopyFlags.OutlivesCall);
+            state.Flag(copy, PlaceFlags.OutlivesCall);
     }
 
     /// <summary>The size of a copy stays valid after its release. The copy, its entries and its views do not.</summary>

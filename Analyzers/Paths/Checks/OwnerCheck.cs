@@ -72,7 +72,7 @@ internal sealed class OwnerCheck : Check
                 is { Origin.Source.Kind: AcquisitionKind.Parameter }
                     or { IsSingleContent: true, Origin.Source.Portion: Portion.None }
             )
-                path.State.Flag(copy, CopyFlags.Used);
+                path.State.Flag(copy, PlaceFlags.Used);
         }
     }
 
@@ -180,11 +180,11 @@ internal sealed class OwnerCheck : Check
     private static Obligation Stored(Obligation copy, Store store)
     {
         var (holder, field) = (store.Holder, store.DeclaredField);
-        copy = copy.With(CopyFlags.Stored);
+        copy = copy.With(PlaceFlags.Stored);
         if (store.IsInTemporary || field?.Owned is not null)
             return copy;
 
-        copy = holder.Source == SymbolSource.Created ? copy : copy.With(CopyFlags.InExistingObject);
+        copy = holder.Source == SymbolSource.Created ? copy : copy.With(PlaceFlags.InExistingObject);
         var isKeeper = field is not null && holder.OwnerField?.Owned is null && !IsLikelierOwner(copy.StoredIn, field);
         return isKeeper ? copy with { StoredIn = field } : copy;
     }
@@ -235,7 +235,7 @@ internal sealed class OwnerCheck : Check
         {
             path.Copies.Finished.Add(state[copy].Obligation!.Origin.Source);
             state.Update(copy, obligation =>
-                obligation.Without(CopyFlags.Used | CopyFlags.Stored) with
+                obligation.Without(PlaceFlags.Used | PlaceFlags.Stored) with
                 {
                     Origin = new(field.Owned!, field.Owned!.Site, 0),
                     RemovedAt = null,
@@ -251,7 +251,7 @@ internal sealed class OwnerCheck : Check
         var state = path.State;
         foreach (var copy in state.CopiesIn(content).Union(state.CarriedBy(content)))
         {
-            if (state[copy].Obligation!.Has(CopyFlags.Stored))
+            if (state[copy].Obligation!.Has(PlaceFlags.Stored))
                 path.Abandon([copy], path.DoubtHere(Remedy.OwnField.For("the disposal stores it elsewhere")));
             state.Update(copy, obligation => obligation with { KeptPortion = null });
             if (state.IsOpen(copy))
@@ -282,7 +282,7 @@ internal sealed class OwnerCheck : Check
                 reported != Portion.None
                     ? (ViolationKind.ReportedTwice, "reports")
                     : (ViolationKind.ReleasedTwice, "releases");
-            var stays = !obligation.Has(CopyFlags.Stored);
+            var stays = !obligation.Has(PlaceFlags.Stored);
             var mayBeLastCall =
                 state.IsDisposed
                 || boundary == Boundary.KeptOrEnded

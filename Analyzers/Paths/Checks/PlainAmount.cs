@@ -55,7 +55,7 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
             return Value.Zero;
         if (RestAfter(copy, counted) is { } rest)
         {
-            _state.Update(copy, obligation => obligation.With(CopyFlags.PartlySubtracted) with { LastAmount = rest });
+            _state.Update(copy, obligation => obligation.With(AmountFlags.PartlySubtracted) with { LastAmount = rest });
             return Value.Zero;
         }
 
@@ -76,7 +76,12 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
             ? extra.Trace == counted.Trace && extra.Amount.Plus(counted.Amount).Equals(Value.Zero)
             : isAdded && isCountedElsewhere && !copy.Has(TypeTraits.Reportable);
         if (isSecond)
-            _state.Update(copy, _ => plain.With(CopyFlags.AddedTwice) with { ExtraAmount = isAdded ? counted : null });
+            _state.Update(copy, _ =>
+                plain.With(AmountFlags.AddedTwice) with
+                {
+                    ExtraAmount = isAdded ? counted : null,
+                }
+            );
         return isSecond;
     }
 
@@ -114,7 +119,7 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         {
             var isOpen = _state.ObligationOf(copy) is { Layout.IsPlain: true, IsPayload: false } && _state.IsOpen(copy);
             if (isOpen && !copy.Has(TypeTraits.Reportable) && MayStandFor(copy))
-                _state.Flag(copy, CopyFlags.MayBeCounted);
+                _state.Flag(copy, AmountFlags.MayBeCounted);
         }
     }
 

@@ -25,13 +25,13 @@ internal sealed class PlainCopyCheck : Check
         // Code often computes the size of a result in advance, and reserves that.
         var isResult = path.State[copy].Obligation is { Layout.IsPlain: true, IsPayload: false, IsContent: false };
         if (isResult && path.State.Copies.Any(room => IsReservedInAdvance(path.State, room)))
-            path.State.Flag(copy, CopyFlags.MayBeCounted);
+            path.State.Flag(copy, AmountFlags.MayBeCounted);
     }
 
     private static bool IsReservedInAdvance(State state, Symbol room) =>
         state.IsOpenReservation(room)
         && state[room].Obligation is { KeptPortion: null, IsContent: false }
-        && !state.Copies.Any(copy => state[copy].Obligation!.Has(CopyFlags.Reserved));
+        && !state.Copies.Any(copy => state[copy].Obligation!.Has(ReservationFlags.Reserved));
 
     /// <summary>The reservation stands for the bytes from now on, and is checked as a copy of its own.</summary>
     public override void OnReserve(PathRun path, Value amount)
@@ -51,7 +51,7 @@ internal sealed class PlainCopyCheck : Check
                 .State.CopiesBehind([call.Arguments[i]], entersOwner: false)
                 .FindAll(copy => OwesSubtraction(path.State, copy));
             if (counted.Count > 0 && MayTakeOver(path, call.Callee, i))
-                counted.ForEach(copy => path.State.Flag(copy, CopyFlags.MayBeCounted));
+                counted.ForEach(copy => path.State.Flag(copy, AmountFlags.MayBeCounted));
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class PlainCopyCheck : Check
         foreach (var copy in isForCaller ? path.State.CopiesBehind(values, entersOwner: false) : [])
         {
             if (OwesSubtraction(path.State, copy))
-                path.State.Flag(copy, CopyFlags.MayBeCounted);
+                path.State.Flag(copy, AmountFlags.MayBeCounted);
         }
     }
 
@@ -83,7 +83,7 @@ internal sealed class PlainCopyCheck : Check
 
         // Storing the value stores its length, and so transfers the release of that number.
         if (isStored)
-            state.Flag(copy, CopyFlags.SizeStored);
+            state.Flag(copy, AmountFlags.SizeStored);
         if (state.IsOpen(copy) && exception is not { IsExplicit: false } && DoubtAbout(path, copy, plain) is { } doubt)
             path.Abandon([copy], doubt);
     }
@@ -92,7 +92,8 @@ internal sealed class PlainCopyCheck : Check
     private static bool IsLeftCounted(State state, Symbol copy, Obligation plain, bool isStored)
     {
         var isCountedHere = plain.LastAmount is not null && state[copy].Progress == Progress.Reported;
-        var hasOwner = plain.KeptPortion is not null || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored);
+        var hasOwner =
+            plain.KeptPortion is not null || plain.Has(CopyFlags.Transferred) || plain.Has(AmountFlags.SizeStored);
         return isCountedHere
             && !hasOwner
             && !copy.Has(TypeTraits.Reportable)
@@ -120,11 +121,11 @@ internal sealed class PlainCopyCheck : Check
                 DoubtKind.PossibleRefusal
             );
         if (!path.State.OwesOnlyNumber(copy))
-            return plain.Has(CopyFlags.MayBeCounted)
+            return plain.Has(AmountFlags.MayBeCounted)
                 ? new(plain.LossSite, Remedy.KeepAmount.For("the amount that is reported may be its size"))
                 : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
-        return plain.Has(CopyFlags.MayBeCounted) || mayBeAcknowledged
+        return plain.Has(AmountFlags.MayBeCounted) || mayBeAcknowledged
             ? new(plain.LossSite, Remedy.KeepAmount.For("its length may be subtracted elsewhere"))
             : null;
     }
@@ -148,7 +149,7 @@ internal sealed class PlainCopyCheck : Check
     }
 
     private static bool IsStored(Obligation plain) =>
-        plain.StoredIn is not null || plain.Has(CopyFlags.InExistingObject | CopyFlags.OutlivesCall);
+        plain.StoredIn is not null || plain.Has(PlaceFlags.InExistingObject | PlaceFlags.OutlivesCall);
 
     private static bool OwesSubtraction(State state, Symbol copy) =>
         state[copy].Obligation!.Layout.IsPlain && state.OwesOnlyNumber(copy);

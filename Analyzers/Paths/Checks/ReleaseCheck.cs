@@ -46,8 +46,8 @@ internal sealed class ReleaseCheck : Check
             ReleasedTwice(path, part);
         else if (how.Form == ArgumentForm.Result && FieldThatAlsoKeeps(copy) is { } keeper)
             path.Copies.Doubts.Add((copy.Origin, new(copy.LastEvent, CountedForAWhile(keeper))));
-        else if (how.Portion == Portion.None && copy.Has(CopyFlags.AsNumber) && !copy.Has(CopyFlags.AddedTwice))
-            path.State.Flag(part, CopyFlags.SubtractedByOwner);
+        else if (how.Portion == Portion.None && copy.Has(AmountFlags.AsNumber) && !copy.Has(AmountFlags.AddedTwice))
+            path.State.Flag(part, AmountFlags.SubtractedByOwner);
     }
 
     public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
@@ -93,14 +93,14 @@ internal sealed class ReleaseCheck : Check
             {
                 Exception = exception,
                 Reason =
-                    isReleased && obligation.Has(CopyFlags.NeedsNumber)
+                    isReleased && obligation.Has(AmountFlags.NeedsNumber)
                         ? "its bytes were reported as a number, and must be released as a number"
                     : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and no callback releases it"
-                    : obligation.Has(CopyFlags.AddedTwice)
+                    : obligation.Has(AmountFlags.AddedTwice)
                         ? "it arrives counted, and the only subtraction is for a second addition"
-                    : obligation.Has(CopyFlags.PartlySubtracted) ? "less is subtracted than was added"
+                    : obligation.Has(AmountFlags.PartlySubtracted) ? "less is subtracted than was added"
                     : null,
-                IsSelfContained = obligation.IsSingleContent && obligation.Has(CopyFlags.Used),
+                IsSelfContained = obligation.IsSingleContent && obligation.Has(PlaceFlags.Used),
             }
         );
     }
@@ -163,12 +163,13 @@ internal sealed class ReleaseCheck : Check
     {
         if (
             state.ObligationOf(copy) is not { IsKept: false, StoredIn: null, IsContent: false } held
-            || held.Has(CopyFlags.Stored | CopyFlags.Unreachable)
+            || held.Has(PlaceFlags.Stored)
+            || held.Has(CopyFlags.Unreachable)
         )
             return false;
 
         // A member may reject a parameter by throwing, as long as it has not used it.
-        var isAccepted = held.Origin.Source.Kind == AcquisitionKind.Call || held.Has(CopyFlags.Used);
+        var isAccepted = held.Origin.Source.Kind == AcquisitionKind.Call || held.Has(PlaceFlags.Used);
         return isAccepted && !state.IsNull(copy) && state.Unreported(copy) == Portion.None && state.AwaitsRelease(copy);
     }
 
@@ -178,7 +179,7 @@ internal sealed class ReleaseCheck : Check
         || (kind == UseKind.Scalar && copy.Origin.Source.IsRented && copy.Layout.Type!.Has(TypeTraits.Array));
 
     private static bool IsReleasedByNewOwner(Obligation copy) =>
-        copy.Has(CopyFlags.Transferred) && (copy.Layout.NeedsRelease || copy.Has(CopyFlags.SubtractedByOwner));
+        copy.Has(CopyFlags.Transferred) && (copy.Layout.NeedsRelease || copy.Has(AmountFlags.SubtractedByOwner));
 
     /// <summary>The fields of a copy are reported with that copy, by other code.</summary>
     private static void ReleasedUnreported(PathRun path, Symbol part)

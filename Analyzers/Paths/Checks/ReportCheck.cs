@@ -37,7 +37,7 @@ internal sealed class ReportCheck : Check
     }
 
     public override void OnRefuse(PathRun path, Symbol copy) =>
-        path.State.Update(copy, obligation => obligation.With(CopyFlags.Refused).Without(CopyFlags.Stored));
+        path.State.Update(copy, obligation => obligation.With(CopyFlags.Refused).Without(PlaceFlags.Stored));
 
     public override void OnUse(PathRun path, Value value, UseKind kind, IReadOnlyList<Symbol> copies)
     {
@@ -57,7 +57,7 @@ internal sealed class ReportCheck : Check
                 continue;
 
             var (obligation, portion) = (state[copy].Obligation!, state.Unreported(copy));
-            var isLocal = !obligation.IsContent && !obligation.Has(CopyFlags.Stored);
+            var isLocal = !obligation.IsContent && !obligation.Has(PlaceFlags.Stored);
             var isAwaited = path.Arguments().Any(task => state.CopiesIn(task).Contains(copy));
             if (portion != Portion.None && isLocal && !isAwaited)
                 path.Record(
@@ -76,7 +76,11 @@ internal sealed class ReportCheck : Check
         if (state.ObligationOf(copy) is not { KeptPortion: null } obligation || !obligation.Has(CopyFlags.Refused))
             return;
 
-        if (!obligation.Has(CopyFlags.Stored | CopyFlags.Transferred) && (state.Partly(copy) & Progress.Reported) == 0)
+        if (
+            !obligation.Has(PlaceFlags.Stored)
+            && !obligation.Has(CopyFlags.Transferred)
+            && (state.Partly(copy) & Progress.Reported) == 0
+        )
             state.Flag(copy, CopyFlags.Exempt);
     }
 
@@ -89,7 +93,7 @@ internal sealed class ReportCheck : Check
         var isPartial =
             missing != end.Copy.Origin.Source.Portion
             || (end.Progress & Progress.Reported) != 0
-            || end.Copy.Has(CopyFlags.LeftOut);
+            || end.Copy.Has(AmountFlags.LeftOut);
         path.Record(
             path.Violation(ViolationKind.Unreported, end.Copy, end.Copy.LossSite) with
             {

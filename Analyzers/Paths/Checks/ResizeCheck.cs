@@ -31,7 +31,7 @@ internal sealed class ResizeCheck : Check
         if (state.ObligationOf(copy) is not { Resize: null } obligation || state[copy].Progress != Progress.Reported)
             return;
 
-        if (obligation.Has(CopyFlags.AsNumber) || obligation.Trace is not null)
+        if (obligation.Has(AmountFlags.AsNumber) || obligation.Trace is not null)
             state.Update(copy, _ =>
                 obligation with
                 {
@@ -59,7 +59,7 @@ internal sealed class ResizeCheck : Check
                 [copy],
                 new(resize.Site, Remedy.Recount.For("it is not known whether this call can both add and remove bytes"))
             );
-        else if (state.Totals != TotalFlags.None || obligation.Has(CopyFlags.SizeLent))
+        else if (state.Totals != TotalFlags.None || obligation.Has(AmountFlags.SizeLent))
             path.Abandon(
                 [copy],
                 new(resize.Site, Remedy.Recount.For("its size changes, and another number may be the difference"))

@@ -7,9 +7,6 @@ namespace MemTrace.Analyzers.Paths.Checks;
 /// <summary>Reads a case of the member's <see cref="Summary"/> from each path that leaves it. It finds no faults.</summary>
 internal sealed class SummaryCheck : Check
 {
-    private const CopyFlags Harmless =
-        CopyFlags.Used | CopyFlags.OutlivesCall | CopyFlags.Exempt | CopyFlags.BorrowsCounted;
-
     private readonly List<SummaryCase> _cases = [];
     private readonly Dictionary<Slot, Acquisition> _newCopies = [];
     private bool _isDescribed = true;
@@ -83,12 +80,15 @@ internal sealed class SummaryCheck : Check
             && newInFields.All(copy => state.Unreported(copy) == Portion.None);
         var lenders = state.Copies.Where(copy => IsOfCaller(state, copy)).ToList();
         return !leavesNothingNew || !lenders.TrueForAll(IsUnchanged) ? BorrowUse.Any
-            : lenders.Exists(copy => state[copy].Obligation!.Has(CopyFlags.BorrowsCounted)) ? BorrowUse.Counts
+            : lenders.Exists(copy => state[copy].Obligation!.Has(BorrowFlags.Counted)) ? BorrowUse.Counts
             : BorrowUse.Reads;
 
         bool IsUnchanged(Symbol copy) =>
             state[copy] is { OwnerDoubt: null, Obligation: { Kept: null, LaterUse: null, LastEvent: null } lender }
-            && (lender.Flags & ~Harmless) == 0;
+            && lender
+                .Without(CopyFlags.Exempt)
+                .Without(BorrowFlags.Counted)
+                .FlagsBut(PlaceFlags.Used | PlaceFlags.OutlivesCall) == 0;
     }
 
     private static bool IsOfInterestToCaller(State state, Boundary boundary, Value[] values, bool seesFields)
@@ -190,7 +190,10 @@ internal sealed class SummaryCheck : Check
         // The member's own check answers for the other references to a buffer that stays in its owner.
         if (copy is { IsContent: true, Origin.Source.IsRented: true, LaterUse: null } && slot.Field is not null)
             return state.IsReleased(value) ? Fate.Released : Fate.Unchanged;
-        if (copy is not { Kept: null, LaterUse: null, KeptPortion: null, StoredIn: null } || copy.Has(CopyFlags.Stored))
+        if (
+            copy is not { Kept: null, LaterUse: null, KeptPortion: null, StoredIn: null }
+            || copy.Has(PlaceFlags.Stored)
+        )
             return null;
         return state.IsReleased(value) ? Fate.Released
             : state.Achieved((Symbol)value) == Progress.None ? Fate.Unchanged
@@ -251,5 +254,5 @@ internal sealed class SummaryCheck : Check
     private static bool IsUntied(State state, Symbol copy) =>
         state.IsOpen(copy)
         && state[copy].Obligation is { Origin.Source.Loan: Loan.None, KeptPortion: null } obligation
-        && !obligation.Has(CopyFlags.AsNumber);
+        && !obligation.Has(AmountFlags.AsNumber);
 }

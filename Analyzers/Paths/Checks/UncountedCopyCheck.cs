@@ -14,7 +14,7 @@ internal sealed class UncountedCopyCheck : Check
     private static readonly Reason s_mayBeHeld = Remedy.AwaitFirst.For(
         "a task or callback may still have it when nothing counts it"
     );
-    private const CopyFlags Watched = CopyFlags.Reserved | CopyFlags.Uncounted;
+    private const ReservationFlags Watched = ReservationFlags.Reserved | ReservationFlags.Uncounted;
 
     public override void OnReserve(PathRun path, Value amount)
     {
@@ -22,16 +22,20 @@ internal sealed class UncountedCopyCheck : Check
         var sources = PayloadCopies.SourcesOf(state, amount.Terms);
         var isMeasured = sources.Exists(source => source.Copy is not null || source.Field == Field.Count);
         foreach (var room in state.CopiesIn(path.Argument(1)))
-            state.Flag(room, CopyFlags.Reservation | (isMeasured ? CopyFlags.None : CopyFlags.Allowance));
+            state.Flag(
+                room,
+                ReservationFlags.Reservation | (isMeasured ? ReservationFlags.None : ReservationFlags.Allowance)
+            );
 
         // Code that tests for a refusal may get rid of the copy in any way, such as by writing it to a file.
         var outcome =
-            !Ledger.IsRefused(path) ? CopyFlags.Reserved
-            : path.Instruction.Data is true ? CopyFlags.Uncounted
-            : CopyFlags.None;
+            !Ledger.IsRefused(path) ? ReservationFlags.Reserved
+            : path.Instruction.Data is true ? ReservationFlags.Uncounted
+            : ReservationFlags.None;
         foreach (var copy in state.Copies.Where(copy => IsOwnPlainCopy(state[copy].Obligation!)))
         {
-            var needsRoom = state.Unreported(copy) != Portion.None || state[copy].Obligation!.Has(CopyFlags.Uncounted);
+            var needsRoom =
+                state.Unreported(copy) != Portion.None || state[copy].Obligation!.Has(ReservationFlags.Uncounted);
             if (!needsRoom || !sources.Exists(source => PayloadCopies.IsPlaceOf(state, copy, source)))
                 continue;
 
@@ -63,7 +67,7 @@ internal sealed class UncountedCopyCheck : Check
         var open = state.Copies.Where(state.IsOpenReservation);
         if (!state.IsOpenReservation(part) || open.Any(room => room != part))
             return;
-        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Has(CopyFlags.Reserved)))
+        foreach (var copy in state.Copies.Where(copy => state[copy].Obligation!.Has(ReservationFlags.Reserved)))
             Uncount(path, copy);
     }
 
@@ -127,7 +131,7 @@ internal sealed class UncountedCopyCheck : Check
         // '_last = bytes; trace.Subtract(bytes.Length);'
         if (plain.Kept is { By: RetainedBy.Object } stored && IsSubtractedPayload(state, copy))
             BorrowCheck.Fail(path, copy, stored);
-        if (!IsUncounted(state, copy) || plain.Has(CopyFlags.Transferred | CopyFlags.SizeStored))
+        if (!IsUncounted(state, copy) || plain.Has(CopyFlags.Transferred) || plain.Has(AmountFlags.SizeStored))
             return;
         if (plain.Kept is { By: RetainedBy.LateCall } late)
             Fail(path, copy, late.Site, late.How);
@@ -148,7 +152,7 @@ internal sealed class UncountedCopyCheck : Check
         && !copy.Has(CopyFlags.Exempt);
 
     private static bool IsUncounted(State state, Symbol copy) =>
-        state.ObligationOf(copy)?.Has(CopyFlags.Uncounted) == true;
+        state.ObligationOf(copy)?.Has(ReservationFlags.Uncounted) == true;
 
     /// <summary>Payload is followed into fields, so the finding can name its store.</summary>
     private static bool IsSubtractedPayload(State state, Symbol copy) =>
@@ -164,8 +168,8 @@ internal sealed class UncountedCopyCheck : Check
 
     private static void StopWatching(State state, IEnumerable<Symbol> copies)
     {
-        foreach (var lender in copies.Where(copy => state[copy].Obligation!.Has(CopyFlags.BorrowsReserved)))
-            state.Update(lender, reserved => reserved.Without(CopyFlags.BorrowsReserved));
+        foreach (var lender in copies.Where(copy => state[copy].Obligation!.Has(BorrowFlags.Reserved)))
+            state.Update(lender, reserved => reserved.Without(BorrowFlags.Reserved));
         foreach (var copy in copies.Where(copy => state[copy].Obligation!.Has(Watched)))
         {
             // Reserved payload may be counted by its source or its destination too, so further amounts prove nothing.
@@ -183,7 +187,7 @@ internal sealed class UncountedCopyCheck : Check
         if (state[copy].Obligation is not { } plain || !IsOwnPlainCopy(plain))
             return;
 
-        state.Update(copy, counted => counted.Without(Watched).With(CopyFlags.Uncounted));
+        state.Update(copy, counted => counted.Without(Watched).With(ReservationFlags.Uncounted));
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
             Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
         else if (BackgroundUseCheck.PendingUse(path, plain) is { } call && !state.IsEmpty(copy))

@@ -36,13 +36,10 @@ internal sealed class ViewCheck : Check
             foreach (var buffer in Views.ShownIn(state, value).Where(buffer => Views.IsGone(state, buffer)))
             {
                 // A view of the caller's buffer is judged where the caller uses it.
-                if (state[buffer].Obligation!.Origin.Depth >= frame.Depth || frame.Caller!.Caller is null)
-                    BorrowCheck.Fail(
-                        path,
-                        buffer,
-                        new(call ?? LastJumpIn(path, frame.Function) ?? path.Site, how),
-                        CopyFlags.Exempt
-                    );
+                if (state[buffer].Obligation!.Origin.Depth < frame.Depth && frame.Caller!.Caller is not null)
+                    continue;
+                BorrowCheck.Fail(path, buffer, new(call ?? LastJumpIn(path, frame.Function) ?? path.Site, how));
+                state.Flag(buffer, CopyFlags.Exempt);
             }
         }
     }

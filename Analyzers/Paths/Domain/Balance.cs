@@ -118,7 +118,7 @@ internal static class Balance
         if (
             due == Progress.None
                 ? (whole & Progress.Reported) == Progress.Reported
-                : (whole & due) == due && (obligation.Has(CopyFlags.AsNumber) || (state.Partly(copy) & due) != 0)
+                : (whole & due) == due && (obligation.Has(AmountFlags.AsNumber) || (state.Partly(copy) & due) != 0)
         )
             return false;
         return (state.OwesNumber(obligation) && (whole & Progress.Subtracted) == 0) || (whole & Progress.Released) == 0;
@@ -126,8 +126,8 @@ internal static class Balance
 
     /// <summary>Whether this call is responsible for releasing the copy's byte count.</summary>
     public static bool OwesNumber(this State state, Obligation copy) =>
-        copy.Has(CopyFlags.NeedsNumber)
-        && !copy.Has(CopyFlags.SizeStored)
+        copy.Has(AmountFlags.NeedsNumber)
+        && !copy.Has(AmountFlags.SizeStored)
         && !state.Totals.HasFlag(TotalFlags.SwitchedOff)
         && !state.IsWrittenOff(copy);
 

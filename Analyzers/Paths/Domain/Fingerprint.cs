@@ -417,17 +417,17 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
 
     private static ulong OutlineOf(Obligation buffer)
     {
-        const CopyFlags History = CopyFlags.Stored | CopyFlags.Used | CopyFlags.LeftInField | CopyFlags.MayBeEmpty;
+        const CopyFlags History = CopyFlags.LeftInField | CopyFlags.MayBeEmpty;
         var place = Bits(buffer.IsContent, buffer.KeptPortion is not null, buffer.RemovedAt is not null);
         return Mix(
             Mix(place, Bits(buffer.Kept is not null, buffer.LaterUse is not null)),
-            (ulong)(buffer.Flags & ~History)
+            buffer.FlagsBut(PlaceFlags.Stored | PlaceFlags.Used) & ~(ulong)History
         );
     }
 
     private ulong StatusOf(Symbol symbol, Obligation copy)
     {
-        var status = Mix(Mix((ulong)_state.Whole(symbol), Id(copy.Origin)), (ulong)(copy.Flags & ~CopyFlags.Stored));
+        var status = Mix(Mix((ulong)_state.Whole(symbol), Id(copy.Origin)), copy.FlagsBut(PlaceFlags.Stored));
         status = Mix(
             Mix(status, Bits(copy.LaterUse is not null, copy.ExtraAmount is not null, copy.IsBesideItsCounter)),
             Id(copy.WrongAmount)

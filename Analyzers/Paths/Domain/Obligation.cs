@@ -6,6 +6,10 @@ namespace MemTrace.Analyzers.Paths.Domain;
 internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 {
     public CopyFlags Flags { get; init; }
+    public PlaceFlags Places { get; init; }
+    public AmountFlags Amounts { get; init; }
+    public BorrowFlags Borrows { get; init; }
+    public ReservationFlags Reservations { get; init; }
 
     /// <summary>The portion that an owned field takes over, if one still held the copy when it was last seen.</summary>
     public Portion? KeptPortion { get; init; }
@@ -69,7 +73,7 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
     public bool IsPayload => Origin.Source.Loan is Loan.Payload or Loan.Parsed;
-    public bool NeedsRelease => Layout.NeedsRelease || Has(CopyFlags.NeedsNumber);
+    public bool NeedsRelease => Layout.NeedsRelease || Has(AmountFlags.NeedsNumber);
 
     /// <summary>The portions that a report of the copy is about. For a copy that arrives reported, any report is one too many.</summary>
     public Portion Reportable => Origin.Source.Portion == Portion.None ? Portion.All : Origin.Source.Portion;
@@ -85,7 +89,8 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 
     /// <summary>Whether this path stored the copy, returned it or passed it to an owner. Staying in its field does not count.</summary>
     public bool IsKept =>
-        Has(CopyFlags.OutlivesCall | CopyFlags.Transferred | CopyFlags.InExistingObject)
+        Has(PlaceFlags.OutlivesCall | PlaceFlags.InExistingObject)
+        || Has(CopyFlags.Transferred)
         || (KeptPortion is not null && !IsContent);
 
     /// <summary>Other code has the copy, and no contract makes that code release it.</summary>
@@ -94,11 +99,41 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>Where to show that it was lost.</summary>
     public Site LossSite => RemovedAt ?? Origin.Site;
 
+    /// <summary>All sets of flags in one number, for comparisons.</summary>
+    public ulong FlagsBut(PlaceFlags ignored) =>
+        (ulong)Flags
+        | (ulong)(Places & ~ignored) << 16
+        | (ulong)Amounts << 32
+        | (ulong)Borrows << 48
+        | (ulong)Reservations << 56;
+
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
+
+    public bool Has(PlaceFlags flags) => (Places & flags) != 0;
+
+    public bool Has(AmountFlags flags) => (Amounts & flags) != 0;
+
+    public bool Has(BorrowFlags flags) => (Borrows & flags) != 0;
+
+    public bool Has(ReservationFlags flags) => (Reservations & flags) != 0;
 
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
 
+    public Obligation With(PlaceFlags flags) => this with { Places = Places | flags };
+
+    public Obligation With(AmountFlags flags) => this with { Amounts = Amounts | flags };
+
+    public Obligation With(BorrowFlags flags) => this with { Borrows = Borrows | flags };
+
+    public Obligation With(ReservationFlags flags) => this with { Reservations = Reservations | flags };
+
     public Obligation Without(CopyFlags flags) => this with { Flags = Flags & ~flags };
+
+    public Obligation Without(PlaceFlags flags) => this with { Places = Places & ~flags };
+
+    public Obligation Without(BorrowFlags flags) => this with { Borrows = Borrows & ~flags };
+
+    public Obligation Without(ReservationFlags flags) => this with { Reservations = Reservations & ~flags };
 }
 
 /// <summary>A reported number, and what is wrong with it.</summary>
@@ -158,101 +193,6 @@ internal sealed record Origin(Acquisition Source, Site Site, int Depth)
 
     /// <summary>That call is virtual, and the payload was copied by one of its implementations.</summary>
     public bool IsInImplementation { get; init; }
-}
-
-[Flags]
-internal enum CopyFlags
-{
-    None = 0,
-
-    /// <summary>Null, empty, undecided or somebody else's. Nothing is checked any more.</summary>
-    Exempt = 1,
-    Transferred = 2,
-
-    /// <summary>It must be released as a number.</summary>
-    NeedsNumber = 4,
-    Used = 8,
-
-    /// <summary>Nothing refers to it any more.</summary>
-    Unreachable = 16,
-
-    /// <summary>The callers of the analyzed private code can reach it.</summary>
-    Visible = 32,
-
-    /// <summary>It was stored after its last report or release.</summary>
-    Stored = 64,
-
-    /// <summary>A sum over other copies of the same origin was reported without it.</summary>
-    LeftOut = 128,
-
-    /// <summary>Private code left it in a field instead of returning it.</summary>
-    LeftInField = 256,
-
-    /// <summary>Its size went to code that is not followed.</summary>
-    SizeLent = 512,
-
-    /// <summary>It was reported as a number.</summary>
-    AsNumber = 1024,
-
-    /// <summary>It is exempt because it is undecided.</summary>
-    Abandoned = 2048,
-
-    /// <summary>Its report was refused, and it was not used since.</summary>
-    Refused = 4096,
-
-    /// <summary>This path need not subtract its size. It has stored that number for other code, or the counter that had it is reset or gone.</summary>
-    SizeStored = 8192,
-
-    /// <summary>Its borrows need no more checks.</summary>
-    BorrowsCounted = 16384,
-
-    /// <summary>It was stored in an object that the analyzed member did not create.</summary>
-    InExistingObject = 32768,
-
-    /// <summary>It was returned, or left in an object that outlives the call.</summary>
-    OutlivesCall = 65536,
-
-    /// <summary>The path has read one of its flags, or has passed an assertion about it. That may have said that there is nothing to release.</summary>
-    MayBeEmpty = 131072,
-
-    /// <summary>It is plain, and the path has counted a number that may stand for its size.</summary>
-    MayBeCounted = 262144,
-
-    /// <summary>It is plain, and less was subtracted for it than was added.</summary>
-    PartlySubtracted = 524288,
-
-    /// <summary>Only a reservation counts the bytes that it lends, and the copies of them.</summary>
-    BorrowsReserved = 1 << 20,
-
-    /// <summary>An asynchronous call that takes it over has failed, perhaps only after the transfer.</summary>
-    InFailedTask = 1 << 21,
-
-    /// <summary>It is plain, and only a reservation counts it.</summary>
-    Reserved = 1 << 22,
-
-    /// <summary>It is a reservation.</summary>
-    Reservation = 1 << 23,
-
-    /// <summary>It is a reservation whose amount comes from no length or count, such as an upper limit.</summary>
-    Allowance = 1 << 24,
-
-    /// <summary>It is plain, and its size was subtracted, or its reservation was released or refused.</summary>
-    Uncounted = 1 << 25,
-
-    /// <summary>It is payload in a buffer, and another copy was made of that buffer's content.</summary>
-    CopiedOn = 1 << 26,
-
-    /// <summary>Nothing has the task of its <see cref="Obligation.LaterUse"/>.</summary>
-    InDroppedTask = 1 << 27,
-
-    /// <summary>A full channel has dropped it.</summary>
-    Overflowed = 1 << 28,
-
-    /// <summary>It is plain, and its size was added twice.</summary>
-    AddedTwice = 1 << 29,
-
-    /// <summary>It was reported as a number, and an owner has taken over only its release.</summary>
-    SubtractedByOwner = 1 << 30,
 }
 
 /// <summary>What has happened to some bytes.</summary>

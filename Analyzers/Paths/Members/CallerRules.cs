@@ -93,7 +93,7 @@ internal sealed class CallerRules(MemberChecks members)
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>
     private static bool IsLeftToCaller(Verdict verdict) =>
         verdict.Example is { Kind: ViolationKind.Unreported or ViolationKind.Unreleased } loss
-        && loss.Copy.Has(CopyFlags.Visible);
+        && loss.Copy.Has(PlaceFlags.Visible);
 
     private Verdict? AtCallers(Suspect suspect) =>
         CallersOf(suspect).SelectMany(members.ShownFor).Any(caller => caller.Outcome.HasRun(suspect.Check.Body!))

@@ -68,7 +68,7 @@ internal static class Keepers
     /// </summary>
     private static bool IsDroppedWithPrivateHolder(Violation loss) =>
         loss.Kind != ViolationKind.Exposed
-        && !loss.Copy.Has(CopyFlags.InExistingObject)
+        && !loss.Copy.Has(PlaceFlags.InExistingObject)
         && ((ISymbol)loss.Copy.StoredIn!.Member!).ContainingType.IsPrivateCode();
 
     /// <summary>A field with a view of a rented array cannot give that array back.</summary>

@@ -43,7 +43,7 @@ internal static class StaleFields
     /// <summary>A history has one object, so it shows only what happens to the instance fields of that object.</summary>
     private static bool IsLeftInField(Obligation copy, IMethodSymbol method) =>
         copy is { KeptPortion: null, Layout.NeedsRelease: true, StoredIn: { Owned: null, Member: ISymbol field } }
-        && copy.Has(CopyFlags.InExistingObject)
+        && copy.Has(PlaceFlags.InExistingObject)
         && field is { IsStatic: false, DeclaredAccessibility: Accessibility.Private }
         && SymbolFacts.Same(field.ContainingType, method.ContainingType);
 

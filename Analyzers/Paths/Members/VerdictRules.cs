@@ -99,11 +99,11 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                     Example: { Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed, Copy: var content }
                 }
             && content is { IsContent: true, Origin.Source.Portion: Portion.None, Layout.NeedsRelease: true }
-            && content.Has(CopyFlags.NeedsNumber);
+            && content.Has(AmountFlags.NeedsNumber);
         return
             lacksSubtraction
             && !CopiesKeptBy(verdict.Example!.Copy.Origin.Source)
-                .Any(copy => !copy.IsContent && copy.Has(CopyFlags.NeedsNumber))
+                .Any(copy => !copy.IsContent && copy.Has(AmountFlags.NeedsNumber))
             ? verdict.Doubted(Remedy.KeepAmount.For("it is not known whether it was reported as a number"))
             : verdict;
     }
@@ -154,7 +154,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             : verdict;
 
     private static bool IsRentedAndLeft(Obligation copy) =>
-        copy.Origin.Source.IsRented && copy.Has(CopyFlags.OutlivesCall);
+        copy.Origin.Source.IsRented && copy.Has(PlaceFlags.OutlivesCall);
 
     private static bool IsOnlyInCounter(Obligation copy) =>
         copy is { Trace.Counter: not null, Layout.NeedsRelease: false };

@@ -111,7 +111,7 @@ internal static class EventWords
             { IsBorrow: true } => "is not kept",
             { KeptBy: { } field } when !state.IsOpen(symbol) =>
                 $"stays in '{field.Name}'. What a field keeps is checked where it leaves, and after the disposal",
-            var copy when copy.Has(CopyFlags.Uncounted) =>
+            var copy when copy.Has(ReservationFlags.Uncounted) =>
                 "stops being counted, which is a fault only if a field or a task is seen to keep it afterwards",
             var copy when copy.Has(CopyFlags.Transferred) && !state.IsOpen(symbol) => "is left to its new owner",
             { Layout.IsPlain: true } copy

@@ -41,7 +41,8 @@ internal sealed record BorrowingCall(Site Site, Callee Callee, List<CopyArgument
         if (state.Unwrap(argument) is not Symbol bytes || state.ObligationOf(bytes.Copy) is not { } lender)
             return null;
         var isLent = bytes.IsLent || (bytes == bytes.Copy && (lender.IsBorrow || bytes.LendsItems));
-        var isInUse = !state.IsReleased(bytes.Copy!) && !lender.Has(CopyFlags.BorrowsCounted | CopyFlags.Refused);
+        var isInUse =
+            !state.IsReleased(bytes.Copy!) && !lender.Has(BorrowFlags.Counted) && !lender.Has(CopyFlags.Refused);
         return isLent && isInUse && !lender.IsPayload
             ? new(position, Portion.None, lender.Layout with { MayBeNull = false })
             {

@@ -181,7 +181,8 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         {
             var isWholeCopy =
                 _state.ObligationOf(value as Symbol) is { Origin.Source.Loan: Loan.None } copy
-                && !copy.Has(CopyFlags.AsNumber | CopyFlags.Transferred | CopyFlags.Refused);
+                && !copy.Has(AmountFlags.AsNumber)
+                && !copy.Has(CopyFlags.Transferred | CopyFlags.Refused);
             var mayBeParameterOrReceiver =
                 value is Symbol { Role: InputRole.Borrowed or InputRole.This } || callee.TypeOfArgument(index) is null;
             return !mayBeParameterOrReceiver && (isWholeCopy || !_needs.LeadsToCopies(value));

@@ -141,7 +141,7 @@ internal static class Acquiring
         if (name is null || state.Unwrap(value) is not Symbol copy || state[copy].Obligation is not { } obligation)
             return value;
         // A variable that gets a buffer out of its object is only a view of it.
-        var isInObject = obligation.Origin.Source.IsRented && obligation.Has(CopyFlags.Stored);
+        var isInObject = obligation.Origin.Source.IsRented && obligation.Has(PlaceFlags.Stored);
         if (obligation.Origin.Depth == state.Frame.Depth && !isInObject && obligation.LocalName is null)
         {
             path.Copies.Name(obligation.Origin, name);

@@ -56,7 +56,7 @@ internal static class Borrows
                     .Contents(value)
                     .Where(part =>
                         state.ObligationOf(part.Copy) is { } lender
-                        && !lender.Has(CopyFlags.BorrowsCounted)
+                        && !lender.Has(BorrowFlags.Counted)
                         && Lends(lender, part)
                     )
                     .Select(part => part.Copy!)
@@ -95,13 +95,11 @@ internal static class Borrows
         && state
             .Contents(value)
             .Any(part =>
-                state.ObligationOf(part.Copy) is { } lender
-                && lender.Has(CopyFlags.BorrowsReserved)
-                && Lends(lender, part)
+                state.ObligationOf(part.Copy) is { } lender && lender.Has(BorrowFlags.Reserved) && Lends(lender, part)
             );
 
     public static bool IsOpenReservation(this State state, Symbol copy) =>
-        state[copy].Obligation?.Has(CopyFlags.Reservation) == true && !state.IsReleased(copy);
+        state[copy].Obligation?.Has(ReservationFlags.Reservation) == true && !state.IsReleased(copy);
 
     public static bool HasReleasedLender(this State state, Symbol lender) =>
         state[lender] is { Obligation.IsPayload: false } && state.IsReleased(lender);

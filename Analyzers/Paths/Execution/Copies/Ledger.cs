@@ -182,7 +182,7 @@ internal static class Ledger
         foreach (var check in path.Checks)
             check.OnRelease(path, part, how);
         var isSubtracted =
-            path.State.ObligationAround(part).Has(CopyFlags.AsNumber) && how.SubtractsSize?.Invoke() == true;
+            path.State.ObligationAround(part).Has(AmountFlags.AsNumber) && how.SubtractsSize?.Invoke() == true;
         Note(path, part, Progress.Released | (isSubtracted ? Progress.Subtracted : Progress.None));
     }
 
@@ -203,7 +203,7 @@ internal static class Ledger
         var state = path.State;
         var source = state.ObligationAround(part).Origin.Source;
         state.Heap[part] = state[part] with { Progress = state[part].Progress | progress };
-        state.Update(part.Copy!, copy => copy.Without(CopyFlags.Stored) with { LastEvent = path.EventSite(copy) });
+        state.Update(part.Copy!, copy => copy.Without(PlaceFlags.Stored) with { LastEvent = path.EventSite(copy) });
         path.Copies.Settle(source, progress);
         foreach (var frame in state.Frame.Stack)
         {

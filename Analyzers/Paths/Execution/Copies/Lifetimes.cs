@@ -165,7 +165,7 @@ internal static class Lifetimes
         var isDroppedElement =
             lost is { IsContent: true, RemovedAt: not null, Layout.NeedsRelease: true }
             && lost.Has(CopyFlags.Unreachable)
-            && !lost.Has(CopyFlags.NeedsNumber);
+            && !lost.Has(AmountFlags.NeedsNumber);
         return lost.Has(CopyFlags.Refused) || (isDroppedElement && state.Frame.IsAtLoopHead);
     }
 

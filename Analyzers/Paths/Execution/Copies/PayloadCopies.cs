@@ -152,7 +152,7 @@ internal static class PayloadCopies
         {
             // The copy is followed only to see whether it outlives the reservation.
             Ledger.Report(path, copy, Portion.All, isNumber: false);
-            state.Flag(copy, CopyFlags.Reserved);
+            state.Flag(copy, ReservationFlags.Reserved);
         }
 
         return copy;

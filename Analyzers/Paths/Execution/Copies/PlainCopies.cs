@@ -83,7 +83,7 @@ internal static class PlainCopies
         return counting;
 
         bool IsLeftToObject(Symbol copy) =>
-            state[copy].Obligation!.Has(CopyFlags.SizeStored)
+            state[copy].Obligation!.Has(AmountFlags.SizeStored)
             && !state.IsOpen(copy)
             && !state.CopiesIn(counting).Contains(copy);
     }

@@ -56,7 +56,7 @@ internal static class Sizes
         foreach (var (dropped, _) in difference.Terms.Where(term => term.Factor < 0))
         {
             foreach (var size in dropped.Inputs.Where(input => input.IsSizeOfCopy))
-                path.State.Flag(size.Copy!, CopyFlags.SizeStored);
+                path.State.Flag(size.Copy!, AmountFlags.SizeStored);
         }
 
         return value;

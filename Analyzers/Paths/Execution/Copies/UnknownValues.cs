@@ -96,7 +96,7 @@ internal static class UnknownValues
 
         var loan = path.LoanOf(copy);
         var isUnknown = doubt is not null && state.IsOpen(copy);
-        var mayBeLentSize = type is null && obligation.Has(CopyFlags.SizeLent) && state.IsOpen(copy);
+        var mayBeLentSize = type is null && obligation.Has(AmountFlags.SizeLent) && state.IsOpen(copy);
 
         // Code that has borrowed the copy can give it back. Two fields of one owner are presumed to differ.
         var isOtherField = value.Parent?.Role == InputRole.This && obligation.IsContent;
@@ -111,7 +111,7 @@ internal static class UnknownValues
     /// <summary>What was reported as a copy is released as a copy, so no number can stand for that release.</summary>
     private static bool CanBeMetByNumber(State state, Symbol copy, OpCode op) =>
         state[copy].Obligation is { Layout.NeedsRelease: false }
-        || state[copy].Obligation!.Has(CopyFlags.AsNumber)
+        || state[copy].Obligation!.Has(AmountFlags.AsNumber)
         || (op != OpCode.Release && state.Unreported(copy) != Portion.None);
 
     /// <summary>Whether a value of a type may be, hold or measure a copy of another type.</summary>

@@ -121,7 +121,7 @@ internal static class Exceptions
             ),
             { Op: OpCode.Use } => path.State.Copies.Any(copy =>
                 path.State[copy].Obligation is { Origin.Source.Kind: AcquisitionKind.Parameter } obligation
-                && !obligation.Has(CopyFlags.Used)
+                && !obligation.Has(PlaceFlags.Used)
             ),
             var other => other.Data is Acquisition or Accounting
                 || other.Op
