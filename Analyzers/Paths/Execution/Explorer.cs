@@ -35,7 +35,8 @@ internal sealed class Explorer
         var explorer = new Explorer(options, options.Observer is { } observer ? [observer, .. checks] : checks);
         var joins = new JoinTable(explorer);
         explorer.Pending.Add(new PathRun(explorer, new State(new Frame(entry, null)), explorer.Result.Start));
-        while (explorer.Pending.Take() is { } path)
+        // A screening decides nothing once it has met a copy that is no rented buffer.
+        while ((!options.IsScreening || explorer.Result.Copies.AreAllRented) && explorer.Pending.Take() is { } path)
         {
             options.Cancellation.ThrowIfCancellationRequested();
             explorer.Run(path, joins);

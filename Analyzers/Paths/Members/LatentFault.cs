@@ -31,7 +31,7 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
         && suspect.Check.Outcome.Runs[0].Effort.Steps
             < (
                 _verdict is { Doubt: not null, Origin.Source.IsRented: true }
-                    ? RentedRefinement.ShortSteps
+                    ? CheapRefinement.ShortSteps
                     : 2 * Refinement.CheapSteps
             );
 

@@ -24,7 +24,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
     protected Outcome Outcome { get; set; } = first;
 
     /// <summary>The options that gave it.</summary>
-    protected ExecutionOptions Options { get; set; } = inquiry.Attempts[0].Options;
+    protected ExecutionOptions Options { get; set; } = inquiry.Attempts[^1].Options;
 
     /// <summary>What all retries together may still spend.</summary>
     protected int Budget { get; set; } = budget;
@@ -66,13 +66,25 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
             Steps = FirstSteps,
         };
         var first = inquiry.Explore("First look", cheapest);
-        var outcome =
-            options.ChecksPools && first.Runs[0].Copies.AreAllRented
-                ? new RentedRefinement(inquiry, first).Refine()
-                : new CountedRefinement(inquiry, first, options.Steps).Refine();
+        if (cheapest.IsScreening && !first.Runs[0].Copies.AreAllRented)
+            first = inquiry.Explore("To compute numbers", cheapest with { IsScreening = false });
+        var outcome = NeedsOnlyCheapRetries(first.Runs[0], options)
+            ? new CheapRefinement(inquiry, first).Refine()
+            : new FullRefinement(inquiry, first, options.Steps).Refine();
         outcome.Attempts.AddRange(inquiry.Attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
         return outcome;
+    }
+
+    /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless its callees make them costly.</summary>
+    private static bool NeedsOnlyCheapRetries(Run first, ExecutionOptions options)
+    {
+        if (first.Copies.AreAllRented)
+            return options.ChecksPools;
+        var runsCallees = first.Coverage.Entered.Keys.Count(function => function.Kind == FunctionKind.Member) > 1;
+        return runsCallees
+            && first.Effort.Steps > CheapSteps / 2
+            && first.Copies.Sources.TrueForAll(source => source.IsRented || source.Loan == Loan.Borrow);
     }
 
     /// <summary>Retries if the best exploration took a shortcut, and has a verdict to cure.</summary>

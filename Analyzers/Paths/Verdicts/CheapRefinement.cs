@@ -3,8 +3,8 @@ using MemTrace.Analyzers.Paths.Execution;
 
 namespace MemTrace.Analyzers.Paths.Verdicts;
 
-/// <summary>The retries where all copies are rented buffers. The sanitizer checks those too, so only cheap retries are made.</summary>
-internal sealed class RentedRefinement(Inquiry inquiry, Outcome first) : Refinement(inquiry, first, budget: 12_000)
+/// <summary>The retries for rented buffers and borrows. The sanitizer and the holder analysis check those too, so only cheap retries are made.</summary>
+internal sealed class CheapRefinement(Inquiry inquiry, Outcome first) : Refinement(inquiry, first, budget: 12_000)
 {
     /// <summary>An exploration this short may be repeated even if only a doubt is at stake.</summary>
     public const int ShortSteps = 500;
@@ -26,7 +26,9 @@ internal sealed class RentedRefinement(Inquiry inquiry, Outcome first) : Refinem
         // A long exploration can afford all values or more states, but seldom both.
         if (Effort.Steps < CheapSteps)
         {
-            Undo(Shortcuts.Widened, "To keep paths apart", Unmerged);
+            // The next retries keep the paths apart too.
+            if (Effort.Steps < ShortSteps || !Effort.Took(Shortcuts.Summarized | Shortcuts.Sliced))
+                Undo(Shortcuts.Widened, "To keep paths apart", Unmerged);
             UndoSummariesAndSlices();
         }
         else if (Curable.Any(MayChangeWithAllValues))
@@ -45,7 +47,7 @@ internal sealed class RentedRefinement(Inquiry inquiry, Outcome first) : Refinem
 
     /// <summary>A buffer that was lost from sight stays undecided, unless a retry is cheap and may avoid that place.</summary>
     private bool IsWorthRetry(Verdict verdict) =>
-        verdict is { Example: not null } or { Doubt: null or { IsShortcut: true } }
+        verdict is { Example: not null, Doubt.Kind: not DoubtKind.Exposed } or { Doubt: null or { IsShortcut: true } }
         || (Effort.Steps < ShortSteps && verdict.Doubt.Keeper is null);
 
     /// <summary>Replaces the screening, which proves no fault. A short member can afford to keep its paths apart at once.</summary>
