@@ -48,13 +48,16 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>The updates that some path has matched with an insertion (1) or a removal (-1).</summary>
     private readonly HashSet<(Site Update, int Sign)> _matched = [];
 
+    /// <summary>The clearings after which some path inserts an element that may be one of the old ones.</summary>
+    private readonly HashSet<Site> _refilled = [];
+
     private readonly WrongSizes _wrongSizes = new();
 
     /// <summary>Some path calls code that may remove elements, or computes a new value for the counter.</summary>
     private bool _mayExplainZero;
 
     public List<Mismatch> Mismatches =>
-        [.. _mismatches.Select(ConfirmUnmatched).Select(ConfirmReset).OfType<Mismatch>()];
+        [.. _mismatches.Select(ConfirmUnmatched).Select(ConfirmClearing).Select(ConfirmReset).OfType<Mismatch>()];
 
     /// <summary>Whether elements are left at such a reset shows only on paths that are not merged.</summary>
     public bool ResetsAfterRemovals =>
@@ -95,6 +98,13 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (change.Kind == ChangeKind.Removed && change.Collection == taken)
             state.Tally = state.Tally with { Clearing = null };
 
+        if (
+            change.Kind == ChangeKind.Inserted
+            && state.Tally.Clearing is { } emptied
+            && !Reckoning.IsOfCaller(state, change.Entry!)
+        )
+            _refilled.Add(emptied.Site);
+
         // The sizes are read even for a lookup, so that a later store into the element has an old value.
         var sizes = SizesOf(path, change.Collection, change.Entry!);
         var sign = change.Kind == ChangeKind.Inserted ? -1 : 1;
@@ -107,6 +117,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     {
         var scope = path.Explorer.Options.Counter!;
         _mayExplainZero |= scope.IsInvolved(call.Callee);
+        HiddenRelations.OnCall(path, call);
         if (call.ResultType?.Has(TypeTraits.ByteHolder) == true && scope.Recodes(call))
             _wrongSizes.NoteRecoding(call);
         if (!call.Callee.Has(CalleeTraits.Pure) && call.Arguments.Any(argument => IsChangeable(path, argument)))
@@ -230,6 +241,9 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         )
         {
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
+            // The list that was taken away is subtracted now, whatever becomes of it.
+            if (clearing.Entry is { } list)
+                path.State.Tally = path.State.Tally.WithMove(list, null);
             return;
         }
 
@@ -317,6 +331,11 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             ? mismatch.AsStray()
             : mismatch;
 
+    private Mismatch ConfirmClearing(Mismatch mismatch) =>
+        mismatch is { Kind: MismatchKind.Fault, Change: ChangeKind.Cleared } && _refilled.Contains(mismatch.Site)
+            ? mismatch.Undecided(Remedy.ChangeBoth.For("the same elements may be inserted again"))
+            : mismatch;
+
     /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
     private bool MayBeTotal(PathRun path, Value amount, Field cleared)
     {
@@ -366,6 +385,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>Uses the facts that show a drift to be zero, while the path still has them.</summary>
     private void Simplify(PathRun path)
     {
+        HiddenRelations.CheckTests(path);
         var tally = path.State.Tally;
         ImmutableArray<Value> drifts =
         [

@@ -144,9 +144,16 @@ internal sealed class Reckoning(
 
         // Unknown values on both sides may be equal. So may two functions that are not run.
         var hasBothSigns = variable.Any(term => term.Factor < 0) && variable.Any(term => term.Factor > 0);
+        // So may '(n + 7) & ~7' and '(n + 7) / 8 * 8'.
+        var isAllComputed = variable.All(term =>
+            term.Symbol.Formula?.Function is "/" or "%" or "&" or "|" or ">>" or "*"
+        );
         var mayCancel =
             hasBothSigns
-            && variable.Any(term => term.Symbol is { Doubt: not null } or { Formula.Function: OpaqueFunction });
+            && (
+                isAllComputed
+                || variable.Any(term => term.Symbol is { Doubt: not null } or { Formula.Function: OpaqueFunction })
+            );
         var isFromElements = variable.All(term => measured.Exists(change => ReaderOf(change).Explains(term.Symbol)));
         culprit ??= isFromElements && !hasBothSigns ? first : null;
         if (culprit is null || mayCancel)
@@ -174,8 +181,8 @@ internal sealed class Reckoning(
         if (left is [])
             return entered is not [] && entered.TrueForAll(size => size.Root == path.State.Statics);
 
-        // '_slots[i] = slot.AsBusy()', or 'if (old.SequenceEqual(item)) _map[key] = item;'
-        return entered.Exists(size => size.Doubt is not null || size.Root.Role == InputRole.Result)
+        // '_slots[i] = slot.AsBusy()', '_parts[i] = whole[..at]', or 'if (old.SequenceEqual(item)) _map[key] = item;'
+        return entered.Exists(size => size.Doubt is not null || !IsFromParameter(size))
             || path.Facts.All.Keys.OfType<Symbol>()
                 .Any(test => Reads(test, entered, left) && Reads(test, left, entered));
 
@@ -232,7 +239,12 @@ internal sealed class Reckoning(
 
         // The removal was matched already, or it would still be among the changes.
         var isRepeated = sign < 0 && amount.All(term => wrongSizes.IsOfRemovedElement(term.Symbol));
-        var isExplained = _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
+        // An element that an earlier call has removed may wait in a field of its own, and be counted there.
+        var isOfOwnField =
+            sign < 0
+            && entries.Contains(null)
+            && amount.All(term => term.Symbol.Parent?.OwnerField is { Kind: FieldKind.Mutable });
+        var isExplained = isOfOwnField || _tally.Has(TallyFlags.HasUnseenChange | TallyFlags.HasOverhead);
         var isExact =
             sign != 0 && _tally.Doubt is null && !isExplained && amount.All(term => term.Symbol.Doubt is null);
 
@@ -255,7 +267,11 @@ internal sealed class Reckoning(
         measure.SizeIn(change.Collection)!.For(path, change.Entry!) is var size
         && (drift.Equals(size) || drift.Equals(size.Times(-1)));
 
-    private static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
+    /// <summary>Whether the element of an entry, or a part of it, comes from a parameter.</summary>
+    public static bool IsOfCaller(State state, Symbol entry) =>
+        state.Contents(entry).Prepend(entry).Any(IsFromParameter);
+
+    public static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
 
     private EntryReader ReaderOf(ElementChange change) => new(path, change.Collection, change.Entry!);
 
@@ -272,7 +288,7 @@ internal sealed class Reckoning(
         {
             DependsOnCallers = _scope.IsNested(change.Collection) && _tally.Has(TallyFlags.HasOverhead),
             IsReplacement = IsReplaced(change),
-            IsOfArgument = path.State.Contents(change.Entry!).Prepend(change.Entry!).Any(IsFromParameter),
+            IsOfArgument = IsOfCaller(path.State, change.Entry!),
             Change = change.Kind,
             HasUpdate = _tally.Update is not null,
         };

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -10,11 +11,7 @@ internal static class ElementCopies
     /// <summary>Adds the copies that the write of one element into a buffer belongs to.</summary>
     public static void Add(GraphWriter writer, Node? element, Node destination)
     {
-        var loop = writer
-            .Syntax.Ancestors()
-            .FirstOrDefault(outer =>
-                outer is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax
-            );
+        var loop = writer.Syntax.Ancestors().FirstOrDefault(StatementOrder.IsLoop);
         if (element is null || loop is null)
             return;
         var reads =

@@ -32,6 +32,8 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 added.EventReference,
                 member.Evaluate(added.HandlerValue)
             ),
+            IEventAssignmentOperation { EventReference: IEventReferenceOperation handlers } =>
+                member.Places.Unsubscribe(handlers),
             IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } => writer.This,
             IInstanceReferenceOperation => _initialized,
             IConditionalAccessInstanceOperation => _tested,

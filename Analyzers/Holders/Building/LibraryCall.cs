@@ -106,7 +106,12 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         if (argument.Shape.Kind is ShapeKind.Number or ShapeKind.Delegate)
             return null;
         if (_method.HasTag("encodes"))
-            return writer.Link(argument, writer.Untyped(), EdgeKind.Flatten);
+            return writer.Link(
+                argument,
+                writer.Untyped(),
+                EdgeKind.Flatten,
+                isPossible: argument.Shape.Layers.Any(layer => SerializedTypes.MayOmitData(layer.Type))
+            );
         if (_method.HasTag("formats"))
             return argument.Shape.Holds(ShapeKind.Bytes) && !_method.IsGenericMethod ? null : argument;
 
@@ -227,7 +232,13 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         else if (canWrap && !isLabel)
         {
             var isDefinite = wraps || (_isKnown ? buffer is not null : isGetter);
-            writer.Link(data, result, EdgeKind.View, extent: extent, isPossible: !isDefinite);
+            writer.Link(
+                data,
+                result,
+                EdgeKind.View,
+                extent: extent,
+                isPossible: !isDefinite || _method.HasTag("filters")
+            );
         }
     }
 }

@@ -80,6 +80,9 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     {
         switch (target)
         {
+            case var _ when CounterAt(target) is { } counter:
+                member.Calls.Count(counter, value, subtracts: false);
+                break;
             case IDiscardOperation:
                 member.Statements.Drop(value);
                 break;
@@ -158,10 +161,23 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         return null;
     }
 
+    /// <summary>The counter that a place is, or that it refers to: <c>ref long total = ref _bytes;</c>.</summary>
     public ISymbol? CounterAt(IOperation place) =>
-        place is IMemberReferenceOperation reference && writer.ContractOf(reference.Member).Counts
-            ? reference.Member
-            : null;
+        place switch
+        {
+            IMemberReferenceOperation reference => writer.ContractOf(reference.Member).Counts ? reference.Member : null,
+            ILocalReferenceOperation { Local: { IsRef: true, DeclaringSyntaxReferences: [var declared] } } => place
+                .SemanticModel!.GetOperation(declared.GetSyntax())
+                .Descendants()
+                .OfType<IMemberReferenceOperation>()
+                .Select(CounterAt)
+                .FirstOrDefault(counter => counter is not null),
+            _ => null,
+        };
+
+    /// <summary><c>Changed -= handler</c> empties an event, as the write of a constant empties a field.</summary>
+    public Node? Unsubscribe(IEventReferenceOperation handlers) =>
+        writer.Link(writer.Value(handlers.Type), OwnerOf(handlers), EdgeKind.Write, Slot.Of(handlers.Event));
 
     private Node? Read(IMemberReferenceOperation reference, Node? owner) =>
         reference switch

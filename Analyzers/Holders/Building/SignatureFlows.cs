@@ -61,7 +61,12 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         // An immutable collection returns a new one, and stays as it is.
         var self = call.Self == 0 ? _open.ContainingType : _open.Parameters[0].Type;
         if (call.Method.HasTag("inserts") && !SymbolFacts.Same(self, _open.ReturnType))
-            writer.Link(Gather(self, port => port != call.Self), call.Arguments[call.Self], EdgeKind.Write);
+            writer.Link(
+                Gather(self, port => port != call.Self),
+                call.Arguments[call.Self],
+                EdgeKind.Write,
+                isPossible: call.Method.HasTag("weak")
+            );
     }
 
     private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) =>
@@ -106,7 +111,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         var isTakenOut = declared is ITypeParameterSymbol && call.Method.HasTag("removes");
         result.Allocation =
             isNew ? Allocation.New
-            : isTakenOut ? Allocation.Fixed
+            : isTakenOut ? Allocation.Removed
             : Allocation.None;
         writer.Link(Gather(declared, _ => true), result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }

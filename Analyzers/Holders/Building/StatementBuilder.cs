@@ -103,7 +103,11 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
                 Iterate(each, collection);
             else
                 member.Expressions.EvaluateAll(loop.ChildOperations.Except(before));
-            variables.Join(anywhere);
+            var endsOnlyAfterBody =
+                loop is IWhileLoopOperation { ConditionIsTop: false }
+                && !loop.Descendants().OfType<IBranchOperation>().Any();
+            if (!endsOnlyAfterBody)
+                variables.Join(anywhere);
         });
     }
 

@@ -28,6 +28,18 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
 
     public bool IsConstructor => symbol.MethodKind == MethodKind.Constructor;
 
+    /// <summary>Where the result of a call is disposed: <c>using var room = await trace.ReserveAsync(copy.Length);</c></summary>
+    public List<SyntaxNode> DisposalsOf(SyntaxNode made) =>
+        [
+            .. Calls
+                .Where(call => call.Syntax == made)
+                .SelectMany(call => call.Results.Append(call.ValueAt(0)))
+                .SelectMany(result => result?.Aliases() ?? [])
+                .Where(alias => alias.Sink?.Kind == SinkKind.Dispose)
+                .Select(alias => alias.Sink!.Syntax)
+                .Distinct(),
+        ];
+
     public IEnumerable<Node> SinksOf(SinkKind kind) => Sinks.Where(node => node.Sink!.Kind == kind);
 }
 

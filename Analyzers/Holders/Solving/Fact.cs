@@ -32,6 +32,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>For a size, the bytes that each unit stands for: 2 for the length of a string. Zero after any other multiplication.</summary>
     public byte Unit { get; init; }
 
+    /// <summary>A size was multiplied by something other than its unit.</summary>
+    public bool IsScaled => Unit == 0;
+
     public bool IsSize => Content is Content.Size or Content.NegatedSize;
 
     /// <summary>A short view still keeps its whole buffer alive, so only a copy can be minor.</summary>

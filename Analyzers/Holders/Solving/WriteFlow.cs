@@ -32,7 +32,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         }
 
         // _jobs.Dequeue().Owner.Keep(copy): the job is dropped, but others may refer to its owner too.
-        var isRemovedElement = node is { Allocation: Allocation.Fixed, Shape.Kind: ShapeKind.Object };
+        var isRemovedElement = node is { Allocation: Allocation.Removed, Shape.Kind: ShapeKind.Object };
         if (isRemovedElement && owners > 0 && write.OwnField is not null)
             Keep(
                 GetsNewObject(write.Place!.Head)
@@ -138,7 +138,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             var room = node.Allocation switch
             {
                 Allocation.Small => Extent.Small,
-                Allocation.Fixed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed,
+                Allocation.Fixed or Allocation.Removed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed,
                 _ => fact.Extent,
             };
             solver.Add(step, node, PayloadTypes.AsBufferIn(node.Shape, fact) with { Extent = room });

@@ -67,8 +67,11 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         if (chain.Fact.IsCopy)
             return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
         var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
-        var isIndex = IsEmptiedWith(field, origin) && !counts.Along(chain).Exists(count => count.IsEnd);
-        return origin == field || IsSubtracted(field) || isNeverSubtracted || isIndex;
+        // An index loses the bytes together with their field. Two buffers that are swapped give them back to each other.
+        var staysCounted =
+            (IsEmptiedWith(field, origin) || stores.IsHalfOfSwap(chain))
+            && !counts.Along(chain).Exists(count => count.IsEnd);
+        return origin == field || IsSubtracted(field) || isNeverSubtracted || staysCounted;
     }
 
     /// <summary><c>_bytes -= next.Length; await SendAsync(next);</c></summary>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Lowering;
@@ -81,6 +82,22 @@ internal static class CountTiming
         chain.Frames.Any(frame =>
             frame.Function == count.Function && StatementOrder.AreExclusive(frame.Syntax, count.Syntax)
         );
+
+    /// <summary><c>worker.Join()</c>, <c>using var timer = new Timer(…)</c>: code after the start of background work that may end it.</summary>
+    public static SyntaxNode? EndOfTask(Chain chain)
+    {
+        if (chain.Arrival.Kind != HolderKind.Task)
+            return null;
+        var waits =
+            from frame in chain.Frames
+            from call in frame.Function.Calls
+            where
+                call.Method.IsLibrary()
+                && call.Method.HasTag("waits")
+                && StatementOrder.AlwaysFollows(frame.Syntax, call.Syntax)
+            select call.Syntax;
+        return waits.Concat(chain.Store.Function.DisposalsOf(chain.Store.Syntax)).FirstOrDefault();
+    }
 
     /// <summary>A task has its own count, or ends the one that it was given.</summary>
     public static bool IsInsideTask(Count count, Chain chain) =>

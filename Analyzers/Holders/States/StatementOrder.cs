@@ -80,7 +80,7 @@ internal static class StatementOrder
         || node is StatementSyntax { Parent: IfStatementSyntax or WhileStatementSyntax }
         || (node.Parent is BinaryExpressionSyntax { OperatorToken.Text: "&&" or "||" } both && both.Right == node);
 
-    private static bool IsLoop(SyntaxNode node) =>
+    public static bool IsLoop(SyntaxNode node) =>
         node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
 
     private static bool IsFunction(SyntaxNode node) =>

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Holders.States.HolderState;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -35,10 +36,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
 
     public StoreVerdict? AboutCount(Chain chain)
     {
-        if (
-            chain.Functions.Select(counts.UnexplainedAddition).FirstOrDefault(found => found is not null) is
-            { } addition
-        )
+        if (PossibleCountOf(chain) is { } addition)
             return new(Undecided, "an amount that may be their size is counted", addition);
         if (
             chain is { IsEviction: true, Arrival.Field: { } list }
@@ -47,17 +45,23 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
         )
             return new(Undecided, "the cache may keep them only to use their buffer again");
         if (chain is { Arrival.Kind: HolderKind.Await, Start: HolderScope { Holder.IsInEnumerator: false } })
-            return new(Undecided, "their count may be meant only for the time that they wait in a field");
+            return new(Undecided, "their counter may be meant to cover only the field that they have left");
         if (counts.Along(chain).Find(count => MayCoverBothCopies(count, chain)) is { } shared)
             return new(Undecided, "an amount that may be their size is counted", shared.Syntax);
         if (counts.Along(chain).Find(count => CountTiming.BeginsAfterAwait(count, chain)) is { } late)
             return new(Undecided, "it may be a short wait before their count begins", late.Syntax);
+        if (CountTiming.EndOfTask(chain) is { } end)
+            return new(Undecided, "that work may be over before the call ends", end);
         if (removals.FromCarrier(chain) is { } emptying)
             return new(Undecided, "they may be removed from the object that is kept", emptying);
         if (chain.Arrival.Field is not null && removals.After(chain) is { } removal)
             return new(Undecided, "they may be removed before the call ends", removal);
         return coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
     }
+
+    private SyntaxNode? PossibleCountOf(Chain chain) =>
+        chain.Functions.Select(counts.UnexplainedAddition).FirstOrDefault(found => found is not null)
+        ?? (chain.Arrival.Field is { } field ? counts.AdditionInHook(field) : null);
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>
     private bool MayCoverBothCopies(Count count, Chain chain) =>

@@ -152,7 +152,7 @@ internal sealed class BackgroundUseCheck : Check
     }
 
     /// <summary>False for <c>{ wire.Write(data.Span); return _reply.Task; }</c>, whose task has none of the arguments.</summary>
-    private static bool MayStartWork(Callee target) =>
+    public static bool MayStartWork(Callee target) =>
         target.Body is not { IsAsync: false } body
         || body.Code.Any(step => step.Op == OpCode.Closure || MakesTask(step));
 

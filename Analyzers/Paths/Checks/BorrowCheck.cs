@@ -143,7 +143,7 @@ internal sealed class BorrowCheck : Check
     {
         if (boundary == Boundary.Awaited)
             Array.ForEach(values, value => Hold(path, Borrows.LendersKeptBy(path.State, value)));
-        else if (boundary == Boundary.Started)
+        else if (boundary == Boundary.Started && MayStartWork(path.State.Frame))
             Array.ForEach(values, value => Start(path, value));
         else if (boundary is Boundary.Exposed or Boundary.Lent or Boundary.Returned or Boundary.ReturnedByDelegate)
             Return(path, values[0], mayLend: boundary != Boundary.Exposed);
@@ -214,6 +214,13 @@ internal sealed class BorrowCheck : Check
         var isOnlyReserved = isReservation && isInMember && !state[lender].Obligation!.Has(BorrowFlags.Counted);
         return BorrowFlags.Counted | (isOnlyReserved ? BorrowFlags.Reserved : BorrowFlags.None);
     }
+
+    /// <summary>False if the call that comes next does all its work at once, and returns a task that has ended.</summary>
+    private static bool MayStartWork(Frame frame) =>
+        frame.Function.Code.Skip(frame.Position).FirstOrDefault(step => step.Op is OpCode.Call or OpCode.Invoke)?.Data
+            is not Callee { Kind: CalleeKind.Helper or CalleeKind.Source } callee
+        || callee.Has(CalleeTraits.Virtual)
+        || BackgroundUseCheck.MayStartWork(callee);
 
     /// <summary>A task holds the value from now on. Where a copy has lent it, the task matters only at the release of that copy.</summary>
     private static void Start(PathRun path, Value value)

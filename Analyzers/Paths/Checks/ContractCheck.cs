@@ -9,16 +9,16 @@ internal sealed class ContractCheck : Check
 {
     private readonly HashSet<Acquisition> _releasedOnFailure = [];
     private readonly List<Violation> _rejections = [];
+    private readonly HashSet<Site> _likelyCopies = [];
 
     /// <summary>The parameters without an attribute that are reported, and where.</summary>
     public Dictionary<Site, Site> ReportedParameters { get; } = [];
 
     public override void OnReportParameter(PathRun path, Site parameter, IrType? type)
     {
-        // In a member that has copies of its own, a plain number or library object more likely belongs to one of these.
-        var isLikelyCopy =
-            type?.Has(TypeTraits.Library) == false || type?.Element is not null || path.Copies.Sources.Count == 0;
-        if (isLikelyCopy && !path.IsOver && !ReportedParameters.ContainsKey(parameter))
+        if (type?.Has(TypeTraits.Library) == false || type?.Element is not null)
+            _likelyCopies.Add(parameter);
+        if (!path.IsOver && !ReportedParameters.ContainsKey(parameter))
             ReportedParameters.Add(parameter, path.Site);
     }
 
@@ -83,11 +83,19 @@ internal sealed class ContractCheck : Check
             _releasedOnFailure.Add(path.State.ObligationAround(copy).Origin.Source);
     }
 
-    /// <summary>A member that releases its parameter after one failure has callers that rely on that after any other.</summary>
-    public override void OnExplored(Exploration exploration) =>
+    public override void OnExplored(Exploration exploration)
+    {
+        // A member that releases its parameter after one failure has callers that rely on that after any other.
         exploration.Violations.AddRange(
             _rejections.Where(loss => _releasedOnFailure.Contains(loss.Copy.Origin.Source))
         );
+        // In a member that has copies of its own, a plain number or library object more likely belongs to one of these.
+        if (exploration.Copies.Sources.Count > 0)
+            ReportedParameters
+                .Keys.Except(_likelyCopies)
+                .ToList()
+                .ForEach(parameter => ReportedParameters.Remove(parameter));
+    }
 
     /// <summary>Records a violation that ends the checks of a copy.</summary>
     public static void Fail(PathRun path, Symbol copy, ViolationKind kind)

@@ -47,11 +47,11 @@ internal sealed class PlainCopyCheck : Check
     {
         for (var i = 0; i < call.Arguments.Length && call.Copies.Count > 0; i++)
         {
-            var counted = path
+            var plain = path
                 .State.CopiesBehind([call.Arguments[i]], entersOwner: false)
-                .FindAll(copy => OwesSubtraction(path.State, copy));
-            if (counted.Count > 0 && MayTakeOver(path, call.Callee, i))
-                counted.ForEach(copy => path.State.Flag(copy, AmountFlags.MayBeCounted));
+                .FindAll(copy => path.State[copy].Obligation!.Layout.IsPlain);
+            if (plain.Count > 0 && MayTakeOver(path, call.Callee, i))
+                plain.ForEach(copy => path.State.Flag(copy, AmountFlags.MayBeTakenOver));
         }
     }
 
@@ -125,7 +125,7 @@ internal sealed class PlainCopyCheck : Check
                 ? new(plain.LossSite, Remedy.KeepAmount.For("the amount that is reported may be its size"))
                 : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
-        return plain.Has(AmountFlags.MayBeCounted) || mayBeAcknowledged
+        return plain.Has(AmountFlags.MayBeCounted | AmountFlags.MayBeTakenOver) || mayBeAcknowledged
             ? new(plain.LossSite, Remedy.KeepAmount.For("its length may be subtracted elsewhere"))
             : null;
     }

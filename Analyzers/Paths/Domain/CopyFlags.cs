@@ -90,6 +90,9 @@ internal enum AmountFlags : ushort
 
     /// <summary>It was reported as a number, and an owner has taken over only its release.</summary>
     SubtractedByOwner = 256,
+
+    /// <summary>It is plain, and code that is not followed may have kept it. That code may subtract its size.</summary>
+    MayBeTakenOver = 512,
 }
 
 /// <summary>The state of <c>BorrowCheck</c> for a lender.</summary>

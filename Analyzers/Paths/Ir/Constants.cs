@@ -3,6 +3,9 @@ namespace MemTrace.Analyzers.Paths.Ir;
 /// <summary>Every constant is a whole number, so one kind of fact covers numbers, flags, strings and null.</summary>
 internal static class Constants
 {
+    /// <summary>The longest piece of payload that needs no count. It covers numbers, identifiers and digests, and no frame.</summary>
+    public const int MaxSmallLength = 64;
+
     /// <summary>Larger numbers are clamped, which keeps arithmetic on <see cref="double"/> exact.</summary>
     public const double Largest = 1L << 46;
 

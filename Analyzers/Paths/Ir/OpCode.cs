@@ -234,3 +234,12 @@ internal enum OpCode
     /// <summary>Ends the path with nothing owed: the process exits, or the path cannot happen.</summary>
     Stop,
 }
+
+/// <summary>The data of a <see cref="OpCode.Clone"/> for a <c>with</c> expression. The copy of a struct has none.</summary>
+internal enum CloneKind
+{
+    With,
+
+    /// <summary><c>page with { Data = [] }</c> is no borrow. The holder analysis follows its other buffers.</summary>
+    WithOtherBytes,
+}

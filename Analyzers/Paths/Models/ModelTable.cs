@@ -14,7 +14,8 @@ internal sealed class ModelTable
         "pure safe borrows volatile unknown waits throws stores closes readonly fails misuse moves counts views "
             + "copies writes parses grows holds resizes wraps reads encodes feeds reserves expands edits "
             + "text binary empty window output accumulates appends fills allocates inserts removes searches keeps "
-            + "forwards opens formats extracts consumes starts completed defers replies retrieves clones races advances"
+            + "forwards opens formats extracts consumes starts completed defers replies retrieves clones races advances "
+            + "omits filters weak"
     );
 
     private static readonly Lazy<ModelTable> s_shipped = new(() => new(ReadResources()));

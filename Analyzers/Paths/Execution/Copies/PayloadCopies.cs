@@ -7,13 +7,13 @@ namespace MemTrace.Analyzers.Paths.Execution;
 /// <remarks>A copy that is written to a destination is in a hidden field of that object, so it goes wherever the object goes.</remarks>
 internal static class PayloadCopies
 {
-    /// <summary>A higher limit on a length, such as that of a frame, leaves it the size of the payload.</summary>
-    private const int MaxPreviewLength = 64;
-
     /// <summary>The copy that was written to a destination.</summary>
     public static readonly Field Written = new("<payload>") { Kind = FieldKind.ReadOnly };
 
     private static readonly Field s_bounded = new("<bounded>") { Kind = FieldKind.ReadOnly };
+
+    /// <summary>The number that gave a slice, or a copy of one, its end or its length.</summary>
+    private static readonly Field s_end = new("<end>") { Kind = FieldKind.ReadOnly };
 
     /// <summary>The stream or buffer that a writer writes to.</summary>
     private static readonly Field s_output = new("<output>") { Kind = FieldKind.ReadOnly };
@@ -104,6 +104,7 @@ internal static class PayloadCopies
     /// <summary>Whether a value is the copy, its destination, or the length of that.</summary>
     public static bool IsPlaceOf(State state, Symbol copy, Symbol value) =>
         value == copy
+        || value == state[copy][s_end]
         || (
             state[copy].Obligation!.Destination is { } destination
             && (value == destination || value == state[destination][Field.Count])
@@ -117,9 +118,11 @@ internal static class PayloadCopies
             || (operands is [_, var start, var end] && (IsShort(end.Minus(start)) || IsShort(end)));
         if (isBounded && (Borrows.HasBorrow(state, slice) || Borrows.IsOnlyReserved(state, slice)))
             state.Set(slice, s_bounded, Value.Zero);
+        else if (operands is [_, _, Symbol { IsArgument: true } given] && Borrows.HasBorrow(state, slice))
+            state.Set(slice, s_end, given);
 
         // The path may know only a limit, as for 'data[..Math.Min(8, data.Length)]'.
-        bool IsShort(Value length) => length.IsConstant || state.Facts.RangeOf(length).Max <= MaxPreviewLength;
+        bool IsShort(Value length) => length.IsConstant || state.Facts.RangeOf(length).Max <= Constants.MaxSmallLength;
     }
 
     /// <summary>Notes that the code counts an object itself, so that later writes to it are no new copies.</summary>
@@ -146,6 +149,7 @@ internal static class PayloadCopies
         )
             return null;
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
+        state.Set(copy, s_end, state[sources[0]][s_end]);
         foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][Written]).OfType<Symbol>())
             state.Update(buffered, AfterCopy);
         if (!isUncounted)

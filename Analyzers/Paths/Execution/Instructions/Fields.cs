@@ -128,9 +128,15 @@ internal static class Fields
             check.OnStore(path, store);
     }
 
-    public static Value Clone(PathRun path, Value value, bool isWith)
+    public static Value Clone(PathRun path, Value value, CloneKind? kind)
     {
-        if (value is not Symbol symbol || symbol.Copy is not null || (symbol.Source != SymbolSource.Created && !isWith))
+        if (kind == CloneKind.WithOtherBytes && path.State[value].Obligation is { IsBorrow: true } borrow)
+            value = new Symbol(SymbolSource.Input, borrow.Layout.Type);
+        if (
+            value is not Symbol symbol
+            || symbol.Copy is not null
+            || (symbol.Source != SymbolSource.Created && kind is null)
+        )
             return value;
         var content = path.State[symbol];
         var clone = new Symbol(SymbolSource.Created, symbol.Type);

@@ -88,7 +88,7 @@ internal static class Interpreter
             OpCode.Equal or OpCode.Less => Value.Of(path.Compare(first, second)),
             OpCode.IsType => Value.Of(path.IsType(first, instruction.Get<IrType>())),
             OpCode.New => state.Create(HeapObject.Empty, type),
-            OpCode.Clone => Fields.Clone(path, first, isWith: instruction.Data is true),
+            OpCode.Clone => Fields.Clone(path, first, instruction.Data as CloneKind?),
             OpCode.Statics => instruction.Data is true ? Fields.Reset(state, state.Statics) : state.Statics,
             OpCode.Load => Fields.Load(path, first, instruction.Get<Field>()),
             OpCode.NewList => state.Create(HeapObject.Empty.WithItems([.. path.Arguments()]), type),

@@ -24,7 +24,11 @@ internal sealed class CreationLowering(BodyBuilder code)
             ),
             IAnonymousObjectCreationOperation creation => Initialize(New(creation), creation.Initializers),
             IWithOperation with => Initialize(
-                code.Emit(OpCode.Clone, [code.Value(with.Operand)], true),
+                code.Emit(
+                    OpCode.Clone,
+                    [code.Value(with.Operand)],
+                    ReplacesBytes(with) ? CloneKind.WithOtherBytes : CloneKind.With
+                ),
                 with.Initializer.Initializers
             ),
             IMemberInitializerOperation member => Initialize(
@@ -156,4 +160,9 @@ internal sealed class CreationLowering(BodyBuilder code)
             callee
         );
     }
+
+    private static bool ReplacesBytes(IWithOperation with) =>
+        with.Initializer.Initializers.Any(set =>
+            set.Type is { SpecialType: not SpecialType.System_String } type && ByteHolders.IsOne(type)
+        );
 }

@@ -92,7 +92,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             return result;
         if (MakesWriter)
             return code.Emit(OpCode.Attach, [call.Operands[0], result], type: code.TypeOf(ResultType));
-        var encodes = HasRow("encodes");
+        var encodes = HasRow("encodes") && !_method.TypeArguments.Any(SerializedTypes.MayOmitData);
         var objects = Operands
             .FindAll(operand => encodes || IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
             .ConvertAll(operand => operand.Value);
