@@ -98,6 +98,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (change.Kind == ChangeKind.Removed && change.Collection == taken)
             state.Tally = state.Tally with { Clearing = null };
 
+        if (change.Kind == ChangeKind.Inserted)
+            HiddenRelations.OnInsertion(path, change.Entry!);
         if (
             change.Kind == ChangeKind.Inserted
             && state.Tally.Clearing is { } emptied

@@ -84,7 +84,7 @@ internal abstract class CounterWatch : Check
         if (old is not null && old.Terms.All(value.Terms.Contains))
             Count(path, value.Minus(old));
         else
-            Recount(path, isReset: value.Equals(Value.Zero));
+            Recount(path, isReset: value.Equals(Value.Zero) && !StoresDifference(state.Frame));
 
         // The value of the counter does not matter, and a comparison with a limit goes both ways.
         state.Set(
@@ -93,6 +93,11 @@ internal abstract class CounterWatch : Check
             new Symbol(SymbolSource.Input, store.Field!.Type) { Parent = store.Holder, Field = store.Field }
         );
     }
+
+    /// <summary><c>_bytes -= Math.Min(_bytes, size)</c> gives zero on one path, and is no reset.</summary>
+    private static bool StoresDifference(Frame frame) =>
+        frame.Instruction.Args is [_, var stored]
+        && frame.Function.Registers.Sources(stored).Any(source => source.Op == OpCode.Subtract);
 
     private void ReplaceCollection(PathRun path, Store store, IEnumerable<Field> emptied)
     {

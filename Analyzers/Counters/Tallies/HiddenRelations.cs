@@ -31,18 +31,27 @@ internal static class HiddenRelations
             state.Tally = state.Tally.With(TallyFlags.IsStale);
     }
 
+    /// <summary><c>[.. _parts[i], .. _parts[i + 1]]</c> gets only the length of a few sample bytes.</summary>
+    public static void OnInsertion(PathRun path, Symbol entry)
+    {
+        var bytes =
+            path.State[entry][Field.Value] is Symbol { Source: SymbolSource.Created } made
+            && made.Has(TypeTraits.ByteBuffer)
+                ? path.State[made].Items
+                : null;
+        if (
+            bytes
+                ?.OfType<Symbol>()
+                .Any(part => path.Explorer.Options.Counter!.EntryAround(path.State, part) is not null) == true
+        )
+            Doubt(path, Remedy.ShareSize.For("the element is made of others, and may be as large as those"));
+    }
+
     /// <summary>Runs before a join drops the facts.</summary>
     public static void CheckTests(PathRun path)
     {
         foreach (var fact in path.Facts.All)
         {
-            // '[.. _parts[i], .. _parts[i + 1]]' gets the length of a few sample bytes.
-            if (
-                fact is { Value.IsSampled: true, Key: Symbol { Parent: { } bytes } }
-                && bytes.Has(TypeTraits.ByteBuffer)
-                && !Reckoning.IsFromParameter(bytes)
-            )
-                Doubt(path, Remedy.ShareSize.For("a buffer is read byte by byte, so its length is not known"));
             if (fact.Key.Terms is not [var (one, _), var (other, _)])
                 continue;
             // if (_items.Count != before): a change gives a collection any new length.

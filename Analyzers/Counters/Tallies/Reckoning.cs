@@ -156,7 +156,10 @@ internal sealed class Reckoning(
             );
         var isFromElements = variable.All(term => measured.Exists(change => ReaderOf(change).Explains(term.Symbol)));
         culprit ??= isFromElements && !hasBothSigns ? first : null;
-        if (culprit is null || mayCancel)
+        // 'item.End - item.Start' may be the length of the item.
+        var isDifference =
+            Changes is [_] && isFromElements && _tally.Counted.Terms is [_, _] bounds && SignOf(bounds) == 0;
+        if (culprit is null || mayCancel || isDifference)
             return Unclear(
                 update,
                 Remedy.ShareSize.For("it is not known whether this amount is the size of the element")
@@ -271,7 +274,7 @@ internal sealed class Reckoning(
     public static bool IsOfCaller(State state, Symbol entry) =>
         state.Contents(entry).Prepend(entry).Any(IsFromParameter);
 
-    public static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
+    private static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
 
     private EntryReader ReaderOf(ElementChange change) => new(path, change.Collection, change.Entry!);
 

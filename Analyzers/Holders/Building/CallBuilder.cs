@@ -111,7 +111,11 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     {
         var arguments = written.Where(argument => argument.Parameter is not null).ToList();
         foreach (var argument in arguments.Where(one => one.Parameter!.RefKind != RefKind.Out))
+        {
             call.Arguments[argument.Parameter!.Ordinal + 1] = member.Evaluate(argument.Value);
+            if (argument.Value.ConstantValue.Value is bool flag)
+                (call.Flags ??= [])[argument.Parameter.Name] = flag;
+        }
 
         var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
         Finish(call, isLibrary ? Extents.OfCall(call.Method, arguments) : Extent.Whole);

@@ -122,7 +122,10 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         var isGeneric = declared.Contents().Any(content => content.Shape.Kind == ShapeKind.Any);
         var isOnlyContainer =
             isGeneric && argument.Shape.Kind is not (ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Library);
-        var isSearchKey = port != call.Self && Self is not null && _method.HasTag("searches");
+        var isSearchKey =
+            port != call.Self
+            && Self is not null
+            && (_method.HasTag("searches") || (port == 1 && _method.HasTag("replaces")));
         return isObject || isOnlyContainer || isSearchKey ? null : argument;
     }
 

@@ -113,7 +113,9 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             isNew ? Allocation.New
             : isTakenOut ? Allocation.Removed
             : Allocation.None;
-        writer.Link(Gather(declared, _ => true), result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
+        // set.Remove(item) on an immutable set returns nothing of its argument.
+        var parts = Gather(declared, port => port == call.Self || !call.Method.HasTag("removes"));
+        writer.Link(parts, result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }
 
     /// <summary>A value of the declared type that is made of the inputs at some ports. Null if none fits.</summary>

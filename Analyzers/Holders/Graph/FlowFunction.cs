@@ -57,6 +57,8 @@ internal sealed class FlowCall(IMethodSymbol method, FlowFunction caller, Syntax
 
     public Node?[] Results { get; } = new Node?[method.Parameters.Length + 1];
 
+    /// <summary>The <c>bool</c> parameters that get a constant, by name.</summary>
+    public Dictionary<string, bool>? Flags { get; set; }
     public bool IsVirtual { get; init; }
 
     public bool IsConstructor => method.MethodKind == MethodKind.Constructor;

@@ -24,6 +24,11 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
                 Undecided,
                 "they are copied into a buffer whose size does not depend on them"
             ),
+            _ when Contradictions.In(chain) is { } step => new(
+                Undecided,
+                "they may not be there when one step of the chain runs",
+                step
+            ),
             _ => null,
         };
 

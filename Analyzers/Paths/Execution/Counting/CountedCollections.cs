@@ -132,7 +132,9 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
         // Any caller may pass a key that is there, or one that is not.
         var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
-        var doubt = !isOpen && presumed == false && IsReadFromData(key) ? path.DoubtHere(s_mayBeThere) : null;
+        // Code that has gone through the keys may know more about this one than the path does.
+        var isUnsure = isOpen ? _state[list].IsList : IsReadFromData(key);
+        var doubt = presumed == false && isUnsure ? path.DoubtHere(s_mayBeThere) : null;
         if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && doubt is null && presumed == false))
             return Learn(key, null);
         if (isOpen || doubt is not null)

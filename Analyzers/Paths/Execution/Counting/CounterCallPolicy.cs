@@ -55,10 +55,18 @@ internal static class CounterCallPolicy
             return Treatment.Unknown;
         }
 
-        return path.State.Frame.OptionalDepth < MaxOptionalDepth && DecidesSize(path, callee)
+        return
+            path.State.Frame.OptionalDepth < MaxOptionalDepth
+            && (DecidesSize(path, callee) || IsGuard(callee, arguments.Length))
             ? Treatment.RunForResult
             : Treatment.Unknown;
     }
+
+    /// <summary><c>Ensure(trace.TryAdd(size))</c> ends the path on which nothing was added.</summary>
+    private static bool IsGuard(Callee callee, int arguments) =>
+        Enumerable.Range(0, arguments).Any(position => callee.TypeOfArgument(position)?.Has(TypeTraits.Boolean) == true)
+        && callee.IsSmall
+        && callee.Body!.Code.Any(step => step.Op == OpCode.Throw);
 
     /// <summary>
     /// A constructor makes the fields from which a size is read. A function with branches does not run, so that it gives the same
