@@ -106,6 +106,97 @@ public sealed class CacheSearchTests
             )
         );
 
+    [Theory]
+    [InlineData("Block", "if (!_open.ContainsKey(id)) _open.Add(id, new([]));", "LendsMemory ; Store.Get")]
+    [InlineData("Block", "if (!_open.TryGetValue(id, out _)) _open[id] = new([]);", "LendsMemory ; Store.Get")]
+    [InlineData("Block", "")]
+    [InlineData("Session", "if (!_open.ContainsKey(id)) _open.Add(id, new([]));")]
+    public void LookupThatLoadsBlocksOnAMiss_IsACache(string value, string onMiss, params string[] lines) =>
+        Assert.Equal(
+            lines,
+            LinesOf(
+                $$"""
+                public record {{value}}(byte[] Data);
+                public class Store
+                {
+                    private readonly Dictionary<int, {{value}}> _open = [];
+                    public {{value}} Get(int id) { {{onMiss}} return _open[id]; }
+                }
+                """
+            )
+        );
+
+    [Fact]
+    public void UsersOfACacheField_GetNoLine() =>
+        Assert.Equal(
+            ["LendsMemory ; Reader.Get"],
+            LinesOf(
+                """
+                public class Reader
+                {
+                    private readonly Dictionary<int, byte[]> _cache = [];
+                    protected byte[] Get(int id) => _cache[id];
+                    public byte[] Header(int id) => Get(id)[..8];
+                }
+                public class RowReader : Reader { public byte[] Row(int id) => Get(id)[8..]; }
+                """
+            )
+        );
+
+    [Fact]
+    public void CacheThatCountsItsStrings_IsSure() =>
+        Assert.Equal(
+            ["LendsMemory ; PageCache.Get", "LendsMemory ; TextCache.Get", "CountsMemory ; TextCache._size"],
+            LinesOf(
+                CacheSources.PageCache
+                    + """
+                    public class TextCache(Dictionary<int, string> texts)
+                    {
+                        private long _size;
+                        public string Get(int id) => texts[id];
+                        public void Set(int id, string text) { _size -= texts[id].Length; _size += text.Length; texts[id] = text; }
+                    }
+                    """
+            )
+        );
+
+    [Theory]
+    [InlineData("", "LendsMemory ; Table<T>.Get")]
+    [InlineData("Table<int>? _a; Table<long>? _b; Table<bool>? _c; Table<char>? _d;")]
+    public void CollectionOfACache_LendsUnlessItHasManyOtherUses(string others, params string[] lines) =>
+        Assert.Equal(
+            lines,
+            LinesOf(
+                $$"""
+                public class Table<T>(T[] values) { public T Get(int id) => values[id]; }
+                public class Server { {{others}} public Table<byte[]> Cache = new([]); }
+                """
+            )
+        );
+
+    [Fact]
+    public void GeneralInterface_GetsNoLine_AndItsCallersAreStillFollowed()
+    {
+        var others = Enumerable
+            .Range(1, 4)
+            .Select(n => $"public class Handler{n} : IHandler {{ public byte[] Get(int id) => []; }}");
+        var source = $$"""
+            public interface IHandler { byte[] Get(int id); }
+            public class FileCache(Dictionary<int, byte[]> files) : IHandler { public byte[] Get(int id) => files[id]; }
+            public class Sender(IHandler handler)
+            {
+                private readonly Queue<byte[]> _outbox = [];
+                public void Send() => _outbox.Enqueue(handler.Get(1).ToArray());
+            }
+            {{string.Concat(others)}}
+            """;
+
+        Assert.Equal(["LendsMemory ; FileCache.Get"], LinesOf(source));
+        Assert.Contains(CacheSources.MapOf(CacheSources.Load(source)).Caches.Single().Holders, holder =>
+            holder.Name == "Sender._outbox"
+        );
+    }
+
     private static string Class(string name, string member) =>
         $"public record Page(byte[] Data); public class {name} {{ private readonly Dictionary<int, Page> _pages = []; public {member} }}";
 

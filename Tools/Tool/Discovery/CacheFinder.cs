@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Symbols;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Tool.Discovery;
 
@@ -74,12 +75,28 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             .OfType<Lender>()
             .ToList();
 
+        if (signs.OfClass(type) is null)
+            lenders = WithoutUsers(lenders);
+
         // A private helper needs a line only in a class that uses its cache itself, such as a stream.
         var visible = lenders.FindAll(lender => IsVisible(lender.Output.Method));
         return visible.Exists(lender => lender.IsSure)
             ? visible
             : lenders.Where(lender => lender.IsSure || visible.Count == 0 || visible.Contains(lender));
     }
+
+    /// <summary>In a class that only has a cache, the callers of its lookup are users. The analysis follows the bytes through them.</summary>
+    private List<Lender> WithoutUsers(List<Lender> lenders) =>
+        lenders.FindAll(user =>
+            !lenders.Exists(lookup => lookup.IsSure && Calls(user, lookup) && !Calls(lookup, user))
+        );
+
+    private bool Calls(Lender caller, Lender callee) =>
+        code.BodyOf(caller.Output.Method)
+            .OfType<IInvocationOperation>()
+            .Any(call =>
+                SymbolEqualityComparer.Default.Equals(call.TargetMethod.OriginalDefinition, callee.Output.Method)
+            );
 
     private static bool IsVisible(IMethodSymbol method) =>
         method.DeclaredAccessibility != Accessibility.Private || !method.ExplicitInterfaceImplementations.IsEmpty;
@@ -119,7 +136,8 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         var doubts = new List<string>();
         if (sign is null)
             doubts.Add("Enable it if that collection is a cache.");
-        if (payload < forLine)
+        var isBulk = sign is { ImpliesBulk: true } && (payload >= Payload.Indirect || HasOpenSize(value));
+        if (payload < forLine && !isBulk)
             doubts.Add("Enable it if these values are large.");
         if (!output.HasKey)
             doubts.Add("It takes no key. Enable it if the values stay in the cache.");

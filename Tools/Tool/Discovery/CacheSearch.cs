@@ -7,6 +7,9 @@ namespace MemTrace.Tool.Discovery;
 /// <summary>Proposes the attributes of a solution's caches, pins and counters. It may use names, because it gives no verdict.</summary>
 internal static class CacheSearch
 {
+    /// <summary>Enough for a cache, the stores behind it and a fake. An interface with more is general, such as that of all handlers.</summary>
+    private const int MaxImplementations = 4;
+
     /// <summary>Each proposal once, the sure ones first.</summary>
     public static List<Proposal> Run(SolutionCode code)
     {
@@ -53,9 +56,13 @@ internal static class CacheSearch
     private static Proposal AtBaseMember(Proposal proposal, SolutionCode code)
     {
         var parent = BaseMembers.Of(proposal.Member).FirstOrDefault(member => code.ProjectOf(member) is not null);
-        if (parent is null || proposal.Kind == Counts)
+        if (parent is null || proposal.Kind == Counts || IsGeneral(parent.ContainingType, code))
             return proposal;
         var target = proposal.ParameterIndex < 0 ? parent : ((IMethodSymbol)parent).Parameters[proposal.ParameterIndex];
         return AtBaseMember(proposal with { Target = target }, code);
     }
+
+    private static bool IsGeneral(INamedTypeSymbol parent, SolutionCode code) =>
+        !Vocabulary.Cache.IsIn(parent.Name)
+        && code.Shapes.SubtypesOf(parent).Count(type => !type.IsAbstract) > MaxImplementations;
 }

@@ -20,11 +20,17 @@ internal sealed record CacheSign(SignStrength Strength, string Text)
 {
     /// <summary>The class evicts or counts, so its author expects it to grow large.</summary>
     public bool IsBounded { get; init; }
+
+    /// <summary>It says that the values are large, whatever their type shows.</summary>
+    public bool ImpliesBulk { get; init; }
 }
 
-/// <summary>Tells a cache from any other class with a collection: by a name, by eviction, or by a byte counter.</summary>
+/// <summary>Tells a cache from any other class with a collection: by a name, by eviction, by loading on a miss, or by a byte counter.</summary>
 internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> counters)
 {
+    /// <summary>A collection with more serves the whole program. Its line would make each of those tables a cache.</summary>
+    private const int MaxInstantiations = 4;
+
     private readonly Dictionary<ISymbol, CacheSign?> _ofClass = new(SymbolEqualityComparer.Default);
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
@@ -48,7 +54,8 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     }
 
     /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
-    public CacheSign? Of(INamedTypeSymbol type, ISymbol field) => OfClass(type) ?? OfField(field) ?? OfUsers(type);
+    public CacheSign? Of(INamedTypeSymbol type, ISymbol field) =>
+        OfClass(type) ?? OfField(field) ?? OfLookup(field) ?? OfUsers(type);
 
     public bool IsBoundedCache(INamedTypeSymbol type) =>
         OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };
@@ -69,7 +76,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
                 .Any(part => Vocabulary.Cache.IsIn(part.Name));
             var strength = isNamed ? SignStrength.Strong : SignStrength.Weak;
             if (behavior is not null)
-                return new(strength, behavior) { IsBounded = true };
+                return new(strength, behavior) { IsBounded = true, ImpliesBulk = isNamed && counter is not null };
             return isNamed ? new CacheSign(strength, "is named like a cache") : null;
         });
 
@@ -78,12 +85,20 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
             ? new(SignStrength.Weak, "calls that a cache")
             : null;
 
+    private CacheSign? OfLookup(ISymbol field) =>
+        new ReadThrough(code).Fills(field)
+            ? new(SignStrength.Weak, "fills that on a miss") { ImpliesBulk = true }
+            : null;
+
     /// <summary>A cache that exposes its tree or table has no lenders. Its callers use those of the collection.</summary>
     private CacheSign? OfUsers(INamedTypeSymbol collection) =>
         (
-            from use in _uses[collection]
+            from use in IsGeneral(collection) ? [] : _uses[collection]
             where use.User is (IFieldSymbol or IPropertySymbol) and { DeclaredAccessibility: not Accessibility.Private }
             where OfClass(use.User.ContainingType) is { IsBounded: true } || OfField(use.User) is not null
             select new CacheSign(SignStrength.Weak, $"is used as a cache in '{MemberWords.Of(use.User)}'")
         ).FirstOrDefault();
+
+    private bool IsGeneral(INamedTypeSymbol collection) =>
+        _uses[collection].Select(use => use.Type).Distinct(SymbolEqualityComparer.Default).Count() > MaxInstantiations;
 }

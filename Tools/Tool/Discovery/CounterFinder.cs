@@ -58,7 +58,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         {
             Payload.Buffer => true,
             Payload.Indirect => saysBytes || isInCache,
-            Payload.Possible => saysBytes && isInCache,
+            Payload.Possible => isInCache && (saysBytes || added.GetLastToken().ValueText == nameof(string.Length)),
             _ => false,
         };
         if (!isSure && !saysBytes && !isInCache)

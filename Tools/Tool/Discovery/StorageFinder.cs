@@ -9,10 +9,13 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
 {
     public IEnumerable<ISymbol> In(INamedTypeSymbol type)
     {
+        // A class that inherits a private cache is only its user.
+        var isCache = signs.OfClass(type) is not null;
         var fields = type.SelfAndBases()
             .OfType<INamedTypeSymbol>()
             .Where(code.Shapes.HasSource)
-            .SelectMany(SolutionCode.FieldsOf);
+            .SelectMany(SolutionCode.FieldsOf)
+            .Where(field => isCache || IsVisibleIn(type, field.Symbol));
         var isCollection = code.Shapes.Of(type).Parts.Length > 0;
         return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
             where
@@ -21,6 +24,10 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
                     : CanStore(field.Type) || IsOwnStorage(type, field.Type)
             select field.Symbol.OriginalDefinition;
     }
+
+    private static bool IsVisibleIn(INamedTypeSymbol type, ISymbol field) =>
+        field.DeclaredAccessibility > Accessibility.Private
+        || SymbolEqualityComparer.Default.Equals(field.ContainingType, type);
 
     private bool IsTableOfBuffers(ITypeSymbol type) =>
         code.Shapes.Of(type).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
