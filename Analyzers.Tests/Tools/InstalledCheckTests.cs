@@ -76,6 +76,16 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     }
 
     [Fact]
+    public async Task Without_annotations_it_names_the_members_that_look_like_caches()
+    {
+        LongTests.SkipUnlessEnabled();
+        tool.WriteProject("Candidate");
+        tool.Write("Candidate/Cache.cs", CacheSources.PageCache.Replace("PageCache", "TileCache"));
+
+        Assert.Contains("TileCache.Get", await tool.MemTraceAsync(2, "check", "Candidate"));
+    }
+
+    [Fact]
     public async Task The_documented_fix_command_guards_a_second_disposal()
     {
         LongTests.SkipUnlessEnabled();

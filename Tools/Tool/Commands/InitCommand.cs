@@ -28,7 +28,8 @@ internal sealed class InitCommand : Command
     private async Task<int> RunAsync(ParseResult parsed)
     {
         var isDryRun = parsed.GetValue(_dryRun);
-        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
+        var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
         var compiled = await CompiledSolution.OfAsync(
             solution,
             new(checksPools: false, []),

@@ -37,7 +37,9 @@ internal sealed class MapCommand : Command
         if (file is not null)
             OutputFile.Prepare(file);
 
-        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
+        var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
+        WarmUp.Start();
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
         var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
         _terminal.ShowProgress("Following cached bytes");
         var map = MapBuilder.Build(

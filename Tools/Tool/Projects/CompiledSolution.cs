@@ -35,6 +35,12 @@ internal sealed record CompiledSolution(
             );
         }
 
+        var guessed = solution.Projects.Where(project => project.HasStandIns).Select(project => project.Name).ToList();
+        if (guessed.Count > 0)
+            problems.Add(
+                $"Read with the libraries of this .NET in place of their own: {string.Join(", ", guessed)}. 'memtrace check' needs them to load."
+            );
+
         return new(targets, [.. problems.Prepend(solution.Sdk.Substitution).OfType<string>()], problems.Count == 0);
     }
 

@@ -15,6 +15,9 @@ internal sealed record LoadOptions
     /// <summary>Also loads the referenced projects, with the frameworks that are referenced, and restores F# and Visual Basic projects.</summary>
     public bool IsForTests { get; init; }
 
+    /// <summary>Whether the projects that do not load get <see cref="StandIns"/>.</summary>
+    public bool UsesStandIns { get; init; }
+
     public bool Restores { get; init; } = true;
 
     /// <summary>Gets the name of each step when it starts.</summary>

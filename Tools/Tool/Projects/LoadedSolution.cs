@@ -26,6 +26,8 @@ internal sealed class LoadedSolution : IDisposable
     /// <summary>The projects that the options select, in the order of their paths.</summary>
     public IReadOnlyList<SolutionProject> Projects { get; private set; }
 
+    private string RootProject => Path.Combine(Sdk.ScratchFolder, "MemTrace.Root.csproj");
+
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
     /// <param name="options">What to load, and how.</param>
     /// <exception cref="BadInputException">The solution cannot be read, or has nothing that the options select.</exception>
@@ -114,7 +116,11 @@ internal sealed class LoadedSolution : IDisposable
 
     private void ChooseTargets(List<SolutionProject> present)
     {
-        var selection = new TargetSelection(Generators.WithOwnAttributes(_workspace.CurrentSolution), _options);
+        var solution = Generators.WithOwnAttributes(_workspace.CurrentSolution);
+        if (_options.UsesStandIns)
+            solution = present.Aggregate(solution, StandIns.Including);
+        List<ProjectId> completed = [.. solution.Projects.Where(GetsStandIns).Select(target => target.Id)];
+        var selection = new TargetSelection(StandIns.AddTo(solution, completed), _options);
         var chosen = selection.Choose(Projects);
         var referenced = chosen
             .Select(target => target.FilePath!)
@@ -123,7 +129,7 @@ internal sealed class LoadedSolution : IDisposable
             .ToList();
         Projects = [.. Projects.Concat(referenced).OrderBy(project => project.Path, StringComparer.Ordinal)];
         foreach (var project in present.Concat(referenced))
-            AddTargets(project, selection.AllOf(project), chosen);
+            AddTargets(project, selection.AllOf(project), chosen, completed);
 
         if (present.TrueForAll(project => project.SkipReason is not null))
         {
@@ -134,6 +140,9 @@ internal sealed class LoadedSolution : IDisposable
         }
     }
 
+    private bool GetsStandIns(Project target) =>
+        _options.UsesStandIns && target.FilePath != RootProject && StandIns.AreNeededBy(target);
+
     /// <summary>The project of a generator, or its users if that project is not selected.</summary>
     private List<SolutionProject> AffectedBy(string generator, List<SolutionProject> projects)
     {
@@ -143,20 +152,29 @@ internal sealed class LoadedSolution : IDisposable
             : projects.FindAll(project => users.Contains(project.Path));
     }
 
-    /// <summary>One restore is faster. But one project can stop it for all, and its errors do not say which projects are affected.</summary>
+    /// <summary>One restore is faster. But one project can stop it for all, and the others then need their own.</summary>
     private async Task RestoreAsync(List<SolutionProject> projects)
     {
+        RestoreErrors? errors = null;
         if (projects.Count > 1 && _options.Projects.Count == 0)
         {
             _options.OnStep($"Restoring {Path.GetFileName(File.Path)}");
-            if (await Sdk.RestoreAsync(File.Path) is null)
+            if (await Sdk.RestoreAsync(File.Path) is not { } failure)
                 return;
+            errors = new(failure.Output);
         }
 
+        var areOthersRestored = errors?.AreLimitedTo(File.Projects) ?? false;
         foreach (var project in projects)
         {
-            _options.OnStep($"Restoring {Path.GetFileName(project.Path)}");
-            if (await Sdk.RestoreAsync(project.Path) is { } problem)
+            var problem = errors?.Of(project.Path);
+            if (problem is null && !areOthersRestored)
+            {
+                _options.OnStep($"Restoring {Path.GetFileName(project.Path)}");
+                problem = await Sdk.RestoreAsync(project.Path);
+            }
+
+            if (problem is not null)
                 project.Problems.Add(problem);
         }
     }
@@ -167,7 +185,6 @@ internal sealed class LoadedSolution : IDisposable
     /// </summary>
     private async Task OpenProjectsAsync(List<SolutionProject> projects)
     {
-        var root = Path.Combine(Sdk.ScratchFolder, "MemTrace.Root.csproj");
         new XElement(
             "Project",
             new XElement("PropertyGroup", new XElement("TargetFramework", "net10.0")),
@@ -180,13 +197,13 @@ internal sealed class LoadedSolution : IDisposable
             ),
             new XElement("Target", new XAttribute("Name", "Compile")),
             new XElement("Target", new XAttribute("Name", "CoreCompile"))
-        ).Save(root);
+        ).Save(RootProject);
 
         _workspace.CloseSolution();
         _options.OnStep("Loading the projects");
         try
         {
-            await _workspace.OpenProjectAsync(root, new LoadSteps(root, _options.OnStep));
+            await _workspace.OpenProjectAsync(RootProject, new LoadSteps(RootProject, _options.OnStep));
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
@@ -198,9 +215,16 @@ internal sealed class LoadedSolution : IDisposable
             string.Concat(path.Select(letter => "%$@;'*?".Contains(letter) ? $"%{(int)letter:X2}" : $"{letter}"));
     }
 
-    private void AddTargets(SolutionProject project, List<Project> all, HashSet<Project> chosen)
+    private void AddTargets(
+        SolutionProject project,
+        List<Project> all,
+        HashSet<Project> chosen,
+        List<ProjectId> completed
+    )
     {
-        project.Targets = all.FindAll(chosen.Contains);
+        // The first target stands for the project, so one that has loaded goes first.
+        project.Targets = [.. all.Where(chosen.Contains).OrderBy(target => completed.Contains(target.Id))];
+        project.HasStandIns = project.Targets is [var first, ..] && completed.Contains(first.Id);
         project.BuildMessages = MessagesAbout(project.Path);
         project.OmitsFrameworks = project.Targets.Count < all.Count;
         if (project is { OmitsFrameworks: true, Targets: [] })
@@ -208,6 +232,9 @@ internal sealed class LoadedSolution : IDisposable
             project.SkipReason = $"it does not target {_options.Framework}";
             project.Problems.Clear();
         }
+
+        if (project is { HasStandIns: true, Problems: [] })
+            project.Problems.Add(new("it does not load", project.BuildMessages));
     }
 
     private IReadOnlyList<string> MessagesAbout(string project) =>

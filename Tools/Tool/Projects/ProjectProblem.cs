@@ -12,6 +12,12 @@ internal sealed record ProjectProblem(string Summary, IReadOnlyList<string> Deta
     /// <summary>A command of the SDK has failed. By itself, that does not say whether any code is left unchecked.</summary>
     public bool IsCommandFailure { get; init; }
 
+    /// <summary>The lines of that command, which still name the projects.</summary>
+    public IReadOnlyList<string> Output { get; private init; } = [];
+
+    public static ProjectProblem OfCommand(string verb, IReadOnlyList<string> output) =>
+        new($"'dotnet {verb}' fails", Sdk.ErrorsIn(output)) { IsCommandFailure = true, Output = output };
+
     public static ProjectProblem OfCompiler(List<Diagnostic> errors) =>
         new("some code does not compile", [.. Describe(errors)]);
 

@@ -76,6 +76,8 @@ internal sealed partial class Sdk : IDisposable
         return [.. details.Select(line => line.Trim()).Distinct()];
     }
 
+    public static bool IsError(string line) => ErrorLine().IsMatch(line);
+
     public void Dispose() => _scratchRemoval.Dispose();
 
     /// <summary>Null on success. The locked mode keeps NuGet from rewriting a <c>packages.lock.json</c>.</summary>
@@ -132,7 +134,7 @@ internal sealed partial class Sdk : IDisposable
         if (await RunAsync(verb, arguments, lines.Add) == 0)
             return null;
 
-        return new($"'dotnet {verb}' fails", ErrorsIn(lines)) { IsCommandFailure = true };
+        return ProjectProblem.OfCommand(verb, lines);
     }
 
     private async Task<int> StartAsync(IEnumerable<string> arguments, Action<string> onLine)

@@ -20,6 +20,9 @@ internal sealed class SolutionProject(string path)
     /// <summary>Whether <see cref="LoadOptions.Framework"/> has left out a target framework.</summary>
     public bool OmitsFrameworks { get; internal set; }
 
+    /// <summary>Whether no framework has loaded, so that the project is read with <see cref="StandIns"/>.</summary>
+    public bool HasStandIns { get; internal set; }
+
     public IEnumerable<string> Frameworks => Targets.Select(FrameworkOf);
 
     /// <summary>One for each selected target framework.</summary>
