@@ -13,7 +13,7 @@ public sealed class InstalledStandInTests(InstalledTool tool)
             <OutputPath>bin</OutputPath>
             <LangVersion>latest</LangVersion>
           </PropertyGroup>
-          <ItemGroup><Compile Include="PageCache.cs" /></ItemGroup>
+          <ItemGroup><Compile Include="PageCache.cs" /><ProjectReference Include="../Gone/Gone.csproj" /></ItemGroup>
           <Import Project="$(MSBuildToolsPath)\Microsoft.CSharp.targets" />
         </Project>
         """;

@@ -117,8 +117,6 @@ internal sealed class LoadedSolution : IDisposable
     private void ChooseTargets(List<SolutionProject> present)
     {
         var solution = Generators.WithOwnAttributes(_workspace.CurrentSolution);
-        if (_options.UsesStandIns)
-            solution = present.Aggregate(solution, StandIns.Including);
         List<ProjectId> completed = [.. solution.Projects.Where(GetsStandIns).Select(target => target.Id)];
         var selection = new TargetSelection(StandIns.AddTo(solution, completed), _options);
         var chosen = selection.Choose(Projects);

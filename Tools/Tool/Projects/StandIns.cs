@@ -13,26 +13,27 @@ internal static class StandIns
     private static readonly string[] s_packs = ["Microsoft.NETCore.App.Ref", "Microsoft.AspNetCore.App.Ref"];
     private static readonly Lazy<List<MetadataReference>> s_libraries = new(() => [.. s_packs.SelectMany(LibrariesOf)]);
 
-    public static bool AreNeededBy(Project project) =>
-        !project.MetadataReferences.Select(NameOf).Intersect(s_coreLibraries, StringComparer.OrdinalIgnoreCase).Any();
-
-    /// <summary>The workspace leaves out a project that MSBuild cannot evaluate. This adds an empty one in its place.</summary>
-    public static Solution Including(Solution solution, SolutionProject project)
-    {
-        if (solution.Projects.Any(target => target.FilePath == project.Path))
-            return solution;
-        var empty = solution.AddProject(project.Name, project.Name, LanguageNames.CSharp);
-        return empty.Solution.WithProjectFilePath(empty.Id, project.Path);
-    }
+    public static bool AreNeededBy(Project project) => !project.MetadataReferences.Any(IsCoreLibrary);
 
     public static Solution AddTo(Solution solution, IReadOnlyList<ProjectId> failed)
     {
+        foreach (var id in failed)
+            solution = WithoutMissingProjects(solution.GetProject(id)!).Solution;
         foreach (var id in failed)
             solution = WithLibraries(ProjectText.Complete(solution.GetProject(id)!)).Solution;
         foreach (var id in failed)
             solution = WithIndirectReferences(solution.GetProject(id)!).Solution;
         return solution;
     }
+
+    /// <summary>If MSBuild cannot evaluate a project, the workspace gives it this runtime's facade, which has no types.</summary>
+    private static bool IsCoreLibrary(MetadataReference library) =>
+        s_coreLibraries.Contains(NameOf(library), StringComparer.OrdinalIgnoreCase)
+        && !library.Display!.StartsWith(RuntimeEnvironment.GetRuntimeDirectory(), StringComparison.Ordinal);
+
+    /// <summary>Roslyn cannot add a reference to a project that has one to a missing project.</summary>
+    private static Project WithoutMissingProjects(Project project) =>
+        project.WithProjectReferences([.. project.ProjectReferences]);
 
     private static Project WithLibraries(Project project) =>
         project.WithMetadataReferences(
@@ -48,6 +49,7 @@ internal static class StandIns
         var direct = project.ProjectReferences.Select(reference => FileOf(reference.ProjectId));
         var indirect = graph
             .GetProjectsThatThisProjectTransitivelyDependsOn(project.Id)
+            .Where(solution.ContainsProject)
             .OrderBy(id => solution.GetProject(id)!.Name, StringComparer.Ordinal)
             .ExceptBy(direct, FileOf);
         return project.AddProjectReferences([.. indirect.Select(id => new ProjectReference(id))]);
