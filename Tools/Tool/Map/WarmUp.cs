@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Driver;
+using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

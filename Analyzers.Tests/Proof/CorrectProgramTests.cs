@@ -1,0 +1,25 @@
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Programs;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Proof;
+
+/// <summary>Correct programs that look faulty. Whether each is clean or undecided does not matter.</summary>
+public sealed class CorrectProgramTests
+{
+    private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Proof", "Programs");
+
+    private static readonly Dictionary<string, StoredProgram> Programs = Directory
+        .GetFiles(Folder)
+        .SelectMany(path => StoredProgram.Read(path, Folder))
+        .ToDictionary(program => program.Name);
+
+    public static TheoryData<string> Names => [.. Programs.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Program_GetsNoWarning(string name) =>
+        Assert.DoesNotContain(await Programs[name].AnalyzeAsync(), finding =>
+            finding.DefaultSeverity >= DiagnosticSeverity.Warning
+        );
+}

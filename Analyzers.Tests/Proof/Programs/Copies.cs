@@ -1,0 +1,206 @@
+// The character count is the decoded length.
+namespace CharCountPredictsText.Correct
+{
+    using System.Text;
+
+    public sealed record Page(long Version, byte[] Data);
+
+    public interface IPageCache
+    {
+        [LendsMemory]
+        Page Get(int id);
+
+        [LendsMemory]
+        byte[] Read(int id);
+    }
+
+    public sealed class Service(IPageCache cache)
+    {
+        private readonly Queue<string> _texts = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(int id)
+        {
+            byte[] data = cache.Read(id);
+            _bytes += 2L * Encoding.UTF8.GetCharCount(data);
+            _texts.Enqueue(Encoding.UTF8.GetString(data));
+        }
+
+        public void Drop() => _bytes -= 2L * _texts.Dequeue().Length;
+    }
+}
+
+// The task-returning helper finishes synchronously and keeps a number.
+namespace CompletedTaskReadsBorrow.Correct
+{
+    public interface IBlobCache
+    {
+        [LendsMemory]
+        byte[] Read(int id);
+    }
+
+    public sealed class CompletedTaskReadsBorrow(IBlobCache cache)
+    {
+        private readonly Dictionary<int, Task<int>> _results = [];
+
+        public void Analyze(int id) => _results[id] = CountLines(cache.Read(id));
+
+        private static Task<int> CountLines(byte[] data)
+        {
+            int lines = data.AsSpan().Count((byte)10);
+            return Task.FromResult(lines);
+        }
+
+        public Task<int> Result(int id) => _results[id];
+    }
+}
+
+// The estimate is corrected to the real size, and that is subtracted.
+namespace EstimateCorrectedAfterRead.Correct
+{
+    public interface IBlobs
+    {
+        [TracksMemory]
+        byte[] Read(string key);
+    }
+
+    public sealed class Sender(IBlobs blobs)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        public void Send(string key, int estimate, Stream peer)
+        {
+            long charged = estimate;
+            _bytes += charged;
+            try
+            {
+                byte[] blob = blobs.Read(key);
+                _bytes += blob.Length - charged;
+                charged = blob.Length;
+                peer.Write(blob);
+            }
+            finally
+            {
+                _bytes -= charged;
+            }
+        }
+    }
+}
+
+// Each pushed snapshot is counted until it is popped.
+namespace ImmutableUndoStack.Correct
+{
+    using System.Collections.Immutable;
+
+    public interface IBlobCache
+    {
+        [LendsMemory]
+        byte[] Read(int id);
+    }
+
+    public sealed class ImmutableUndoStack(IBlobCache cache)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private ImmutableStack<byte[]> _undo = [];
+
+        public void Save(int id)
+        {
+            byte[] copy = cache.Read(id).ToArray();
+            _undo = _undo.Push(copy);
+            _bytes += copy.Length;
+        }
+
+        public void Undo()
+        {
+            _undo = _undo.Pop(out var copy);
+            _bytes -= copy.Length;
+        }
+
+        public long Bytes => _bytes;
+    }
+}
+
+// The serializer skips the buffer, so the manifest has metadata only.
+namespace JsonIgnoresThePayload.Correct
+{
+    using System.Text.Json;
+
+    public sealed class Asset
+    {
+        public long Version { get; init; }
+
+        [System.Text.Json.Serialization.JsonIgnore]
+        public byte[] Body { get; init; } = [];
+    }
+
+    public interface IAssets
+    {
+        [LendsMemory]
+        Asset Get(int id);
+    }
+
+    public sealed class Manifest(IAssets assets)
+    {
+        private readonly List<string> _rows = [];
+
+        public void Add(int id) => _rows.Add(JsonSerializer.Serialize(assets.Get(id)));
+    }
+}
+
+// The difference of the bounds is the length of the copy.
+namespace RangeCountedByBounds.Correct
+{
+    public interface IBlobCache
+    {
+        [LendsMemory]
+        byte[] Read(int id);
+    }
+
+    public sealed class RangeCountedByBounds(IBlobCache cache, MemoryTrace trace, Stream peer)
+    {
+        public async Task Send(int id, int start, int end)
+        {
+            var copy = cache.Read(id)[start..end];
+            trace.Add(end - start);
+            try
+            {
+                await peer.WriteAsync(copy);
+            }
+            finally
+            {
+                trace.Subtract(end - start);
+            }
+        }
+    }
+}
+
+// The retained record has no payload.
+namespace WithExpressionStripsPayload.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public interface IPageCache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class WithExpressionStripsPayload(IPageCache cache, Stream peer)
+    {
+        private readonly List<Page> _seen = [];
+
+        public void Visit(int id)
+        {
+            Page page = cache.Get(id);
+            peer.Write(page.Data);
+            _seen.Add(page with { Data = [] });
+        }
+
+        public long Newest() => _seen.Max(x => x.Version);
+    }
+}
