@@ -182,7 +182,7 @@ namespace FlagTurnsTheStoreOn.Faulty
     }
 }
 
-namespace OneOfTwoCallsTurnsTheStoreOn.Faulty
+namespace OneOfTwoCallsTurnsTheStoreOn.Undecided
 {
     interface IBlobs
     {
@@ -192,7 +192,7 @@ namespace OneOfTwoCallsTurnsTheStoreOn.Faulty
 
     class Service(IBlobs blobs)
     {
-        readonly List<byte[]> _kept = []; // uncounted
+        readonly List<byte[]> _kept = []; // undecided
 
         public void Keep(int id)
         {

@@ -15,6 +15,10 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
 
     /// <summary>Most explorations that need more steps than this do not finish within any budget.</summary>
     private const int FirstSteps = 5_000;
+
+    /// <summary>More steps than this for each instruction come from a loop whose states do not repeat.</summary>
+    private const int SpinningSteps = 16;
+
     private const int WideBound = 6;
     private const int MaxStatesPerJoin = 32;
 
@@ -76,13 +80,16 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
         return outcome;
     }
 
-    /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless its callees make them costly.</summary>
+    /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless they are costly.</summary>
     private static bool NeedsOnlyCheapRetries(Run first, ExecutionOptions options)
     {
         if (first.Copies.AreAllRented)
             return options.ChecksPools;
-        var runsCallees = first.Coverage.Entered.Keys.Count(function => function.Kind == FunctionKind.Member) > 1;
-        return runsCallees
+        // Few instructions have used up the budget if a merge has forgotten the position of a loop. Exact values end that loop.
+        var mayFinishWithValues =
+            first.Effort.RanOutOfBudget
+            && first.Effort.Steps > SpinningSteps * first.Coverage.Entered.Values.Sum(code => code.Length);
+        return !mayFinishWithValues
             && first.Effort.Steps > CheapSteps / 2
             && first.Copies.Sources.TrueForAll(source => source.IsRented || source.Loan == Loan.Borrow);
     }
