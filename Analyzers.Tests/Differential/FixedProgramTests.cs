@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Differential.Fixing;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Differential;
 
@@ -21,6 +22,7 @@ public sealed class FixedProgramTests
     [InlineData("Leases", 16, 0.5)]
     public async Task FaultyPrograms_AreFixedAndBehaveAsBefore(string generator, int programs, double leastShare)
     {
+        LongTests.SkipUnlessEnabled();
         var tally = new FixTally();
 
         await FixJudge.JudgeAsync(

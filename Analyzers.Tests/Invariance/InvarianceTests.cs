@@ -14,7 +14,7 @@ public class InvarianceTests
     private const string MayBeRecycled = "MT5001 for an overwritten field";
 
     private const string Position = "position";
-    private const int ProgramsPerRewrite = 80;
+    private static readonly int ProgramsPerRewrite = LongTests.AreEnabled ? 80 : 10;
 
     /// <summary>Set <c>MEMTRACE_SEED</c> to try other programs and rewrites.</summary>
     private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)
@@ -60,7 +60,7 @@ public class InvarianceTests
             .Select(program => (Program: program, Root: WithPositions(program.Source)))
             .Select(original => (original.Program, original.Root, Files: extend(original.Root)))
             .Where(pair => pair.Files[0].ToFullString() != pair.Root.ToFullString())
-            .Take(LongTests.AreEnabled ? ProgramsPerRewrite : ProgramsPerRewrite / 4)
+            .Take(ProgramsPerRewrite)
             .ToList();
         Assert.NotEmpty(extended);
 

@@ -8,7 +8,9 @@ public sealed class ProgramTests
     private static readonly string[] s_allowedInCorrectCode = ["MT1009", "MT2002", "MT2007", "MT5001"];
 
     public static IEnumerable<TheoryDataRow<string>> Names =>
-        StoredProgram.All.Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
+        LongTests
+            .Sample(StoredProgram.All)
+            .Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
 
     [Theory]
     [MemberData(nameof(Names))]

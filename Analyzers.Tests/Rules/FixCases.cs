@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Support;
 using System.Collections.Concurrent;
 using Xunit;
 
@@ -9,7 +10,7 @@ internal static class FixCases
     private static readonly ConcurrentDictionary<string, IReadOnlyList<FixCase>> Files = new();
 
     /// <summary>The rows of a rule's theory.</summary>
-    public static TheoryData<FixCase> Of(string rule) => [.. FixCaseFile.Read(rule)];
+    public static TheoryData<FixCase> Of(string rule) => [.. LongTests.Sample(FixCaseFile.Read(rule))];
 
     /// <summary>Applies the fix of a case and compares the text.</summary>
     public static Task VerifyAsync(FixCase named)

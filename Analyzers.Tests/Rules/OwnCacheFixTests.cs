@@ -8,7 +8,10 @@ namespace MemTrace.Analyzers.Tests.Rules;
 public sealed class OwnCacheFixTests
 {
     public static TheoryData<FixCase> Fixable =>
-        [.. FixCaseFile.Read("OwnCache"), .. LongTests.AreEnabled ? FixCaseFile.Read("OwnCacheVariants") : []];
+        [
+            .. LongTests.Sample(FixCaseFile.Read("OwnCache")),
+            .. LongTests.AreEnabled ? FixCaseFile.Read("OwnCacheVariants") : [],
+        ];
 
     public static TheoryData<FixCase> Unsafe => FixCases.Of("OwnCacheUnsafe");
 

@@ -41,6 +41,7 @@ public sealed class CoverageCommandTests : IDisposable
     [Fact]
     public async Task Checks_a_solution_without_MemTrace_and_leaves_its_files_alone()
     {
+        LongTests.SkipUnlessEnabled();
         _folder.Write("All.slnx", """<Solution><Project Path="App/App.csproj" /></Solution>""");
         _folder.Write("App/App.csproj", Project);
         _folder.Write("App/Reader.cs", Source);
@@ -61,6 +62,7 @@ public sealed class CoverageCommandTests : IDisposable
     [Fact]
     public async Task Explain_uses_the_settings_of_a_project_that_has_MemTrace()
     {
+        LongTests.SkipUnlessEnabled();
         var settings = $"""
             <PropertyGroup><MemTracePools>true</MemTracePools></PropertyGroup>
             <ItemGroup><Analyzer Include="NotBuilt/MemTrace.Analyzers.dll" /></ItemGroup>
