@@ -35,9 +35,6 @@ internal static class HeapTable
     private static void Fill(CacheHost host, Func<int, object> create)
     {
         for (int number = 0; number < MaxWrites && host.EvictedBytes < LimitBytes; number++)
-        {
-            object value = host.Cache.Set($"key:{number}", create(number), TimeSpan.FromHours(1));
-            _ = (value as Lazy<object>)?.Value;
-        }
+            ValueKinds.Use(host.Cache.Set($"key:{number}", create(number), TimeSpan.FromHours(1)));
     }
 }

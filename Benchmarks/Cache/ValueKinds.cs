@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Data;
 using System.Security.Claims;
@@ -6,6 +7,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using System.Xml;
 using System.Xml.Linq;
 
 namespace MemTrace.Benchmarks;
@@ -58,7 +60,42 @@ internal static class ValueKinds
             ["Reference to a static catalog of 1 MB"] = () => WithCatalog(Rows(4000)),
             ["Reference to a static catalog of 50 MB"] = () => WithCatalog(Rows(200_000)),
             ["Pages of 50 from 20,000 static records"] = () => PagesOf([.. Rows(20_000)], new Random(1)),
+            ["JsonNode, parsed and read after `Set`"] = () => _ => JsonNode.Parse(JsonSerializer.Serialize(Rows(30)))!,
+            ["Queue, filled after `Set`"] = () => _ => new ConcurrentQueue<Row>(),
+            ["Task, completed after `Set`"] = () => _ => new TaskCompletionSource<object>(),
+            ["XDocument, parsed"] = () => _ => XDocument.Parse(NewXml()),
+            ["XmlDocument"] = () => _ => new XmlDocument { InnerXml = NewXml() },
+            ["FrozenDictionary"] = () => _ => Rows(50).ToFrozenDictionary(row => row.Name),
+            ["Lookup"] = () => _ => Rows(200).ToLookup(row => row.Id % 7),
+            ["30,000 records with two indexes"] = () => _ => WithIndexes(Rows(30_000)),
+            ["A list, and each of its 50 records"] = () =>
+                InGroups(51, () => LongRows(50), (rows, at) => at == 0 ? rows : rows[at - 1]),
+            ["Orderings, 4 of each list of 2,000"] = () => InGroups(4, () => Rows(2000), (rows, _) => rows.Shuffle().ToList()),
+            ["Versions, 10 of each ImmutableList"] = () =>
+                InGroups(10, () => Rows(200).ToImmutableList(), (rows, at) => rows.SetItem(at * 19, NewRow(at))),
+            ["Versions of one ImmutableDictionary"] = () => VersionsOf(Rows(5000).ToImmutableDictionary(row => row.Id), new Random(1)),
+            ["References to 2,000 static strings"] = () => PagesOf([.. Rows(2000).Select(row => row.Text)], new Random(1)),
         };
+
+    /// <summary>Does what an application does with a value after it has cached it.</summary>
+    public static void Use(object value)
+    {
+        switch (value)
+        {
+            case Lazy<object> lazy:
+                _ = lazy.Value;
+                break;
+            case JsonArray rows:
+                _ = rows.Sum(row => row!.AsObject().Count);
+                break;
+            case ConcurrentQueue<Row> queue:
+                Rows(50).ForEach(queue.Enqueue);
+                break;
+            case TaskCompletionSource<object> source:
+                source.SetResult(Rows(50));
+                break;
+        }
+    }
 
     public static Row NewRow(int id) => new(id, $"name {id}", new string('x', 40 + id % 60));
 
@@ -66,7 +103,16 @@ internal static class ValueKinds
 
     private static Func<int, object> WithCatalog(List<Row> catalog) => _ => new Child(catalog, Rows(10));
 
-    private static Func<int, object> PagesOf(Row[] rows, Random random) => _ => random.GetItems(rows, 50);
+    private static Func<int, object> PagesOf(object[] items, Random random) => _ => random.GetItems(items, 50);
+
+    private static List<Row> LongRows(int count) => Rows(count).ConvertAll(row => row with { Text = new('x', 1000) });
+
+    private static string NewXml() => $"<rows>{string.Concat(Rows(30).Select(row => $"<row id='{row.Id}'>{row.Text}</row>"))}</rows>";
+
+    private static object WithIndexes(List<Row> rows) => (rows, rows.ToDictionary(row => row.Id), rows.ToDictionary(row => row.Name));
+
+    private static Func<int, object> VersionsOf(ImmutableDictionary<int, Row> rows, Random random) =>
+        number => rows = rows.SetItem(random.Next(rows.Count), NewRow(number));
 
     private static Func<int, object> InGroups<T>(int size, Func<T> createGroup, Func<T, int, object> select)
     {

@@ -22,6 +22,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
     private readonly MemoryCacheOptions _options;
     private readonly MemoryPressure _pressure;
     private readonly IEntryAccess _access;
+    private readonly EntryCharger _charger;
     private readonly EntryWriter _writer;
 
     public TracedMemoryCache(
@@ -47,7 +48,8 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         Ledger = new MemoryCacheLedger(Trace, _access);
         var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
         var sizer = new EntrySizer(shapes, Trace, _access, logger);
-        _writer = new EntryWriter(Ledger, _access, sizer, new RemeasureQueue(shapes), tracing.Value.SizeOf);
+        _charger = new EntryCharger(Ledger, _access, sizer, new RemeasureQueue(shapes));
+        _writer = new EntryWriter(Ledger, _access, sizer, _charger, tracing.Value.SizeOf);
         registration.Cache = this;
         pressure.Register(this);
     }
@@ -62,8 +64,8 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 
     ICacheEntry IMemoryCache.CreateEntry(object key) => _writer.Wrap(CreateEntry(key));
 
-    /// <summary>Counts the results of tasks and lazy values that have come since they were set.</summary>
-    public void CountLateResults() => _writer.CatchUp(WritesPerCheck);
+    /// <summary>Counts what tasks, lazy values and growing values have gained since they were set.</summary>
+    public void CountChanges() => _charger.CatchUp(WritesPerCheck);
 
     public long Evict(long bytes)
     {

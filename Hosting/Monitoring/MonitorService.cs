@@ -54,7 +54,7 @@ internal sealed class MonitorService(
         _ = RepeatAsync(history.Record, options.Value.SampleInterval);
         _ = RepeatAsync(leaks.LogChanges, options.Value.LeakAge);
         if (memoryCache is not null)
-            _ = RepeatAsync(() => memoryCache.Cache?.CountLateResults(), options.Value.CheckInterval);
+            _ = RepeatAsync(() => memoryCache.Cache?.CountChanges(), options.Value.CheckInterval);
     }
 
     private async Task RepeatAsync(Action action, TimeSpan interval)

@@ -3,42 +3,44 @@ using Microsoft.Extensions.Caching.Memory;
 namespace MemTrace.Hosting;
 
 /// <summary>All charged entries: the expired ones first, then by priority and use. Not thread-safe.</summary>
-internal sealed class EvictionOrder(IEntryAccess access)
+internal sealed class EvictionOrder(EntryTable table, IEntryAccess access)
 {
     private const int MaxRenewalsPerVictim = 64;
 
-    private readonly EvictionQueue _low = new(access);
-    private readonly EvictionQueue _normal = new(access);
-    private readonly EvictionQueue _high = new(access);
-    private readonly EvictionQueue _pinned = new(access);
-    private readonly ExpiryHeap _expiries = new(access);
-    private readonly ExpiryHeap _pinnedExpiries = new(access);
+    private readonly EvictionQueue _low = new(table, access);
+    private readonly EvictionQueue _normal = new(table, access);
+    private readonly EvictionQueue _high = new(table, access);
+    private readonly EvictionQueue _pinned = new(table, access);
+    private readonly ExpiryHeap _expiries = new(table, access);
+    private readonly ExpiryHeap _pinnedExpiries = new(table, access);
 
     /// <inheritdoc cref="ExpiryHeap.EnsureRoom"/>
     public void EnsureRoom()
     {
+        table.EnsureRoom();
         _expiries.EnsureRoom();
         _pinnedExpiries.EnsureRoom();
     }
 
     public void Add(TracedEntry entry)
     {
+        table.Add(entry);
         QueueOf(entry).Add(entry);
         HeapOf(entry).Add(entry);
     }
 
     public void Remove(TracedEntry entry)
     {
-        QueueOf(entry).Discard(entry);
+        QueueOf(entry).Remove(entry);
         HeapOf(entry).Remove(entry);
+        table.Free(entry.Row);
     }
 
     /// <summary>Makes a pinned entry evictable.</summary>
     public void Unpin(TracedEntry entry)
     {
-        EnsureRoom();
-        _pinned.Remove(entry);
-        _pinnedExpiries.Remove(entry);
+        _expiries.EnsureRoom();
+        Remove(entry);
         entry.Priority = CacheItemPriority.Low;
         Add(entry);
     }

@@ -5,7 +5,7 @@ namespace MemTrace.Hosting;
 /// This is the second-chance algorithm. A read does not touch the queue, because the real cache notes its time anyway.
 /// An entry that reaches the head and has been read goes to the tail.
 /// </remarks>
-internal sealed class EvictionQueue(IEntryAccess access)
+internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
 {
     // If all entries were read, one search would visit them all. It settles for the least recently used of so many.
     private const int MaxSecondChances = 64;
@@ -13,47 +13,30 @@ internal sealed class EvictionQueue(IEntryAccess access)
     // A prime, so that the round steps of a coarse clock give different stamps.
     private const int StampModulus = 65_521;
 
-    // To unlink an entry writes to two others that are rarely in the processor's cache. In a batch, these misses overlap.
-    private readonly List<TracedEntry> _discarded = new(capacity: 32);
-    private TracedEntry? _oldest;
-    private TracedEntry? _newest;
+    private int _oldest = EntryTable.None;
+    private int _newest = EntryTable.None;
 
     public void Add(TracedEntry entry)
     {
         entry.UseStamp = StampOf(LastUseOf(entry));
-        entry.Older = _newest;
-        _newest?.Newer = entry;
-        _newest = entry;
-        _oldest ??= entry;
+        Link(_newest, entry.Row);
+        Link(entry.Row, EntryTable.None);
     }
 
     public void Remove(TracedEntry entry)
     {
-        entry.Older?.Newer = entry.Newer;
-        entry.Newer?.Older = entry.Older;
-        if (entry == _oldest)
-            _oldest = entry.Newer;
-        if (entry == _newest)
-            _newest = entry.Older;
-        entry.Older = entry.Newer = null;
-    }
-
-    /// <summary>Like <see cref="Remove"/>, but faster. The entry must never be added to a queue again.</summary>
-    public void Discard(TracedEntry entry)
-    {
-        _discarded.Add(entry);
-        if (_discarded.Count == _discarded.Capacity)
-            RemoveDiscarded();
+        EntryTable.Links links = table.LinksAt(entry.Row);
+        Link(links.Older, links.Newer);
     }
 
     /// <summary>Chooses the entry to evict, and leaves it in the queue. Null if the queue is empty.</summary>
     public TracedEntry? ChooseVictim()
     {
-        RemoveDiscarded();
         (TracedEntry? Entry, long UsedAt) coldest = (null, long.MaxValue);
-        TracedEntry? last = _newest;
-        for (int chances = 0; chances < MaxSecondChances && _oldest is { } entry; chances++)
+        int last = _newest;
+        for (int chances = 0; chances < MaxSecondChances && _oldest != EntryTable.None; chances++)
         {
+            TracedEntry entry = table.EntryAt(_oldest);
             long usedAt = LastUseOf(entry);
             if (StampOf(usedAt) == entry.UseStamp)
                 return entry;
@@ -62,18 +45,24 @@ internal sealed class EvictionQueue(IEntryAccess access)
                 coldest = (entry, usedAt);
             Remove(entry);
             Add(entry);
-            if (entry == last)
+            if (entry.Row == last)
                 break;
         }
 
         return coldest.Entry;
     }
 
-    private void RemoveDiscarded()
+    private void Link(int older, int newer)
     {
-        foreach (TracedEntry entry in _discarded)
-            Remove(entry);
-        _discarded.Clear();
+        if (older == EntryTable.None)
+            _oldest = newer;
+        else
+            table.LinksAt(older).Newer = newer;
+
+        if (newer == EntryTable.None)
+            _newest = older;
+        else
+            table.LinksAt(newer).Older = older;
     }
 
     private static ushort StampOf(long usedAt) => (ushort)(usedAt % StampModulus);

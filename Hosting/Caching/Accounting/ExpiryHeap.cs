@@ -1,10 +1,11 @@
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting;
 
 /// <summary>Finds expired entries without a visit to the others. Times are UTC ticks. Not thread-safe.</summary>
 /// <remarks>A min-heap by deadline. A read moves a sliding deadline unseen, so the top is checked before it is believed.</remarks>
-internal sealed class ExpiryHeap(IEntryAccess access)
+internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
 {
     private const long Never = long.MaxValue;
     private const int Arity = 4;
@@ -29,19 +30,19 @@ internal sealed class ExpiryHeap(IEntryAccess access)
     public void Add(TracedEntry entry)
     {
         if (DeadlineOf(entry.Entry!) is not Never and long deadline)
-            Sift(new Slot(entry, deadline), _count++);
+            Sift(new Slot(entry.Row, deadline), _count++);
     }
 
     public void Remove(TracedEntry entry)
     {
-        if (entry.ExpiryIndex == TracedEntry.NoExpiry)
+        ref int index = ref table.LinksAt(entry.Row).ExpiryIndex;
+        if (index == EntryTable.None)
             return;
 
         Slot last = this[--_count];
-        this[_count] = default;
-        if (last.Entry != entry)
-            Sift(last, entry.ExpiryIndex);
-        entry.ExpiryIndex = TracedEntry.NoExpiry;
+        if (last.Row != entry.Row)
+            Sift(last, index);
+        index = EntryTable.None;
         if (FreeSlots == 2 * PageLength)
             _pages.RemoveAt(_pages.Count - 1);
     }
@@ -51,11 +52,11 @@ internal sealed class ExpiryHeap(IEntryAccess access)
     {
         for (int renewals = 0; renewals < maxRenewals && _count > 0 && this[0].Deadline <= now; renewals++)
         {
-            TracedEntry entry = this[0].Entry;
+            TracedEntry entry = table.EntryAt(this[0].Row);
             long deadline = DeadlineOf(entry.Entry!);
             if (deadline <= now)
                 return entry;
-            Sift(new Slot(entry, deadline), 0);
+            Sift(new Slot(entry.Row, deadline), 0);
         }
 
         return null;
@@ -100,7 +101,8 @@ internal sealed class ExpiryHeap(IEntryAccess access)
         return first < _count ? earliest : null;
     }
 
-    private void Put(Slot slot, int index) => (this[index], slot.Entry.ExpiryIndex) = (slot, index);
+    private void Put(Slot slot, int index) => (this[index], table.LinksAt(slot.Row).ExpiryIndex) = (slot, index);
 
-    private readonly record struct Slot(TracedEntry Entry, long Deadline);
+    [StructLayout(LayoutKind.Sequential, Pack = sizeof(int))]
+    private readonly record struct Slot(int Row, long Deadline);
 }

@@ -14,7 +14,7 @@ namespace MemTrace.Hosting;
 internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
 {
     private readonly Lock _lock = new();
-    private readonly EvictionOrder _order = new(access);
+    private readonly EvictionOrder _order = new(new EntryTable(), access);
     private readonly CostTotals _all = new(isOfPinned: false);
     private readonly CostTotals _pinned = new(isOfPinned: true);
 

@@ -9,8 +9,6 @@ namespace MemTrace.Hosting;
 /// </remarks>
 internal sealed class TracedEntry(ICacheEntry entry) : List<IDisposable>(capacity: 1), IDisposable
 {
-    public const int NoExpiry = -1;
-
     private volatile ICacheEntry? _entry = entry;
     private byte _priority;
 
@@ -39,16 +37,11 @@ internal sealed class TracedEntry(ICacheEntry entry) : List<IDisposable>(capacit
 
     public bool IsPinned => Priority == CacheItemPriority.NeverRemove;
 
-    /// <summary>Its neighbor toward the head of its <see cref="EvictionQueue"/>.</summary>
-    public TracedEntry? Older { get; set; }
-
-    public TracedEntry? Newer { get; set; }
-
     /// <summary>A hash of the last use that its queue knows of.</summary>
     public ushort UseStamp { get; set; }
 
-    /// <summary>Its place in an <see cref="ExpiryHeap"/>.</summary>
-    public int ExpiryIndex { get; set; } = NoExpiry;
+    /// <summary>Its row in the <see cref="EntryTable"/>, while it is charged.</summary>
+    public int Row { get; set; }
 
     public void NoteReleased() => (_entry, Cost) = (null, default);
 

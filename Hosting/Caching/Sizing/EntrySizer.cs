@@ -7,8 +7,8 @@ namespace MemTrace.Hosting;
 internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAccess access, ILogger logger)
 {
     /// <summary>
-    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 152 for the
-    /// <see cref="TracedEntry"/> and its subscription, and half of the 16 that an entry with an expiry has in an
+    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 156 for the
+    /// <see cref="TracedEntry"/>, its row and its subscription, and a part of the 12 that an entry with an expiry has in an
     /// <see cref="ExpiryHeap"/>. A test compares these constants with the heap.
     /// </summary>
     public const int OverheadBytes = 328;
@@ -52,14 +52,8 @@ internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAcc
         if (declaredBytes is { } declared)
         {
             Measurement key = Walk(traced, entry.Key, value: null);
-            return Plus(
-                key with
-                {
-                    Cost = key.Cost with { Source = SizeSource.Declared },
-                    Unfinished = null,
-                },
-                overhead + declared
-            );
+            EntryCost cost = key.Cost with { Source = SizeSource.Declared };
+            return Plus(new Measurement(cost, Overcharged: key.Overcharged), overhead + declared);
         }
 
         if (value is ValueType && Slices.Unwrap(value) is var (owner, sliceBytes))

@@ -4,8 +4,10 @@ namespace MemTrace.Hosting;
 /// <param name="Cost">What to charge.</param>
 /// <param name="Unfinished">A task or <see cref="Lazy{T}"/> in the value whose result is missing from the cost.</param>
 /// <param name="Overcharged">Other entries, with the bytes that they count as their own and that have turned out to be shared.</param>
+/// <param name="Sampler">The sampler of the value's type, if the value can change its size.</param>
 internal readonly record struct Measurement(
     EntryCost Cost,
     object? Unfinished = null,
-    Dictionary<TracedEntry, long>? Overcharged = null
+    Dictionary<TracedEntry, long>? Overcharged = null,
+    DriftSampler? Sampler = null
 );

@@ -9,31 +9,23 @@ namespace MemTrace.Hosting;
 /// <see cref="SharedObject"/> with all that is behind it, and later walks stop there. Other threads may change the objects
 /// meanwhile: each reference is read once, and the length of an array is fixed.
 /// </remarks>
-internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects, Sightings sightings)
+internal sealed partial class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects, Sightings sightings)
 {
-    /// <summary>A buffer of this size is worth a record from the start, so that it never counts twice.</summary>
-    private const int MinBytesOfTrackedBuffer = 16 * 1024;
-
     // A step is an object or an array element. After the exact steps, arrays are sampled.
-    private const int ExactSteps = 100_000;
-    private const int MaxSteps = 500_000;
+    private const int ExactSteps = 500_000;
+    private const int MaxSteps = 1_000_000;
     private const int MinSamples = 128;
 
-    // Both bound the recursion.
+    // It bounds the recursion.
     private const int MaxArrayDepth = 16;
-    private const int MaxSharedDepth = 3;
 
-    // One large value must not push all others out of the sightings, nor one array the fields beside it.
-    private const int MaxSightings = 1024;
-    private const int MaxSightingsInArrays = 512;
-
-    // Clearing takes time in proportion to the capacity.
+    // The memory of an idle walk is not counted.
     private const int MaxReusedCapacity = 8192;
 
     // A prime above every array length, so its multiples reach each index once, in a scattered order.
     private const long SampleStride = 2_654_435_761;
 
-    private readonly HashSet<object> _visited = new(ReferenceEqualityComparer.Instance);
+    private readonly IdentitySet _visited = new();
     private readonly List<(object Value, TypeShape Shape)> _work = [];
     private readonly List<SharedObject> _shared = [];
 
@@ -57,7 +49,7 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         if (value is not null && value != key)
             MeasureRoot(value);
 
-        var result = new Measurement(TakeCost(0), _state.Unfinished, _state.Overcharged);
+        var result = new Measurement(TakeCost(0), _state.Unfinished, _state.Overcharged, _state.RootShape?.Sampler);
         _visited.Clear();
         _state = default;
         return result;
@@ -71,14 +63,16 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
 
         _state.Steps++;
         TypeShape shape = shapes.Of(value);
-        if (shape.IsService)
+        if (shape.IsService(value))
             return;
 
         if ((sharedObjects.Find(value, shape) ?? TryShare(value, shape)) is { } shared)
         {
-            sharedObjects.NoteUse(value, shape, shared, _state.KeyHash);
-            if (!shared.IsApplicationState)
-                _shared.Add(shared);
+            Hold(value, shape, shared);
+        }
+        else if (shape.IsPersistentNode && _state is { SharedDepth: > 0, NodeDepth: < MaxNodeDepth })
+        {
+            CountSubtree(value, shape);
         }
         else
         {
@@ -117,10 +111,8 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
     private void VisitRoot(object value)
     {
         TypeShape shape = shapes.Of(value);
-        if (
-            shape.IsLeaf
-            || (_state.Entry.IsCharged && sharedObjects.Find(value, shape) is { IsApplicationState: false })
-        )
+        bool isSharedSinceSet = _state.Entry.IsCharged && sharedObjects.Find(value, shape) is { IsApplicationState: false };
+        if (shape.IsLeaf || isSharedSinceSet)
         {
             Visit(value);
             return;
@@ -151,59 +143,6 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         }
 
         _work.Add((value, shape));
-    }
-
-    private void NoteSighting(object value)
-    {
-        if (_state.Sightings >= (_state.ArrayDepth == 0 ? MaxSightings : MaxSightingsInArrays))
-            return;
-
-        _state.Sightings++;
-        sightings.Add(value, _state.Entry, _state.KeyHash, _state.SharedDepth);
-    }
-
-    private SharedObject? TryShare(object value, TypeShape shape)
-    {
-        if (shape.IsLeaf && shape.BytesOf(value) >= MinBytesOfTrackedBuffer)
-        {
-            _state.TrackedBufferBytes += shape.BytesOf(value);
-            return Share(value, shape);
-        }
-
-        if (sightings.Find(value) is not { Entry: { } other } sighting || sighting.KeyHash == _state.KeyHash)
-            return null;
-
-        // The other entry has also seen all that is inside a shared object. That alone is no reason to split the object.
-        bool isSharedSeparately = sighting.Depth >= _state.SharedDepth && _state.SharedDepth < MaxSharedDepth;
-        bool wasSeenWithRoot = _state.IsRootInSharedObject && sighting.Depth > 0;
-        if (!isSharedSeparately || wasSeenWithRoot || shape.IsUnfinished(value))
-            return null;
-
-        SharedObject shared = Share(value, shape);
-        if (sighting.Depth == 0)
-            CollectionsMarshal.GetValueRefOrAddDefault(_state.Overcharged ??= [], other, out _) += shared.Cost.Bytes;
-        return shared;
-    }
-
-    private SharedObject Share(object value, TypeShape shape)
-    {
-        (long outerBytes, int firstWork, int firstShared, int firstMember) = (
-            _state.Bytes,
-            _work.Count,
-            _shared.Count,
-            _members.Count
-        );
-        _state.Bytes = SharedObject.OverheadBytes;
-        _state.SharedDepth++;
-        Count(value, shape);
-        Drain(firstWork);
-        int[] members = TakeFrom(_members, firstMember);
-        Array.Sort(members);
-        _state.Bytes += members.Length * sizeof(int);
-        var shared = new SharedObject(TakeCost(firstShared), members);
-        _state.SharedDepth--;
-        _state.Bytes = outerBytes;
-        return sharedObjects.Add(value, shared);
     }
 
     private EntryCost TakeCost(int firstShared)
@@ -251,11 +190,7 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
             for (long end = Math.Min(length, 2 * read + 1); read < end && _state.Steps++ < MaxSteps; read++)
             {
                 int firstWork = _work.Count;
-                reader(
-                    array,
-                    (nint)(length <= MinSamples ? read : (long)((ulong)read * SampleStride % (ulong)length)),
-                    this
-                );
+                reader(array, IndexOfSample(read, length), this);
                 if (_state.ArrayDepth <= MaxArrayDepth)
                     Drain(firstWork);
             }
@@ -269,6 +204,9 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
             _state.Source = SizeSource.Incomplete;
     }
 
+    private static nint IndexOfSample(long number, long length) =>
+        (nint)(length <= MinSamples ? number : (long)((ulong)number * SampleStride % (ulong)length));
+
     private struct State
     {
         public TracedEntry Entry;
@@ -278,13 +216,15 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         public TypeShape? RootShape;
         public bool IsRootInSharedObject;
 
-        // Of the entry, or of the shared object that is being measured.
+        // Of the entry, and of the shared objects that are being measured.
         public long Bytes;
         public long TrackedBufferBytes;
         public int Steps;
         public int Sightings;
         public int ArrayDepth;
         public int SharedDepth;
+        public int NodeDepth;
+        public Overlap Overlap;
         public object? Unfinished;
         public Dictionary<TracedEntry, long>? Overcharged;
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MemTrace.Hosting;
 
-/// <summary>The types at which a walk stops, because their objects live on without the cache. Immutable.</summary>
+/// <summary>The types and objects at which a walk stops, because they live on without the cache. Immutable.</summary>
 internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
 {
     // Most of these lead to the whole process.
@@ -48,12 +48,18 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
     private readonly HashSet<Type> _singletons =
     [
         .. services
-            .Where(service => service is { Lifetime: ServiceLifetime.Singleton, IsKeyedService: false })
-            .Select(service =>
-                service.ImplementationType ?? service.ImplementationInstance?.GetType() ?? service.ServiceType
-            )
+            .Where(service => service is { Lifetime: ServiceLifetime.Singleton, IsKeyedService: false, ImplementationInstance: null })
+            .Select(service => service.ImplementationType ?? service.ServiceType)
             .Where(type => !IsGeneralPurpose(type)),
     ];
+
+    private readonly ILookup<Type, object> _instances = services
+        .Select(service => service.IsKeyedService ? service.KeyedImplementationInstance : service.ImplementationInstance)
+        .OfType<object>()
+        .ToLookup(instance => instance.GetType());
+
+    /// <summary>The objects that are registered themselves. Others of their type may be plain data.</summary>
+    public object[] InstancesOf(Type type) => [.. _instances[type]];
 
     public bool Contains(Type type) =>
         _singletons.Contains(type) || Array.Exists(s_infrastructure, type.IsAssignableTo);

@@ -14,7 +14,7 @@ internal sealed class SharedObjects(MemoryTrace trace, ILogger logger)
     /// <summary>The object's record, unless that is out of date.</summary>
     public SharedObject? Find(object value, TypeShape shape)
     {
-        if (!_known.TryGetValue(value, out SharedObject? shared))
+        if (!shape.WasShared || !_known.TryGetValue(value, out SharedObject? shared))
             return null;
 
         bool mayHaveChanged = shared.HasLeft && !shape.IsLeaf && !shared.IsApplicationState;
@@ -24,7 +24,11 @@ internal sealed class SharedObjects(MemoryTrace trace, ILogger logger)
     }
 
     /// <returns>The new record, or that of a thread which was faster.</returns>
-    public SharedObject Add(object value, SharedObject shared) => _known.GetOrAdd(value, shared);
+    public SharedObject Add(object value, TypeShape shape, SharedObject shared)
+    {
+        shape.WasShared = true;
+        return _known.GetOrAdd(value, shared);
+    }
 
     /// <summary>Notes that a key has reached an object, and decides whether the object is application state.</summary>
     /// <remarks>
@@ -37,11 +41,8 @@ internal sealed class SharedObjects(MemoryTrace trace, ILogger logger)
             return;
 
         shared.NoteKey(keyHash);
-        if (
-            shared.KeyCount >= MinKeysOfApplicationState
-            && IsLarge(shared.ReachableBytes)
-            && shape.TryClaimSingleton(value)
-        )
+        bool looksLikeCatalog = shared.KeyCount >= MinKeysOfApplicationState && IsLarge(shared.ReachableBytes);
+        if (looksLikeCatalog && shape.TryClaimSingleton(value))
         {
             shared.IsApplicationState = true;
             logger.SharedObjectNotCounted(value.GetType(), shared.ReachableBytes);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 
@@ -11,18 +12,22 @@ internal sealed class TypeShape
     // Zero unless the type is an array.
     private readonly int _elementBytes;
     private readonly bool _isTask;
+    private readonly bool _isServiceType;
+    private readonly object[] _services;
 
     // The field of a Lazy<T> that is null once the value exists.
     private readonly FieldInfo? _lazyState;
     private WeakReference? _singleton;
     private bool _isReported;
 
-    public TypeShape(Type type, bool isService, bool mayCompile)
+    public TypeShape(Type type, ServiceTypes services, bool mayCompile)
     {
-        IsService = isService;
+        (Type, IsCollectible) = (type, type.IsCollectible);
+        (_isServiceType, _services) = (services.Contains(type), services.InstancesOf(type));
         _isTask = type.IsAssignableTo(typeof(Task));
         FieldInfo[] fields = mayCompile ? [.. HeapLayout.FieldsOf(type)] : [];
         _lazyState = Array.Find(fields, IsLazyState);
+        IsPersistentNode = type.Namespace == typeof(ImmutableList).Namespace && fields.Any(field => field.FieldType == type);
         Type? element = type.GetElementType();
         _elementBytes = element is null ? 0 : HeapLayout.OfField(element);
         _objectBytes = HeapLayout.OfObject(
@@ -45,8 +50,17 @@ internal sealed class TypeShape
         }
     }
 
-    /// <summary>Whether its objects belong to the application, so that a value which refers to one does not pay for it.</summary>
-    public bool IsService { get; }
+    public Type Type { get; }
+
+    public bool IsCollectible { get; }
+
+    /// <summary>Whether it is a node of an immutable collection. Versions of the collection can share any subtree.</summary>
+    public bool IsPersistentNode { get; }
+
+    /// <summary>Whether one of its objects has had a <see cref="SharedObject"/>. Until then, none needs a lookup.</summary>
+    public bool WasShared { get; set; }
+
+    public DriftSampler Sampler { get; } = new();
 
     /// <summary>Whether its objects refer to no others.</summary>
     public bool IsLeaf { get; }
@@ -55,6 +69,18 @@ internal sealed class TypeShape
 
     /// <summary>Null for a leaf, and if the references cannot be read.</summary>
     public ReferenceReader? Reader { get; }
+
+    /// <summary>Whether the object belongs to the application, so that a value which refers to it does not pay for it.</summary>
+    public bool IsService(object value)
+    {
+        foreach (object service in _services)
+        {
+            if (service == value)
+                return true;
+        }
+
+        return _isServiceType;
+    }
 
     /// <summary>The bytes of the object itself.</summary>
     public long BytesOf(object value) =>

@@ -1,0 +1,48 @@
+using Microsoft.Extensions.Caching.Memory;
+
+namespace MemTrace.Hosting.Tests;
+
+/// <summary>Values whose cost changes after they are set.</summary>
+public sealed class DriftTests : CacheTest
+{
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1000)]
+    public void ValuesThatAreFilledLater_StayNearTheLimit(int unchangedBefore)
+    {
+        Root.LimitBytes = 1_000_000;
+        for (int key = 1; key <= unchangedBefore; key++)
+            Cache.Set(-key, new List<byte[]>());
+
+        for (int key = 0; key < 2000; key++)
+            Cache.Set(key, new List<byte[]>()).Add(new byte[10_000]);
+
+        Assert.InRange(Cache.Count, 90, 100);
+    }
+
+    [Fact]
+    public void WithoutWrites_ChecksCountGrowthAndShrinking()
+    {
+        List<byte[]> value = Cache.Set("key", new List<byte[]>());
+
+        value.Add(new byte[100_000]);
+        ((TracedMemoryCache)Cache).CountChanges();
+        Assert.InRange(Root.TotalBytes, 100_000, 101_000);
+
+        value.Clear();
+        ((TracedMemoryCache)Cache).CountChanges();
+        Assert.InRange(Root.TotalBytes, 1, 1000);
+    }
+
+    [Fact]
+    public void ItemsThatAreCachedAfterTheirList_CountOnce()
+    {
+        byte[][] items = Cache.Set("all", Enumerable.Range(0, 100).Select(_ => new byte[10_000]).ToArray());
+
+        for (int key = 0; key < items.Length; key++)
+            Cache.Set(key, items[key]);
+        ((TracedMemoryCache)Cache).CountChanges();
+
+        Assert.InRange(Root.TotalBytes, 1_000_000, 1_200_000);
+    }
+}
