@@ -21,12 +21,16 @@ internal static class SpeedTable
             PrintRow("`Set`, a short string", both, one => one.Replace("value"));
 
             traced.Root.LimitBytes = traced.Root.TotalBytes;
-            PrintRow("`Set` of a new key at the limit", both, one => one.AddAtLimit());
+            PrintRow("`Set` of a new key at the limit", both, one => one.AddAtLimit("value"));
             PrintRow("`Get` at the limit", both, one => one.Get());
 
             traced.Root.LimitBytes = long.MaxValue;
             PrintRow("`Set`, a new array of 256 bytes", both, one => one.Replace(new byte[256]));
             PrintRow("`Set`, a new record with two strings", both, one => one.Replace(ValueKinds.NewRow(1)));
+
+            Array.ForEach(both, one => one.Fill(() => ValueKinds.NewRow(1)));
+            traced.Root.LimitBytes = traced.Root.TotalBytes;
+            PrintRow("`Set` of a new key and record at the limit", both, one => one.AddAtLimit(ValueKinds.NewRow(1)));
         }
     }
 
@@ -57,24 +61,30 @@ internal static class SpeedTable
         public Contender(bool isTraced, string[] keys)
         {
             (_host, _keys, _isTraced) = (new CacheHost(isTraced, long.MaxValue), keys, isTraced);
-            foreach (string key in keys.Take(Entries))
-                _host.Cache.Set(key, "value");
+            Fill(() => "value");
         }
 
         public int Entries => _keys.Length / 2;
 
         public MemoryTrace Root => _host.Root;
 
+        public void Fill(Func<object> create)
+        {
+            ((MemoryCache)_host.Cache).Clear();
+            for (int offset = 0; offset < Entries; offset++)
+                _host.Cache.Set(KeyAt(offset), create());
+        }
+
         public void Get() => _host.Cache.TryGetValue(KeyAt(_random.Next(Entries)), out _);
 
         public void Replace(object value) => _host.Cache.Set(KeyAt(_random.Next(Entries)), value);
 
         // With SizeLimit, the plain cache would drop the new entry. So it removes its oldest key, which needs no search.
-        public void AddAtLimit()
+        public void AddAtLimit(object value)
         {
             if (!_isTraced)
                 _host.Cache.Remove(KeyAt(0));
-            _host.Cache.Set(KeyAt(Entries), "value");
+            _host.Cache.Set(KeyAt(Entries), value);
             _oldest++;
         }
 

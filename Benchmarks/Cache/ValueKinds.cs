@@ -64,17 +64,21 @@ internal static class ValueKinds
             ["Queue, filled after `Set`"] = () => _ => new ConcurrentQueue<Row>(),
             ["Task, completed after `Set`"] = () => _ => new TaskCompletionSource<object>(),
             ["XDocument, parsed"] = () => _ => XDocument.Parse(NewXml()),
+            ["XDocument of 3,000 elements"] = () => _ => XDocument.Parse(NewXml(3000)),
             ["XmlDocument"] = () => _ => new XmlDocument { InnerXml = NewXml() },
             ["FrozenDictionary"] = () => _ => Rows(50).ToFrozenDictionary(row => row.Name),
             ["Lookup"] = () => _ => Rows(200).ToLookup(row => row.Id % 7),
             ["30,000 records with two indexes"] = () => _ => WithIndexes(Rows(30_000)),
             ["A list, and each of its 50 records"] = () =>
                 InGroups(51, () => LongRows(50), (rows, at) => at == 0 ? rows : rows[at - 1]),
-            ["Orderings, 4 of each list of 2,000"] = () => InGroups(4, () => Rows(2000), (rows, _) => rows.Shuffle().ToList()),
+            ["Orderings, 4 of each list of 10,000"] = () =>
+                InGroups(4, () => Rows(10_000), (rows, _) => rows.Shuffle().ToList()),
             ["Versions, 10 of each ImmutableList"] = () =>
                 InGroups(10, () => Rows(200).ToImmutableList(), (rows, at) => rows.SetItem(at * 19, NewRow(at))),
-            ["Versions of one ImmutableDictionary"] = () => VersionsOf(Rows(5000).ToImmutableDictionary(row => row.Id), new Random(1)),
-            ["References to 2,000 static strings"] = () => PagesOf([.. Rows(2000).Select(row => row.Text)], new Random(1)),
+            ["Versions of one ImmutableDictionary"] = () =>
+                VersionsOf(Rows(5000).ToImmutableDictionary(row => row.Id), new Random(1)),
+            ["References to 2,000 static strings"] = () =>
+                PagesOf([.. Rows(2000).Select(row => row.Text)], new Random(1)),
         };
 
     /// <summary>Does what an application does with a value after it has cached it.</summary>
@@ -107,9 +111,11 @@ internal static class ValueKinds
 
     private static List<Row> LongRows(int count) => Rows(count).ConvertAll(row => row with { Text = new('x', 1000) });
 
-    private static string NewXml() => $"<rows>{string.Concat(Rows(30).Select(row => $"<row id='{row.Id}'>{row.Text}</row>"))}</rows>";
+    private static string NewXml(int rows = 30) =>
+        $"<rows>{string.Concat(Rows(rows).Select(row => $"<row id='{row.Id}'>{row.Text}</row>"))}</rows>";
 
-    private static object WithIndexes(List<Row> rows) => (rows, rows.ToDictionary(row => row.Id), rows.ToDictionary(row => row.Name));
+    private static object WithIndexes(List<Row> rows) =>
+        (rows, rows.ToDictionary(row => row.Id), rows.ToDictionary(row => row.Name));
 
     private static Func<int, object> VersionsOf(ImmutableDictionary<int, Row> rows, Random random) =>
         number => rows = rows.SetItem(random.Next(rows.Count), NewRow(number));

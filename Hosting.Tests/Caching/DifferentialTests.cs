@@ -69,6 +69,10 @@ public sealed class DifferentialTests : CacheTest
             {
                 case < 70:
                     return cache.Get(NextKey());
+                case < 90:
+                    return cache.Set(_random.Next(4), NextValue(), TimeSpan.FromSeconds(60));
+                case < 110:
+                    return cache.Set($"{_random.Next(4)}", NextValue(), UtcNow.AddSeconds(_random.Next(-10, 100)));
                 case < 140:
                     return cache.Set(NextKey(), NextValue(), NextOptions());
                 case < 170:

@@ -45,4 +45,26 @@ public sealed class DriftTests : CacheTest
 
         Assert.InRange(Root.TotalBytes, 1_000_000, 1_200_000);
     }
+
+    [Fact]
+    public void RingThatAnotherKeyOnceReached_KeepsItsSize()
+    {
+        Link[] ring = [.. Enumerable.Range(0, 3000).Select(_ => new Link())];
+        foreach ((Link link, Link next) in ring.Zip([.. ring[1..], ring[0]]))
+            (link.Next, next.Previous) = (next, link);
+        Cache.Set("other", ring[1500]);
+        Cache.Remove("other");
+        Cache.Set("key", Tuple.Create(ring[0]));
+
+        ((TracedMemoryCache)Cache).CountChanges();
+
+        Assert.InRange(Root.TotalBytes, 95_000, 98_000);
+    }
+
+    private sealed class Link
+    {
+        public Link? Next { get; set; }
+
+        public Link? Previous { get; set; }
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting.Tests;
@@ -94,6 +95,30 @@ public sealed class SharingTests : CacheTest
 
         Assert.Equal(0, Root.TotalBytes);
         Assert.InRange(Root.PeakBytes, 800_000, 1_000_000);
+    }
+
+    [Fact]
+    public void TwoOrderingsOfALargeList_CountItsItemsAboutOnce()
+    {
+        List<Tuple<byte[]>> items = [.. Enumerable.Range(0, 10_000).Select(_ => Tuple.Create(new byte[1000]))];
+
+        Cache.Set("ascending", items);
+        Cache.Set("descending", Enumerable.Reverse(items).ToList());
+
+        Assert.InRange(Root.TotalBytes, 10_000_000, 14_000_000);
+    }
+
+    [Fact]
+    public void VersionsOfAnImmutableList_CountTheirSubtreesAboutOnce()
+    {
+        ImmutableList<byte[]> list = [.. Enumerable.Range(0, 1000).Select(_ => new byte[1000])];
+
+        for (int key = 0; key < 10; key++)
+            Cache.Set(key, list.SetItem(key * 100, []));
+
+        Assert.InRange(Root.TotalBytes, 1_000_000, 1_600_000);
+        Cache.Clear();
+        Assert.Equal(0, Root.TotalBytes);
     }
 
     private static List<byte[]> NewGraph() => [.. Enumerable.Range(0, 10).Select(_ => new byte[10_000])];

@@ -96,9 +96,19 @@ public sealed class SizingTests : CacheTest
     public void Services_AreNotCounted_ButOtherListsAre()
     {
         var service = new Names { new('x', 10_000) };
-        Services.AddSingleton(service).AddSingleton(new List<int>());
+        Services.AddSingleton(_ => service).AddSingleton(_ => new List<int>());
 
         Assert.InRange(BytesOf((service, Cache, typeof(string), new List<int>(1000))), 4000, 4200);
+    }
+
+    [Fact]
+    public void RegisteredInstance_IsNotCounted_ButOthersOfItsTypeAre()
+    {
+        var defaults = new Names { new('x', 10_000) };
+        int[] table = new int[10_000];
+        Services.AddSingleton(defaults).AddKeyedSingleton("table", table);
+
+        Assert.InRange(BytesOf((defaults, table, new Names { new('y', 2000) })), 4000, 4200);
     }
 
     [Fact]
@@ -106,9 +116,9 @@ public sealed class SizingTests : CacheTest
     {
         long before = GC.GetAllocatedBytesForCurrentThread();
         byte[] common = new byte[5_000_000];
-        var rows = new (byte[], byte[])[300_000];
+        var rows = new (byte[], byte[])[600_000];
         for (int row = 0; row < rows.Length; row++)
-            rows[row] = (common, new byte[row / 5000]);
+            rows[row] = (common, new byte[row / 10_000]);
         double allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
         Assert.InRange(BytesOf(rows) / allocated, 0.97, 1.03);
@@ -119,10 +129,10 @@ public sealed class SizingTests : CacheTest
     public void EndlessChain_IsCutOff_AndLogged()
     {
         object[] chain = [];
-        for (int link = 0; link < 300_000; link++)
+        for (int link = 0; link < 600_000; link++)
             chain = [chain];
 
-        Assert.InRange(BytesOf(chain), 7_000_000, 9_000_000);
+        Assert.InRange(BytesOf(chain), 15_000_000, 17_000_000);
         Assert.Equal(["SizeUnknown"], LoggedEvents);
     }
 

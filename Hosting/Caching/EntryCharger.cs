@@ -3,7 +3,12 @@ using Microsoft.Extensions.Caching.Memory;
 namespace MemTrace.Hosting;
 
 /// <summary>Charges measured entries, and keeps their charges up to date. Thread-safe.</summary>
-internal sealed class EntryCharger(MemoryCacheLedger ledger, IEntryAccess access, EntrySizer sizer, RemeasureQueue remeasures)
+internal sealed class EntryCharger(
+    MemoryCacheLedger ledger,
+    IEntryAccess access,
+    EntrySizer sizer,
+    RemeasureQueue remeasures
+)
 {
     // More than a watched entry needs, so that the queue shrinks while every write adds to it.
     private const int RemeasuresPerWrite = 8;
@@ -72,12 +77,16 @@ internal sealed class EntryCharger(MemoryCacheLedger ledger, IEntryAccess access
     // Returns whether the cost has changed by more than a small error.
     private bool Remeasure(TracedEntry traced, bool awaitsResult)
     {
+        ledger.Seal(traced);
         EntryCost before = traced.Cost;
-        if (before.Source == SizeSource.Declared || traced.Entry is not { } entry)
+        if (before is { Bytes: 0 } or { Source: SizeSource.Declared } || traced.Entry is not { } entry)
             return false;
 
         Measurement measurement = sizer.Measure(traced, entry, entry.Value, declaredBytes: null);
-        long drift = Math.Max(before.Bytes - measurement.Cost.Bytes, measurement.Cost.ExclusiveBytes - before.ExclusiveBytes);
+        long drift = Math.Max(
+            before.Bytes - measurement.Cost.Bytes,
+            measurement.Cost.ExclusiveBytes - before.ExclusiveBytes
+        );
         if (measurement.Overcharged is { } overcharged)
             Correct(overcharged, atOnce: false);
         ledger.BeginWrite();

@@ -4,12 +4,15 @@ using Microsoft.Extensions.Primitives;
 namespace MemTrace.Hosting;
 
 /// <summary>An entry that is being set. Its value reaches the real entry at the end, once it has been measured.</summary>
-internal sealed class PendingEntry(ICacheEntry entry, TracedEntry traced, EntryWriter writer) : ICacheEntry
+internal sealed class PendingEntry(ICacheEntry entry, EntryWriter writer) : ICacheEntry
 {
+    private ICacheEntry _entry = entry;
+    private TracedEntry? _traced;
+    private int _generation;
     private bool _hasValue;
     private bool _isDisposed;
 
-    public object Key => entry.Key;
+    public object Key => _entry.Key;
 
     public object? Value
     {
@@ -19,37 +22,45 @@ internal sealed class PendingEntry(ICacheEntry entry, TracedEntry traced, EntryW
 
     public DateTimeOffset? AbsoluteExpiration
     {
-        get => entry.AbsoluteExpiration;
-        set => entry.AbsoluteExpiration = value;
+        get => _entry.AbsoluteExpiration;
+        set => EntryToChange().AbsoluteExpiration = value;
     }
 
     public TimeSpan? AbsoluteExpirationRelativeToNow
     {
-        get => entry.AbsoluteExpirationRelativeToNow;
-        set => entry.AbsoluteExpirationRelativeToNow = value;
+        get => _entry.AbsoluteExpirationRelativeToNow;
+        set => EntryToChange().AbsoluteExpirationRelativeToNow = value;
     }
 
     public TimeSpan? SlidingExpiration
     {
-        get => entry.SlidingExpiration;
-        set => entry.SlidingExpiration = value;
+        get => _entry.SlidingExpiration;
+        set => EntryToChange().SlidingExpiration = value;
     }
 
     public CacheItemPriority Priority
     {
-        get => entry.Priority;
-        set => entry.Priority = value;
+        get => _entry.Priority;
+        set => EntryToChange().Priority = value;
     }
 
     public long? Size
     {
-        get => entry.Size;
-        set => entry.Size = value;
+        get => _entry.Size;
+        set => EntryToChange().Size = value;
     }
 
-    public IList<IChangeToken> ExpirationTokens => _isDisposed ? writer.Access.TokensOf(entry) : entry.ExpirationTokens;
+    public IList<IChangeToken> ExpirationTokens =>
+        _isDisposed ? writer.Access.TokensOf(EntryToSubscribe()) : EntryToSubscribe().ExpirationTokens;
 
-    public IList<PostEvictionCallbackRegistration> PostEvictionCallbacks => entry.PostEvictionCallbacks;
+    public IList<PostEvictionCallbackRegistration> PostEvictionCallbacks => EntryToSubscribe().PostEvictionCallbacks;
+
+    /// <summary>Whether the user has got the list of tokens or callbacks, and so may add to it at any time.</summary>
+    public bool HasSubscriptions { get; private set; }
+
+    /// <summary>Names the entry that gets the value. A lazy value can change options after the disposal.</summary>
+    public void Bind(ICacheEntry target, TracedEntry traced) =>
+        (_entry, _generation, _traced) = (target, traced.Generation, traced);
 
     public void Dispose()
     {
@@ -58,10 +69,17 @@ internal sealed class PendingEntry(ICacheEntry entry, TracedEntry traced, EntryW
 
         // An entry without a value is not cached, but its scope for linked entries must end.
         _isDisposed = true;
-        using (entry)
-        {
-            if (_hasValue)
-                writer.Commit(entry, traced, Value);
-        }
+        using ICacheEntry created = _entry;
+        if (_hasValue)
+            writer.Commit(this, created);
+    }
+
+    private ICacheEntry EntryToChange() =>
+        _traced is null ? _entry : writer.EntryForLateChange(_entry, _traced, _generation);
+
+    private ICacheEntry EntryToSubscribe()
+    {
+        HasSubscriptions = true;
+        return EntryToChange();
     }
 }

@@ -49,7 +49,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
         var sizer = new EntrySizer(shapes, Trace, _access, logger);
         _charger = new EntryCharger(Ledger, _access, sizer, new RemeasureQueue(shapes));
-        _writer = new EntryWriter(Ledger, _access, sizer, _charger, tracing.Value.SizeOf);
+        _writer = new EntryWriter(this, _access, sizer, _charger, tracing.Value.SizeOf);
         registration.Cache = this;
         pressure.Register(this);
     }
@@ -60,9 +60,10 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 
     public long EvictableBytes => Ledger.MeasureEvictable(Now);
 
-    private long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
+    /// <summary>The time of the cache's clock, in UTC ticks.</summary>
+    public long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
 
-    ICacheEntry IMemoryCache.CreateEntry(object key) => _writer.Wrap(CreateEntry(key));
+    ICacheEntry IMemoryCache.CreateEntry(object key) => new PendingEntry(CreateEntry(key), _writer);
 
     /// <summary>Counts what tasks, lazy values and growing values have gained since they were set.</summary>
     public void CountChanges() => _charger.CatchUp(WritesPerCheck);

@@ -26,16 +26,19 @@ internal sealed class DirectEntryAccess(MemoryCache cache, bool linksEntries) : 
             isReplaced: ReasonOf(entry) == EvictionReason.Replaced
         );
 
-    // Objects that are allocated together share cache lines, and the collector moves them as one block.
-    public TracedEntry CreateRecord(ICacheEntry entry)
+    // A linked entry passes its options to its parent when the real cache commits it.
+    public TracedEntry? FindRecord(object key) =>
+        !linksEntries && Storage is { } storage && TryGetValue(storage, key, out object? entry)
+            ? RegistrationsIn(EnsureSubscriptions(entry!)) as TracedEntry
+            : null;
+
+    public TracedEntry Watch(ICacheEntry entry)
     {
-        EnsureSubscriptions(entry);
         var traced = new TracedEntry(entry);
         traced.Add(traced);
+        SetRegistrations(entry, traced);
         return traced;
     }
-
-    public void Watch(ICacheEntry entry, TracedEntry traced) => SetRegistrations(entry, traced);
 
     public IList<IChangeToken> TokensOf(ICacheEntry entry)
     {
@@ -71,14 +74,18 @@ internal sealed class DirectEntryAccess(MemoryCache cache, bool linksEntries) : 
             using var cache = new MemoryCache(new MemoryCacheOptions());
             var access = new DirectEntryAccess(cache, linksEntries: false);
             var registration = new TrialRegistration();
-            ICacheEntry entry = cache.CreateEntry("key").SetValue("value");
-            access.SetRegistrations(entry, [registration]);
+            ICacheEntry entry = cache.CreateEntry("key").SetValue("old");
+            var traced = new TracedEntry(entry) { registration };
+            access.SetRegistrations(entry, traced);
             entry.Dispose();
+            new Overwrite(traced, entry, DateTime.UtcNow.Ticks, Expiration: null).Apply("new");
+            bool isWritable = access.FindRecord("key") == traced && cache.Get("key") is "new";
             bool isReadable =
                 CacheOf(entry) == cache && access.LastUsedAt(entry) > 0 && access.CountSubscriptions(entry) == (0, 0);
 
             access.Remove(entry, EvictionReason.Capacity);
             return isReadable
+                && isWritable
                 && registration.IsDisposed
                 && cache.Count == 0
                 && ReasonOf(entry) == EvictionReason.Capacity;

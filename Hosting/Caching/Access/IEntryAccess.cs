@@ -9,11 +9,11 @@ internal interface IEntryAccess
     /// <summary>An object that <c>Clear</c> replaces, or null if that cannot be seen.</summary>
     object? Storage { get; }
 
-    /// <summary>Makes the record for an entry that has just been created.</summary>
-    TracedEntry CreateRecord(ICacheEntry entry);
+    /// <summary>The record of the key's entry. Null if there is none, or if entries cannot be overwritten.</summary>
+    TracedEntry? FindRecord(object key);
 
-    /// <summary>Makes the cache tell the ledger when it drops the entry. Called before the entry is committed.</summary>
-    void Watch(ICacheEntry entry, TracedEntry traced);
+    /// <summary>Makes the record of an entry that is about to be committed. The ledger learns when the cache drops it.</summary>
+    TracedEntry Watch(ICacheEntry entry);
 
     /// <summary>The entry's tokens, in a list that the user may change.</summary>
     IList<IChangeToken> TokensOf(ICacheEntry entry);

@@ -10,6 +10,8 @@ internal static class MemoryCacheInternals
 {
     private const string Library = "Microsoft.Extensions.Caching.Memory";
     private const string Entry = $"{Library}.CacheEntry, {Library}";
+    private const string EntryReference = $"{Library}.CacheEntry&, {Library}";
+    private const string Storage = $"{Library}.MemoryCache+CoherentState, {Library}";
     private const string Subscriptions = $"{Library}.CacheEntry+CacheEntryTokens, {Library}";
 
     // An UnsafeAccessor cannot return a field of a non-public type.
@@ -19,6 +21,19 @@ internal static class MemoryCacheInternals
     );
 
     public static object? StorageOf(MemoryCache cache) => s_storage?.GetValue(cache);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    public static extern bool TryGetValue(
+        [UnsafeAccessorType(Storage)] object storage,
+        object key,
+        [UnsafeAccessorType(EntryReference)] out object? entry
+    );
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    public static extern void StartScanForExpiredItemsIfNeeded(MemoryCache cache, DateTime now);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "set_LastAccessed")]
+    public static extern void SetLastAccess([UnsafeAccessorType(Entry)] object entry, DateTime now);
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     public static extern void EntryExpired(MemoryCache cache, [UnsafeAccessorType(Entry)] object entry);

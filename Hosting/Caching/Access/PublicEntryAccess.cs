@@ -11,11 +11,15 @@ internal sealed class PublicEntryAccess(TracedMemoryCache cache) : IEntryAccess
 
     public object? Storage => null;
 
-    public TracedEntry CreateRecord(ICacheEntry entry) => new(entry);
+    public TracedEntry? FindRecord(object key) => null;
 
-    // It comes first, so that a slow callback of the user's does not delay it.
-    public void Watch(ICacheEntry entry, TracedEntry traced) =>
+    // The callback comes first, so that a slow one of the user's does not delay it.
+    public TracedEntry Watch(ICacheEntry entry)
+    {
+        var traced = new TracedEntry(entry);
         entry.PostEvictionCallbacks.Insert(0, new() { EvictionCallback = _release, State = traced });
+        return traced;
+    }
 
     public IList<IChangeToken> TokensOf(ICacheEntry entry) => entry.ExpirationTokens;
 

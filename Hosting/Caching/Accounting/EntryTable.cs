@@ -10,16 +10,17 @@ internal sealed class EntryTable
     public const int None = -1;
 
     // One array would double when memory is short.
-    private const int PageLength = 512;
+    private const int PageBits = 11;
+    private const int PageLength = 1 << PageBits;
 
-    private readonly List<(TracedEntry?[] Entries, Links[] Links)> _pages = [];
+    private readonly List<(Cell[] Cells, Links[] Links)> _pages = [];
 
     // Free rows are chained through Links.Newer.
     private int _firstFree = None;
 
     public TracedEntry EntryAt(int row) => CellAt(row)!;
 
-    public ref Links LinksAt(int row) => ref _pages[row / PageLength].Links[row % PageLength];
+    public ref Links LinksAt(int row) => ref _pages[row >> PageBits].Links[row & (PageLength - 1)];
 
     /// <summary>Allocates what the next <see cref="Add"/> needs, so that it cannot fail in the middle of a change.</summary>
     public void EnsureRoom()
@@ -42,11 +43,11 @@ internal sealed class EntryTable
         (LinksAt(row).Newer, _firstFree) = (_firstFree, row);
     }
 
-    private ref TracedEntry? CellAt(int row) => ref _pages[row / PageLength].Entries[row % PageLength];
+    private ref TracedEntry? CellAt(int row) => ref _pages[row >> PageBits].Cells[row & (PageLength - 1)].Entry;
 
     private void AddPage()
     {
-        _pages.Add((new TracedEntry[PageLength], new Links[PageLength]));
+        _pages.Add((new Cell[PageLength], new Links[PageLength]));
         for (int fromEnd = 1; fromEnd <= PageLength; fromEnd++)
             Free(_pages.Count * PageLength - fromEnd);
     }
@@ -57,5 +58,11 @@ internal sealed class EntryTable
         public int Older;
         public int Newer;
         public int ExpiryIndex;
+    }
+
+    // An array of references would check the type at each store.
+    private struct Cell
+    {
+        public TracedEntry? Entry;
     }
 }

@@ -31,16 +31,16 @@ internal sealed class EvictionOrder(EntryTable table, IEntryAccess access)
 
     public void Remove(TracedEntry entry)
     {
-        QueueOf(entry).Remove(entry);
         HeapOf(entry).Remove(entry);
-        table.Free(entry.Row);
+        QueueOf(entry).Remove(entry);
     }
 
     /// <summary>Makes a pinned entry evictable.</summary>
     public void Unpin(TracedEntry entry)
     {
-        _expiries.EnsureRoom();
+        EnsureRoom();
         Remove(entry);
+        entry.Seal();
         entry.Priority = CacheItemPriority.Low;
         Add(entry);
     }

@@ -13,6 +13,8 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
     // A prime, so that the round steps of a coarse clock give different stamps.
     private const int StampModulus = 65_521;
 
+    // To unlink a row writes to two others that are rarely in the processor's cache. In a batch, these misses overlap.
+    private readonly List<int> _removed = new(capacity: 32);
     private int _oldest = EntryTable.None;
     private int _newest = EntryTable.None;
 
@@ -23,15 +25,18 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
         Link(entry.Row, EntryTable.None);
     }
 
+    /// <summary>Removes an entry, and frees its row now or later.</summary>
     public void Remove(TracedEntry entry)
     {
-        EntryTable.Links links = table.LinksAt(entry.Row);
-        Link(links.Older, links.Newer);
+        _removed.Add(entry.Row);
+        if (_removed.Count == _removed.Capacity)
+            FreeRemoved();
     }
 
     /// <summary>Chooses the entry to evict, and leaves it in the queue. Null if the queue is empty.</summary>
     public TracedEntry? ChooseVictim()
     {
+        FreeRemoved();
         (TracedEntry? Entry, long UsedAt) coldest = (null, long.MaxValue);
         int last = _newest;
         for (int chances = 0; chances < MaxSecondChances && _oldest != EntryTable.None; chances++)
@@ -43,13 +48,30 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
 
             if (usedAt < coldest.UsedAt)
                 coldest = (entry, usedAt);
-            Remove(entry);
+            Unlink(entry.Row);
             Add(entry);
             if (entry.Row == last)
                 break;
         }
 
         return coldest.Entry;
+    }
+
+    private void FreeRemoved()
+    {
+        foreach (int row in _removed)
+        {
+            Unlink(row);
+            table.Free(row);
+        }
+
+        _removed.Clear();
+    }
+
+    private void Unlink(int row)
+    {
+        EntryTable.Links links = table.LinksAt(row);
+        Link(links.Older, links.Newer);
     }
 
     private void Link(int older, int newer)

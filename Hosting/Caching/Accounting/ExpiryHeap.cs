@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting;
 
@@ -7,7 +6,6 @@ namespace MemTrace.Hosting;
 /// <remarks>A min-heap by deadline. A read moves a sliding deadline unseen, so the top is checked before it is believed.</remarks>
 internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
 {
-    private const long Never = long.MaxValue;
     private const int Arity = 4;
 
     // One array would double when memory is short, and would never shrink.
@@ -29,12 +27,15 @@ internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
 
     public void Add(TracedEntry entry)
     {
-        if (DeadlineOf(entry.Entry!) is not Never and long deadline)
+        if (access.DeadlineOf(entry.Entry!) is not Deadlines.Never and long deadline)
             Sift(new Slot(entry.Row, deadline), _count++);
     }
 
     public void Remove(TracedEntry entry)
     {
+        if (_count == 0)
+            return;
+
         ref int index = ref table.LinksAt(entry.Row).ExpiryIndex;
         if (index == EntryTable.None)
             return;
@@ -53,21 +54,13 @@ internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
         for (int renewals = 0; renewals < maxRenewals && _count > 0 && this[0].Deadline <= now; renewals++)
         {
             TracedEntry entry = table.EntryAt(this[0].Row);
-            long deadline = DeadlineOf(entry.Entry!);
+            long deadline = access.DeadlineOf(entry.Entry!);
             if (deadline <= now)
                 return entry;
             Sift(new Slot(entry.Row, deadline), 0);
         }
 
         return null;
-    }
-
-    private long DeadlineOf(ICacheEntry entry)
-    {
-        long absolute = entry.AbsoluteExpiration?.UtcTicks ?? Never;
-        return entry.SlidingExpiration is { } sliding && access.LastUsedAt(entry) is { } usedAt
-            ? usedAt + Math.Min(absolute - usedAt, sliding.Ticks)
-            : absolute;
     }
 
     // Moves the hole up or down until the slot belongs there.

@@ -81,6 +81,28 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
         }
     }
 
+    /// <summary>Takes back an entry's charge as if it were replaced. Called between the begin and end of a write.</summary>
+    /// <returns>Whether the caller may overwrite it. No other writer can until it is charged again.</returns>
+    public bool TryReopen(TracedEntry entry)
+    {
+        lock (_lock)
+        {
+            if (!entry.IsReusable)
+                return false;
+
+            _spareBytes += Uncharge(entry);
+            entry.NoteReopened();
+            return true;
+        }
+    }
+
+    /// <inheritdoc cref="TracedEntry.Seal"/>
+    public void Seal(TracedEntry entry)
+    {
+        lock (_lock)
+            entry.Seal();
+    }
+
     /// <summary>Releases an entry that leaves the cache. A second call does nothing.</summary>
     public void Release(TracedEntry entry, bool isReplaced = false)
     {
@@ -176,13 +198,19 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
 
     private long Forget(TracedEntry entry)
     {
+        long freed = Uncharge(entry);
+        entry.NoteReleased();
+        return freed;
+    }
+
+    private long Uncharge(TracedEntry entry)
+    {
         long before = _all.Bytes;
         _all.Subtract(entry.Cost);
         if (entry.IsPinned)
             _pinned.Subtract(entry.Cost);
         if (entry.IsCharged)
             _order.Remove(entry);
-        entry.NoteReleased();
         return before - _all.Bytes;
     }
 

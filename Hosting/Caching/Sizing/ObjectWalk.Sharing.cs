@@ -13,7 +13,9 @@ internal sealed partial class ObjectWalk
     private const int MaxSightingsInArrays = 512;
 
     // A smaller subtree may count twice, which costs less than a record for each node.
-    private const int MinBytesOfSubtree = 1024;
+    private const int MinBytesOfSubtree = 256;
+
+    private const int MinBytesToReadAgain = 16 * 1024;
 
     // Both bound the recursion.
     private const int MaxSharedDepth = 3;
@@ -26,6 +28,14 @@ internal sealed partial class ObjectWalk
 
         _state.Sightings++;
         sightings.Add(value, _state.Entry, _state.KeyHash, _state.SharedDepth);
+    }
+
+    // A record that no second key has confirmed may be any part of this value. To stop there would count that part twice,
+    // if the value also reaches into it by another way, as a ring does.
+    private SharedObject? FindShared(object value, TypeShape shape)
+    {
+        SharedObject? shared = sharedObjects.Find(value, shape);
+        return shared is { Cost.Bytes: >= MinBytesToReadAgain } && shared.IsOnlyOfKey(_state.KeyHash) ? null : shared;
     }
 
     private void Hold(object value, TypeShape shape, SharedObject shared)

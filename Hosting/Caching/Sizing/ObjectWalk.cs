@@ -37,17 +37,22 @@ internal sealed partial class ObjectWalk(TypeShapes shapes, SharedObjects shared
 
     public Measurement Measure(TracedEntry entry, object key, object? value, SizeSource source)
     {
-        _state = new State
+        var start = new State
         {
             Entry = entry,
             Key = key,
             KeyHash = key.GetHashCode(),
             Source = source,
         };
-        Count(key, shapes.Of(key));
-        Drain(0);
-        if (value is not null && value != key)
-            MeasureRoot(value);
+        Run(start, value);
+
+        // The items that came before the overlap was found are shared too.
+        if (_state is { Overlap.IsFound: true, Steps: > MaxSightingsInArrays })
+        {
+            _visited.Clear();
+            _shared.Clear();
+            Run(start with { Overlap = _state.Overlap, Overcharged = _state.Overcharged }, value);
+        }
 
         var result = new Measurement(TakeCost(0), _state.Unfinished, _state.Overcharged, _state.RootShape?.Sampler);
         _visited.Clear();
@@ -66,7 +71,7 @@ internal sealed partial class ObjectWalk(TypeShapes shapes, SharedObjects shared
         if (shape.IsService(value))
             return;
 
-        if ((sharedObjects.Find(value, shape) ?? TryShare(value, shape)) is { } shared)
+        if ((FindShared(value, shape) ?? TryShare(value, shape)) is { } shared)
         {
             Hold(value, shape, shared);
         }
@@ -79,6 +84,15 @@ internal sealed partial class ObjectWalk(TypeShapes shapes, SharedObjects shared
             NoteSighting(value);
             Count(value, shape);
         }
+    }
+
+    private void Run(in State start, object? value)
+    {
+        _state = start;
+        Count(start.Key, shapes.Of(start.Key));
+        Drain(0);
+        if (value is not null && value != start.Key)
+            MeasureRoot(value);
     }
 
     private void MeasureRoot(object value)
@@ -111,7 +125,7 @@ internal sealed partial class ObjectWalk(TypeShapes shapes, SharedObjects shared
     private void VisitRoot(object value)
     {
         TypeShape shape = shapes.Of(value);
-        bool isSharedSinceSet = _state.Entry.IsCharged && sharedObjects.Find(value, shape) is { IsApplicationState: false };
+        bool isSharedSinceSet = _state.Entry.IsCharged && FindShared(value, shape) is { IsApplicationState: false };
         if (shape.IsLeaf || isSharedSinceSet)
         {
             Visit(value);

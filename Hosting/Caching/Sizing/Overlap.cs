@@ -13,13 +13,15 @@ internal struct Overlap
     private TypeShape? _shape;
     private int _hits;
 
-    public readonly TracedEntry? PresumedHolderOf(TypeShape shape) => _hits == MinHits && shape == _shape ? _other : null;
+    public readonly bool IsFound => _hits == MinHits;
+
+    public readonly TracedEntry? PresumedHolderOf(TypeShape shape) => IsFound && shape == _shape ? _other : null;
 
     /// <summary>Notes an object that the other entry has counted as its own.</summary>
     public void Note(TracedEntry other, TypeShape shape)
     {
         // A few string literals say nothing about the other strings, and each version of a tree has new nodes.
-        if (shape.IsLeaf || shape.IsPersistentNode || _hits == MinHits)
+        if (shape.IsLeaf || shape.IsPersistentNode || IsFound)
             return;
 
         _hits = other == _other && shape == _shape ? _hits + 1 : 1;

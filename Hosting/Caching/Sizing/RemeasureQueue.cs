@@ -71,5 +71,10 @@ internal sealed class RemeasureQueue(TypeShapes shapes)
     /// <param name="Pause">The writes until it is due.</param>
     /// <param name="Unfinished">The task or lazy value to wait for.</param>
     /// <param name="Sampler">What has chosen to watch the entry. Null if it is measured only once more.</param>
-    public readonly record struct Item(TracedEntry Traced, long Pause = 1, WeakReference? Unfinished = null, DriftSampler? Sampler = null);
+    public readonly record struct Item(
+        TracedEntry Traced,
+        long Pause = 1,
+        WeakReference? Unfinished = null,
+        DriftSampler? Sampler = null
+    );
 }

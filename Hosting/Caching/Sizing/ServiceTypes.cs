@@ -48,13 +48,17 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
     private readonly HashSet<Type> _singletons =
     [
         .. services
-            .Where(service => service is { Lifetime: ServiceLifetime.Singleton, IsKeyedService: false, ImplementationInstance: null })
+            .Where(service =>
+                service is { Lifetime: ServiceLifetime.Singleton, IsKeyedService: false, ImplementationInstance: null }
+            )
             .Select(service => service.ImplementationType ?? service.ServiceType)
             .Where(type => !IsGeneralPurpose(type)),
     ];
 
     private readonly ILookup<Type, object> _instances = services
-        .Select(service => service.IsKeyedService ? service.KeyedImplementationInstance : service.ImplementationInstance)
+        .Select(service =>
+            service.IsKeyedService ? service.KeyedImplementationInstance : service.ImplementationInstance
+        )
         .OfType<object>()
         .ToLookup(instance => instance.GetType());
 

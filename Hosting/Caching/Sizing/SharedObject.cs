@@ -10,10 +10,13 @@ namespace MemTrace.Hosting;
 internal sealed class SharedObject(EntryCost cost, int[] members)
 {
     /// <summary>This record, and its place in the table of <see cref="SharedObjects"/>.</summary>
-    public const int OverheadBytes = 120;
+    public const int OverheadBytes = 152;
 
     // One bit for each hash of a key.
     private uint _keys;
+
+    // Null once a second key has reached it.
+    private int? _onlyKeyHash;
 
     public EntryCost Cost { get; } = cost;
 
@@ -45,8 +48,15 @@ internal sealed class SharedObject(EntryCost cost, int[] members)
     /// <summary>Whether its cost includes this value, as that of a customer includes each of the customer's orders.</summary>
     public bool Contains(object value) => members.AsSpan().BinarySearch(RuntimeHelpers.GetHashCode(value)) >= 0;
 
+    public bool IsOnlyOfKey(int keyHash) => _onlyKeyHash == keyHash && Holders <= 1;
+
     public void NoteKey(int keyHash)
     {
+        if (_keys == 0)
+            _onlyKeyHash = keyHash;
+        else if (_onlyKeyHash is { } only && only != keyHash)
+            _onlyKeyHash = null;
+
         uint bit = 1u << (int)(Sightings.Scatter(keyHash) >> 27);
         if ((_keys & bit) == 0)
             Interlocked.Or(ref _keys, bit);

@@ -1,6 +1,6 @@
 namespace MemTrace.Hosting;
 
-/// <summary>Where the size of a value comes from.</summary>
+/// <summary>Where the size of a value comes from. <see cref="TracedEntry"/> has two bits for it.</summary>
 internal enum SizeSource : byte
 {
     /// <summary>The value has no references, or is a slice of such a value.</summary>

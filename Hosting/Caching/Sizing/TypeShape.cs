@@ -27,7 +27,8 @@ internal sealed class TypeShape
         _isTask = type.IsAssignableTo(typeof(Task));
         FieldInfo[] fields = mayCompile ? [.. HeapLayout.FieldsOf(type)] : [];
         _lazyState = Array.Find(fields, IsLazyState);
-        IsPersistentNode = type.Namespace == typeof(ImmutableList).Namespace && fields.Any(field => field.FieldType == type);
+        IsPersistentNode =
+            type.Namespace == typeof(ImmutableList).Namespace && fields.Any(field => field.FieldType == type);
         Type? element = type.GetElementType();
         _elementBytes = element is null ? 0 : HeapLayout.OfField(element);
         _objectBytes = HeapLayout.OfObject(
