@@ -36,17 +36,21 @@ internal static class SpeedTable
 
     private static void PrintRow(string name, Contender[] both, Action<Contender> call)
     {
-        double[][] rounds = Rounds.Run(both, contender =>
-        {
-            TimeSpan before = Environment.CpuUsage.TotalTime;
-            for (int calls = 0; calls < Calls; calls++)
-                call(contender);
-            return (Environment.CpuUsage.TotalTime - before).TotalNanoseconds / Calls;
-        });
+        // The first calls run code that is not yet optimized.
+        Array.ForEach(both, contender => Time(contender, call));
+        double[][] rounds = Rounds.Run(both, contender => Time(contender, call));
         Console.WriteLine(
             $"| {name} | {both[0].Entries:N0} | {rounds.Median(round => round[0]):N0} | {rounds.Median(round => round[1]):N0} "
                 + $"| {rounds.Ratio(round => round[1] / round[0])} |"
         );
+    }
+
+    private static double Time(Contender contender, Action<Contender> call)
+    {
+        TimeSpan before = Environment.CpuUsage.TotalTime;
+        for (int calls = 0; calls < Calls; calls++)
+            call(contender);
+        return (Environment.CpuUsage.TotalTime - before).TotalNanoseconds / Calls;
     }
 
     /// <summary>A cache that holds a moving window of half of the keys.</summary>

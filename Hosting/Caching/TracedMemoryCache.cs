@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -74,15 +75,19 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         long batchBytes = Ledger.MeasureEvictable(now) / CacheToBatchRatio;
         long freed = Ledger.TakeSpare();
         Trace.Subtract(freed);
-        for (int entries = 0; freed < bytes || entries < BatchEntries; entries++)
+        InlineArray16<Victim> buffer = default;
+        Span<Victim> victims = buffer;
+        for (int entries = 0; freed < bytes || entries < BatchEntries; entries += victims.Length)
         {
-            if (Ledger.TakeVictim(now, maxBytes: freed < bytes ? long.MaxValue : batchBytes - freed) is not { } victim)
-                break;
+            long maxBytes = entries < BatchEntries ? batchBytes - freed : 0;
+            (int count, long taken) = Ledger.TakeVictims(victims, now, bytes - freed, maxBytes);
 
-            // Each entry's room is released at once, so that other writers can use it during a long eviction.
-            freed += victim.Bytes;
-            Trace.Subtract(victim.Bytes);
-            _access.Remove(victim.Entry, victim.Reason);
+            // The room is released in small steps, so that other writers can use it during a long eviction.
+            freed += taken;
+            Trace.Subtract(taken);
+            RemoveAll(victims[..count]);
+            if (count < victims.Length)
+                break;
         }
 
         return freed;
@@ -97,5 +102,22 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         }
 
         base.Dispose(disposing);
+    }
+
+    // A user's token may throw when it is unsubscribed, and the other victims are no longer counted either.
+    private void RemoveAll(ReadOnlySpan<Victim> victims)
+    {
+        for (int index = 0; index < victims.Length; index++)
+        {
+            try
+            {
+                _access.Remove(victims[index].Entry, victims[index].Reason);
+            }
+            catch
+            {
+                RemoveAll(victims[(index + 1)..]);
+                throw;
+            }
+        }
     }
 }

@@ -63,13 +63,15 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
         try
         {
             // The price can rise meanwhile, if the eviction takes the other holders of a shared object.
-            while (ChargeOrQuote(entry, cost, ref paid) is > 0 and long missing)
+            long missing = CostsItsOwnBytes(entry, cost) ? cost.Bytes : ChargeOrQuote(entry, cost, ref paid);
+            while (missing > 0)
             {
                 if (entry.IsPinned)
                     trace.Add(missing);
                 else if (!trace.TryAdd(missing))
                     return ChargeOrQuote(entry, cost, ref paid) == 0; // Another writer of the key may have left its room.
                 paid += missing;
+                missing = ChargeOrQuote(entry, cost, ref paid);
             }
 
             return true;
@@ -120,17 +122,24 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
             trace.Subtract(TakeUnclaimedSpare());
     }
 
-    /// <summary>Forgets the next entry to evict. The caller removes it from the cache, and subtracts the bytes.</summary>
-    /// <returns>Null if there is none, or if it may free more than <paramref name="maxBytes"/>.</returns>
-    public (ICacheEntry Entry, EvictionReason Reason, long Bytes)? TakeVictim(long now, long maxBytes)
+    /// <summary>Forgets the next entries to evict. The caller removes them from the cache, and subtracts the bytes.</summary>
+    /// <remarks>Once it has <paramref name="neededBytes"/>, it goes on only within <paramref name="maxBytes"/>.</remarks>
+    public (int Count, long Bytes) TakeVictims(Span<Victim> victims, long now, long neededBytes, long maxBytes)
     {
+        (int count, long freed) = (0, 0);
         lock (_lock)
         {
-            (TracedEntry? victim, EvictionReason reason) = _order.ChooseVictim(now);
-            return victim is not null && victim.Cost.ExclusiveBytes <= maxBytes
-                ? (victim.Entry!, reason, Forget(victim))
-                : null;
+            while (count < victims.Length && _order.ChooseVictim(now) is ({ } victim, EvictionReason reason))
+            {
+                if (freed >= neededBytes && freed + victim.Cost.ExclusiveBytes > maxBytes)
+                    break;
+
+                victims[count++] = new Victim(victim.Entry!, reason);
+                freed += Forget(victim);
+            }
         }
+
+        return (count, freed);
     }
 
     /// <summary>Gives up the room of replaced entries. The caller subtracts the bytes.</summary>
@@ -153,6 +162,10 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
 
         trace.Subtract(freed);
     }
+
+    // This saves a new key one use of the lock. If it is out of date, the excess is refunded.
+    private bool CostsItsOwnBytes(TracedEntry entry, in EntryCost cost) =>
+        entry is { IsCharged: false, Entry: not null } && cost.Shared is null && _spareBytes == 0 && !_isClosed;
 
     // Returns zero if nothing is left to do, and otherwise the bytes that the caller must still pay.
     private long ChargeOrQuote(TracedEntry entry, in EntryCost cost, ref long paid)
