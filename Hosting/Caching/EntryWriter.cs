@@ -4,72 +4,112 @@ namespace MemTrace.Hosting;
 
 /// <summary>Measures entries, sets them in the real cache and charges them. Thread-safe.</summary>
 internal sealed class EntryWriter(
-    MemoryCacheLedger ledger,
+    TracedMemoryCache cache,
     IEntryAccess access,
     EntrySizer sizer,
-    RemeasureQueue remeasures,
+    EntryCharger charger,
     Func<object, object?, long?>? sizeOf
 )
 {
-    // More than one, so that the queue shrinks while every write adds to it.
-    private const int RemeasuresPerWrite = 4;
-
-    // A smaller error is not worth a second walk.
-    private const int CostToOverchargeRatio = 16;
+    // It stays empty. The real cache would make no entry after its disposal.
+    private static readonly MemoryCache s_unusedCache = new(new MemoryCacheOptions());
 
     public IEntryAccess Access => access;
 
-    /// <summary>Wraps a new entry of the real cache, so that its disposal calls <see cref="Commit"/>.</summary>
-    public PendingEntry Wrap(ICacheEntry entry)
-    {
-        TracedEntry traced = access.CreateRecord(entry);
-        return new PendingEntry(entry, traced, this);
-    }
-
     /// <summary>Sets an entry. One without room is removed at once, so the old value is gone and its callbacks run.</summary>
-    public void Commit(ICacheEntry entry, TracedEntry traced, object? value)
+    public void Commit(PendingEntry pending, ICacheEntry entry)
     {
-        long? declaredBytes = DeclaredBytesOf(entry.Key, value);
-        CatchUp(writes: 1);
-
-        traced.Priority = entry.Priority;
-        access.Watch(entry, traced);
-        ledger.BeginWrite();
+        long? declaredBytes = DeclaredBytesOf(entry.Key, pending.Value);
+        charger.CatchUp(writes: 1);
+        cache.Ledger.BeginWrite();
         try
         {
-            Measurement measurement = sizer.Measure(traced, entry, value, declaredBytes);
-            Correct(measurement.Overcharged, atOnce: true);
+            bool isDone = PlanOverwrite(pending, entry) is { } plan && TryOverwrite(pending, plan, declaredBytes);
+            if (!isDone)
+                Insert(pending, entry, declaredBytes);
+        }
+        finally
+        {
+            cache.Ledger.EndWrite();
+        }
+    }
 
+    /// <summary>The committed entry. If that has the value of a later write by now, one that is not in the cache.</summary>
+    public ICacheEntry EntryForLateChange(ICacheEntry entry, TracedEntry traced, int generation)
+    {
+        cache.Ledger.Seal(traced);
+        return traced.Generation == generation ? entry : s_unusedCache.CreateEntry(entry.Key);
+    }
+
+    private Overwrite? PlanOverwrite(PendingEntry pending, ICacheEntry entry) =>
+        !pending.HasSubscriptions && access.FindRecord(entry.Key) is { IsReusable: true } traced
+            ? Overwrite.Plan(entry, traced, cache.Now)
+            : null;
+
+    private bool TryOverwrite(PendingEntry pending, in Overwrite plan, long? declaredBytes)
+    {
+        if (!cache.Ledger.TryReopen(plan.Traced))
+            return false;
+
+        bool isDone = false;
+        try
+        {
+            long oldDeadline = access.DeadlineOf(plan.Target);
+            if (oldDeadline <= plan.Now)
+                return false;
+
+            Measurement measurement = Prepare(pending, plan.Target, plan.Traced, declaredBytes);
+            plan.Apply(pending.Value);
+
+            // A reader that has seen the old deadline pass will remove the entry.
+            if (oldDeadline != Deadlines.Never && oldDeadline <= cache.Now)
+                return false;
+
+            charger.ChargeNew(plan.Traced, measurement);
+            isDone = true;
+            return true;
+        }
+        finally
+        {
+            if (!isDone)
+                charger.Drop(plan.Traced, EvictionReason.Removed);
+        }
+    }
+
+    private void Insert(PendingEntry pending, ICacheEntry entry, long? declaredBytes)
+    {
+        TracedEntry traced = access.Watch(entry);
+        if (pending.HasSubscriptions)
+            traced.Seal();
+        try
+        {
+            Measurement measurement = Prepare(pending, entry, traced, declaredBytes);
             object? storage = access.Storage;
-            entry.Value = value;
+            entry.Value = pending.Value;
             entry.Dispose();
 
             // Clear may have missed the entry, which would then stay charged. So the write counts as the earlier call.
             if (access.Storage != storage)
-                Drop(traced, EvictionReason.Removed);
+                charger.Drop(traced, EvictionReason.Removed);
             else
-                Charge(traced, measurement);
+                charger.ChargeNew(traced, measurement);
         }
         catch
         {
-            Drop(traced, EvictionReason.Removed);
+            charger.Drop(traced, EvictionReason.Removed);
             throw;
-        }
-        finally
-        {
-            ledger.EndWrite();
         }
     }
 
-    /// <summary>Measures entries again whose cost has changed, with the effort that is due for so many writes.</summary>
-    public void CatchUp(int writes)
+    private Measurement Prepare(PendingEntry pending, ICacheEntry entry, TracedEntry traced, long? declaredBytes)
     {
-        if (remeasures.IsEmpty)
-            return;
+        pending.Bind(entry, traced);
+        Measurement measurement = sizer.Measure(traced, entry, pending.Value, declaredBytes);
 
-        remeasures.Advance(writes);
-        for (int left = writes * RemeasuresPerWrite; left > 0 && remeasures.TakeReady() is { } traced; left--)
-            Remeasure(traced);
+        // The others come first, or this write would evict for bytes that are already paid.
+        if (measurement.Overcharged is { } overcharged)
+            charger.Correct(overcharged, atOnce: true);
+        return measurement;
     }
 
     private long? DeclaredBytesOf(object key, object? value)
@@ -83,59 +123,5 @@ internal sealed class EntryWriter(
         }
 
         return bytes > EntrySizer.MaxBytes ? EntrySizer.MaxBytes : bytes;
-    }
-
-    // A write corrects the others first, or it would evict for bytes that are already paid. A correction leaves further
-    // ones to the queue, which bounds the work of one call.
-    private void Correct(Dictionary<TracedEntry, long>? overcharged, bool atOnce)
-    {
-        if (overcharged is null)
-            return;
-
-        foreach ((TracedEntry other, long bytes) in overcharged)
-        {
-            if (other.Entry is null || bytes < other.Cost.Bytes / CostToOverchargeRatio)
-                continue;
-
-            if (atOnce && other.IsCharged)
-                Remeasure(other);
-            else
-                remeasures.Add(other, unfinished: null);
-        }
-    }
-
-    private void Remeasure(TracedEntry traced)
-    {
-        if (traced.Cost.Source == SizeSource.Declared || traced.Entry is not { } entry)
-            return;
-
-        Measurement measurement = sizer.Measure(traced, entry, entry.Value, declaredBytes: null);
-        Correct(measurement.Overcharged, atOnce: false);
-        ledger.BeginWrite();
-        try
-        {
-            Charge(traced, measurement);
-        }
-        finally
-        {
-            ledger.EndWrite();
-        }
-    }
-
-    private void Charge(TracedEntry traced, in Measurement measurement)
-    {
-        if (!ledger.TryCharge(traced, measurement.Cost))
-            Drop(traced, EvictionReason.Capacity);
-        else if (measurement.Unfinished is { } unfinished)
-            remeasures.Add(traced, unfinished);
-    }
-
-    private void Drop(TracedEntry traced, EvictionReason reason)
-    {
-        if (traced.Entry is not { } entry)
-            return;
-
-        ledger.Release(traced);
-        access.Remove(entry, reason);
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -22,6 +23,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
     private readonly MemoryCacheOptions _options;
     private readonly MemoryPressure _pressure;
     private readonly IEntryAccess _access;
+    private readonly EntryCharger _charger;
     private readonly EntryWriter _writer;
 
     public TracedMemoryCache(
@@ -47,7 +49,8 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         Ledger = new MemoryCacheLedger(Trace, _access);
         var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
         var sizer = new EntrySizer(shapes, Trace, _access, logger);
-        _writer = new EntryWriter(Ledger, _access, sizer, new RemeasureQueue(shapes), tracing.Value.SizeOf);
+        _charger = new EntryCharger(Ledger, _access, sizer, new RemeasureQueue(shapes));
+        _writer = new EntryWriter(this, _access, sizer, _charger, tracing.Value.SizeOf);
         registration.Cache = this;
         pressure.Register(this);
     }
@@ -58,12 +61,13 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 
     public long EvictableBytes => Ledger.MeasureEvictable(Now);
 
-    private long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
+    /// <summary>The time of the cache's clock, in UTC ticks.</summary>
+    public long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
 
-    ICacheEntry IMemoryCache.CreateEntry(object key) => _writer.Wrap(CreateEntry(key));
+    ICacheEntry IMemoryCache.CreateEntry(object key) => new PendingEntry(CreateEntry(key), _writer);
 
-    /// <summary>Counts the results of tasks and lazy values that have come since they were set.</summary>
-    public void CountLateResults() => _writer.CatchUp(WritesPerCheck);
+    /// <summary>Counts what tasks, lazy values and growing values have gained since they were set.</summary>
+    public void CountChanges() => _charger.CatchUp(WritesPerCheck);
 
     public long Evict(long bytes)
     {
@@ -71,15 +75,19 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         long batchBytes = Ledger.MeasureEvictable(now) / CacheToBatchRatio;
         long freed = Ledger.TakeSpare();
         Trace.Subtract(freed);
-        for (int entries = 0; freed < bytes || entries < BatchEntries; entries++)
+        InlineArray16<Victim> buffer = default;
+        Span<Victim> victims = buffer;
+        for (int entries = 0; freed < bytes || entries < BatchEntries; entries += victims.Length)
         {
-            if (Ledger.TakeVictim(now, maxBytes: freed < bytes ? long.MaxValue : batchBytes - freed) is not { } victim)
-                break;
+            long maxBytes = entries < BatchEntries ? batchBytes - freed : 0;
+            (int count, long taken) = Ledger.TakeVictims(victims, now, bytes - freed, maxBytes);
 
-            // Each entry's room is released at once, so that other writers can use it during a long eviction.
-            freed += victim.Bytes;
-            Trace.Subtract(victim.Bytes);
-            _access.Remove(victim.Entry, victim.Reason);
+            // The room is released in small steps, so that other writers can use it during a long eviction.
+            freed += taken;
+            Trace.Subtract(taken);
+            RemoveAll(victims[..count]);
+            if (count < victims.Length)
+                break;
         }
 
         return freed;
@@ -94,5 +102,22 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         }
 
         base.Dispose(disposing);
+    }
+
+    // A user's token may throw when it is unsubscribed, and the other victims are no longer counted either.
+    private void RemoveAll(ReadOnlySpan<Victim> victims)
+    {
+        for (int index = 0; index < victims.Length; index++)
+        {
+            try
+            {
+                _access.Remove(victims[index].Entry, victims[index].Reason);
+            }
+            catch
+            {
+                RemoveAll(victims[(index + 1)..]);
+                throw;
+            }
+        }
     }
 }
