@@ -152,6 +152,46 @@ namespace JsonIgnoresThePayload.Correct
     }
 }
 
+// The change handler counts both directions.
+namespace ObservableCollectionCounts.Correct
+{
+    using System.Collections.ObjectModel;
+
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, byte[]> _pages = [];
+
+        public void Put(int id, byte[] page) => _pages[id] = page;
+
+        [LendsMemory]
+        public byte[] Get(int id) => _pages[id];
+    }
+
+    public sealed class Service
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly PageCache _cache;
+
+        private readonly ObservableCollection<byte[]> _items = [];
+
+        public Service(PageCache cache)
+        {
+            _cache = cache;
+            _items.CollectionChanged += (_, e) => _bytes += Size(e.NewItems) - Size(e.OldItems);
+        }
+
+        public void Add(int id) => _items.Add(_cache.Get(id).ToArray());
+
+        public void Drop() => _items.RemoveAt(0);
+
+        private static long Size(System.Collections.IList? items) => items?.Cast<byte[]>().Sum(b => b.LongLength) ?? 0;
+
+        public long Bytes => _bytes;
+    }
+}
+
 // The difference of the bounds is the length of the copy.
 namespace RangeCountedByBounds.Correct
 {

@@ -1,3 +1,48 @@
+// The list and total return to the checkpoint.
+namespace CheckpointRollback.Correct
+{
+    public sealed class Service
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly List<byte[]> _items = [];
+
+        public void Add(byte[] copy)
+        {
+            _items.Add(copy);
+            _bytes += copy.Length;
+        }
+
+        public void AddAll(IEnumerable<byte[]> values)
+        {
+            int count = _items.Count;
+            long saved = _bytes;
+            try
+            {
+                foreach (byte[] value in values)
+                {
+                    Add(value);
+                }
+            }
+            catch
+            {
+                _items.RemoveRange(count, _items.Count - count);
+                _bytes = saved;
+                throw;
+            }
+        }
+
+        public void Clear()
+        {
+            _items.Clear();
+            _bytes = 0;
+        }
+
+        public long Bytes => _bytes;
+    }
+}
+
 // The total is never below one element's size.
 namespace ClampedSubtractionNeverClamps.Correct
 {
@@ -266,6 +311,42 @@ namespace PushFrontByRebuild.Correct
     }
 }
 
+// The total is recomputed after a store.
+namespace RecountAfterStore.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, Page> _pages = [];
+
+        public void Put(int id, Page page) => _pages[id] = page;
+
+        [LendsMemory]
+        public Page Get(int id) => _pages[id];
+    }
+
+    public sealed class Service(PageCache cache)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly Queue<byte[]> _queue = [];
+
+        public void Add(int id)
+        {
+            _queue.Enqueue(cache.Get(id).Data.ToArray());
+            Recount();
+        }
+
+        private void Recount() => _bytes = _queue.Sum(b => (long)b.Length);
+
+        public void Drop() => _bytes -= _queue.Dequeue().Length;
+
+        public long Bytes => _bytes;
+    }
+}
+
 // A key is counted from its first reference to its last.
 namespace ReferenceCountedKeys.Correct
 {
@@ -491,5 +572,39 @@ namespace TombstoneIsSharedEmptyArray.Correct
                     _items.Remove(key);
             }
         }
+    }
+}
+
+// The tombstone is empty.
+namespace TombstoneValue.Correct
+{
+    public sealed class Service
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly Dictionary<string, byte[]> _items = [];
+
+        public void Add(string key, byte[] copy)
+        {
+            _items.Add(key, copy);
+            _bytes += copy.Length;
+        }
+
+        private static readonly byte[] Tombstone = [];
+
+        public void Delete(string key)
+        {
+            _bytes -= _items.GetValueOrDefault(key, Tombstone).Length;
+            _items[key] = Tombstone;
+        }
+
+        public void Clear()
+        {
+            _items.Clear();
+            _bytes = 0;
+        }
+
+        public long Bytes => _bytes;
     }
 }

@@ -88,6 +88,49 @@ namespace AmbientPayloadScope.Correct
     }
 }
 
+// The ambient value ends with its count.
+namespace AmbientValueRestored.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, Page> _pages = [];
+
+        public void Put(int id, Page page) => _pages[id] = page;
+
+        [LendsMemory]
+        public Page Get(int id) => _pages[id];
+    }
+
+    public sealed class Service(PageCache cache)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly ThreadLocal<byte[]?> _ambient = new();
+
+        public void Run(int id, Action work)
+        {
+            byte[] copy = cache.Get(id).Data.ToArray();
+            _bytes += copy.Length;
+            var saved = _ambient.Value;
+            _ambient.Value = copy;
+            try
+            {
+                work();
+            }
+            finally
+            {
+                _ambient.Value = saved;
+                _bytes -= copy.Length;
+            }
+        }
+
+        public long Bytes => _bytes;
+    }
+}
+
 // The stored string is made after Clear.
 namespace BuilderClearedForStatusLine.Correct
 {
@@ -413,6 +456,32 @@ namespace ImmutableRemoveByPayload.Correct
     }
 }
 
+// The results come from the first sequence.
+namespace IntersectKeepsLiterals.Correct
+{
+    using System.Text;
+
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, byte[]> _pages = [];
+
+        public void Put(int id, byte[] page) => _pages[id] = page;
+
+        [LendsMemory]
+        public byte[] Get(int id) => _pages[id];
+    }
+
+    public sealed class Service(PageCache cache)
+    {
+        private readonly string[] _words = ["error", "fatal"];
+
+        private string[] _found = [];
+
+        public void Scan(int id) =>
+            _found = _words.Intersect(Encoding.UTF8.GetString(cache.Get(id)).Split(' ')).ToArray();
+    }
+}
+
 // The thread ends before the call returns and keeps nothing.
 namespace JoinedThreadReadsBorrow.Correct
 {
@@ -589,6 +658,36 @@ namespace RedactionPatternNotKept.Correct
             string phrase = Encoding.UTF8.GetString(cache.Get(id).Data);
             _lines.Add(line.Replace(phrase, "***"));
         }
+    }
+}
+
+// The helper replaces the payload.
+namespace RefHelperReplacesWithDigest.Correct
+{
+    using System.Security.Cryptography;
+
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, byte[]> _pages = [];
+
+        public void Put(int id, byte[] page) => _pages[id] = page;
+
+        [LendsMemory]
+        public byte[] Get(int id) => _pages[id];
+    }
+
+    public sealed class Service(PageCache cache)
+    {
+        private byte[]? _tag;
+
+        public void Add(int id)
+        {
+            byte[] value = cache.Get(id);
+            Digest(ref value);
+            _tag = value;
+        }
+
+        private static void Digest(ref byte[] value) => value = SHA256.HashData(value);
     }
 }
 
@@ -788,6 +887,47 @@ namespace TupleAssignsValueAndGauge.Correct
         public void Print() => peer.Write(_preview);
 
         public void Hide() => (_preview, _bytes) = (null, 0);
+
+        public long Bytes => _bytes;
+    }
+}
+
+// Moves keep the count.
+namespace UndoRedoShareCount.Correct
+{
+    public sealed class PageCache
+    {
+        private readonly Dictionary<int, byte[]> _pages = [];
+
+        public void Put(int id, byte[] page) => _pages[id] = page;
+
+        [LendsMemory]
+        public byte[] Get(int id) => _pages[id];
+    }
+
+    public sealed class Service(PageCache cache)
+    {
+        [CountsMemory]
+        private long _bytes;
+
+        private readonly Stack<byte[]> _undo = [];
+
+        private readonly Stack<byte[]> _redo = [];
+
+        public void Add(int id)
+        {
+            byte[] copy = cache.Get(id).ToArray();
+            _undo.Push(copy);
+            _bytes += copy.Length;
+            while (_redo.TryPop(out var old))
+            {
+                _bytes -= old.Length;
+            }
+        }
+
+        public void Undo() => _redo.Push(_undo.Pop());
+
+        public void Redo() => _undo.Push(_redo.Pop());
 
         public long Bytes => _bytes;
     }

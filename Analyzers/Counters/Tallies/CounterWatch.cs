@@ -81,10 +81,16 @@ internal abstract class CounterWatch : Check
     private void Assign(PathRun path, Store store)
     {
         var (state, old, value) = (path.State, store.Old, store.New!);
-        if (old is not null && old.Terms.All(value.Terms.Contains))
+        // In 'var saved = _bytes; …; _bytes = saved;', calls that were not run may have changed the counter in between.
+        var isRestored = value == old && StoresResultOf(OpCode.Load, state.Frame);
+        if (value == old && !isRestored)
+            return;
+        // '_bytes -= Math.Min(_bytes, size)' gives zero on one path, and is no reset.
+        var isReset = value.Equals(Value.Zero) && !StoresResultOf(OpCode.Subtract, state.Frame);
+        if (!isRestored && old is not null && old.Terms.All(value.Terms.Contains))
             Count(path, value.Minus(old));
         else
-            Recount(path, isReset: value.Equals(Value.Zero) && !StoresDifference(state.Frame));
+            Recount(path, isReset);
 
         // The value of the counter does not matter, and a comparison with a limit goes both ways.
         state.Set(
@@ -94,10 +100,9 @@ internal abstract class CounterWatch : Check
         );
     }
 
-    /// <summary><c>_bytes -= Math.Min(_bytes, size)</c> gives zero on one path, and is no reset.</summary>
-    private static bool StoresDifference(Frame frame) =>
+    private static bool StoresResultOf(OpCode operation, Frame frame) =>
         frame.Instruction.Args is [_, var stored]
-        && frame.Function.Registers.Sources(stored).Any(source => source.Op == OpCode.Subtract);
+        && frame.Function.Registers.Sources(stored).Any(source => source.Op == operation);
 
     private void ReplaceCollection(PathRun path, Store store, IEnumerable<Field> emptied)
     {

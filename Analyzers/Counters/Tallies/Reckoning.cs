@@ -159,7 +159,12 @@ internal sealed class Reckoning(
         // 'item.End - item.Start' may be the length of the item.
         var isDifference =
             Changes is [_] && isFromElements && _tally.Counted.Terms is [_, _] bounds && SignOf(bounds) == 0;
-        if (culprit is null || mayCancel || isDifference)
+        // '_items[key] = Tombstone' may add nothing.
+        var isOfSharedObject =
+            drift.Terms is [({ Parent: { } shared } length, _)]
+            && length.Field == Field.Count
+            && shared.Parent == path.State.Statics;
+        if (culprit is null || mayCancel || isDifference || isOfSharedObject)
             return Unclear(
                 update,
                 Remedy.ShareSize.For("it is not known whether this amount is the size of the element")

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
@@ -138,11 +139,27 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             // The callee may leave a ref variable as it is.
             var port = argument.Parameter!.Ordinal + 1;
             var unchanged = Variables.NamedBy(argument.Value) is null ? null : call.Arguments[port];
-            member.Places.Assign(argument.Value, writer.Link(unchanged, call.Results[port]));
+            member.Places.Assign(
+                argument.Value,
+                writer.Link(
+                    unchanged,
+                    call.Results[port],
+                    isPossible: unchanged is not null && IsAlwaysAssigned(argument.Parameter)
+                )
+            );
         }
 
         return call.ValueAt(0);
     }
+
+    private static bool IsAlwaysAssigned(IParameterSymbol parameter) =>
+        parameter
+            .ContainingSymbol.DeclaringSyntaxReferences.SelectMany(callee =>
+                Locals.NamesIn(callee.GetSyntax(), parameter.Name)
+            )
+            .Any(use =>
+                use.Parent is AssignmentExpressionSyntax set && set.Left == use && StatementOrder.IsUnconditional(set)
+            );
 
     private void Finish(FlowCall call, Extent extent)
     {

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

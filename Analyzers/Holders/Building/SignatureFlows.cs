@@ -114,7 +114,8 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             : isTakenOut ? Allocation.Removed
             : Allocation.None;
         // set.Remove(item) on an immutable set returns nothing of its argument.
-        var parts = Gather(declared, port => port == call.Self || !call.Method.HasTag("removes"));
+        var onlySelects = call.Method.HasTag("removes") || call.Method.HasTag("selects");
+        var parts = Gather(declared, port => port == call.Self || !onlySelects);
         writer.Link(parts, result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }
 

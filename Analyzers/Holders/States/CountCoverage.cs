@@ -67,9 +67,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         if (chain.Fact.IsCopy)
             return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
         var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
-        // An index loses the bytes together with their field. Two buffers that are swapped give them back to each other.
+        // An index loses the bytes together with their field. Two lists may also pass them back and forth.
         var staysCounted =
-            (IsEmptiedWith(field, origin) || stores.IsHalfOfSwap(chain))
+            (IsEmptiedWith(field, origin) || stores.Moves(field, origin))
             && !counts.Along(chain).Exists(count => count.IsEnd);
         return origin == field || IsSubtracted(field) || isNeverSubtracted || staysCounted;
     }

@@ -39,7 +39,7 @@ internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode
     /// <summary>The counter that has the bytes, or the member that reports or releases them. Null if no single count decided.</summary>
     public ISymbol? Counter { get; init; }
 
-    /// <summary>The store is harmless for a reason that the paths do not know: a cache's storage, a pin, or the size of an entry's payload.</summary>
+    /// <summary>The store is no fault for a reason that the paths do not know: a cache's storage, a pin, a hook, or the size of an entry's payload.</summary>
     public bool OverrulesPaths { get; init; }
 
     /// <summary>The holder has the bytes, and gets no warning for them. So a flow must go on through it.</summary>

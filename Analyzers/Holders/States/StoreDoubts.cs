@@ -39,9 +39,19 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             ? new(Undecided, "the wait may only spill them after their count was refused", refused.Syntax)
             : null;
 
+    /// <summary>The paths do not see the code that a collection calls either.</summary>
+    public StoreVerdict? AboutHook(Chain chain) =>
+        chain.Arrival.Field is { } field && counts.AdditionInHook(field) is { } addition
+            ? new(Undecided, "an amount that may be their size is counted", addition)
+            {
+                OverrulesPaths = true,
+                MayBeCounted = true,
+            }
+            : null;
+
     public StoreVerdict? AboutCount(Chain chain)
     {
-        if (PossibleCountOf(chain) is { } addition)
+        if (chain.Functions.Select(counts.UnexplainedAddition).OfType<SyntaxNode>().FirstOrDefault() is { } addition)
             return new(Undecided, "an amount that may be their size is counted", addition);
         if (
             chain is { IsEviction: true, Arrival.Field: { } list }
@@ -63,10 +73,6 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             return new(Undecided, "they may be removed before the call ends", removal);
         return coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
     }
-
-    private SyntaxNode? PossibleCountOf(Chain chain) =>
-        chain.Functions.Select(counts.UnexplainedAddition).FirstOrDefault(found => found is not null)
-        ?? (chain.Arrival.Field is { } field ? counts.AdditionInHook(field) : null);
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>
     private bool MayCoverBothCopies(Count count, Chain chain) =>

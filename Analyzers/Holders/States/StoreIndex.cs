@@ -9,7 +9,7 @@ internal sealed class StoreIndex
     private readonly Lazy<ILookup<Identity, Chain>> _byBytes;
     private readonly HashSet<(Slot? Field, Scope Start, Edge? Write)> _lastWrites;
     private readonly HashSet<Chain> _cached;
-    private readonly HashSet<(Slot From, Slot To, FlowFunction Function)> _moves;
+    private readonly HashSet<(Slot? From, Slot? To)> _moves;
 
     public StoreIndex(IEnumerable<Chain> chains, Caches caches)
     {
@@ -19,7 +19,7 @@ internal sealed class StoreIndex
                 .SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes))
                 .ToLookup(pair => pair.bytes, pair => pair.chain)
         );
-        _moves = [.. stores.Where(chain => chain.Start is HolderScope).Select(MoveOf)];
+        _moves = [.. stores.Select(chain => ((chain.Start as HolderScope)?.Holder, chain.Arrival.Field))];
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
         // What a cache inserts into its storage also goes into its other lists.
@@ -34,12 +34,8 @@ internal sealed class StoreIndex
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);
 
-    /// <summary>Whether the function that moves bytes from one field to another also moves some the other way.</summary>
-    public bool IsHalfOfSwap(Chain chain) =>
-        MoveOf(chain) is var (from, to, function) && _moves.Contains((to, from, function));
-
-    private static (Slot, Slot, FlowFunction) MoveOf(Chain chain) =>
-        (((HolderScope)chain.Start).Holder, chain.Arrival.Field!, chain.Store.Function);
+    /// <summary>Whether some code takes bytes from one field, and stores them in the other.</summary>
+    public bool Moves(Slot from, Slot to) => _moves.Contains((from, to));
 
     /// <summary>The stores of some bytes, or of copies of them.</summary>
     public IEnumerable<Chain> Of(Identity bytes) => _byBytes.Value[bytes];

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;

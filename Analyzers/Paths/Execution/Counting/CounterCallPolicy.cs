@@ -47,6 +47,7 @@ internal static class CounterCallPolicy
                 !scope.IsInvolved(callee)
                 || callee.Property is not null
                 || scope.Nestings.Count > 0
+                || (!path.State.Tally.Drifts.IsEmpty && Recounts(callee, scope.Counter))
                 || (mayReturnAmount && path.Explorer.Options.Reach != Reach.Near)
                 || (mayGetKey && path.Explorer.Options.Reach != Reach.Near);
             if (scope.IsPartial(callee) || (isWorthRunning && callee.Body?.Code.Length <= MaxLength))
@@ -61,6 +62,15 @@ internal static class CounterCallPolicy
             ? Treatment.RunForResult
             : Treatment.Unknown;
     }
+
+    /// <summary><c>_bytes = _items.Sum(…)</c> also makes up for what the caller has not counted.</summary>
+    private static bool Recounts(Callee callee, Field counter) =>
+        callee.Body is { } body
+        && body.Code.Where(step => step.Op == OpCode.Store && step.Data == counter)
+            .Any(store =>
+                !body.Registers.Sources(store.Args[1]).All(value => value.Op is OpCode.Add or OpCode.Subtract)
+                && body.ConstantsIn(store.Args[1]).Contains(null)
+            );
 
     /// <summary><c>Ensure(trace.TryAdd(size))</c> ends the path on which nothing was added.</summary>
     private static bool IsGuard(Callee callee, int arguments) =>

@@ -111,7 +111,7 @@ internal static class Fields
                 _ => true
             );
         state.Set(symbol, field, value);
-        if (isChange)
+        if (isChange || field == path.Explorer.Options.Counter?.Counter)
             RaiseStore(path, new(symbol, field, old, value));
     }
 

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
 
-namespace MemTrace.Analyzers.Holders.States;
+namespace MemTrace.Analyzers.Holders.Graph;
 
 /// <summary>The little that the analysis knows of the order of statements. It reads that from their nesting.</summary>
 internal static class StatementOrder
