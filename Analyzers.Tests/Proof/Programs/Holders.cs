@@ -482,6 +482,56 @@ namespace IntersectKeepsLiterals.Correct
     }
 }
 
+// Each node is counted when linked and subtracted when unlinked.
+namespace IntrusiveChainOfCopies.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public interface IPageCache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class IntrusiveChainOfCopies(IPageCache cache)
+    {
+        private sealed class Node(byte[] data)
+        {
+            public byte[] Data => data;
+
+            public Node? Next;
+        }
+
+        private Node? _head;
+
+        private Node? _tail;
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Append(int id)
+        {
+            var node = new Node(cache.Get(id).Data.ToArray());
+            if (_tail is null)
+                _head = node;
+            else
+                _tail.Next = node;
+            _tail = node;
+            _bytes += node.Data.Length;
+        }
+
+        public void Drop()
+        {
+            if (_head is null)
+                return;
+            _bytes -= _head.Data.Length;
+            _head = _head.Next;
+            if (_head is null)
+                _tail = null;
+        }
+    }
+}
+
 // The thread ends before the call returns and keeps nothing.
 namespace JoinedThreadReadsBorrow.Correct
 {

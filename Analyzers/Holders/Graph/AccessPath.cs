@@ -66,6 +66,11 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
     public bool IsBeside(Slot other) =>
         SymbolEqualityComparer.Default.Equals(Field!.ContainingType, other.Field!.ContainingType);
 
+    /// <summary><c>Node.Next</c> continues the list or tree that starts at <c>Node _head</c>, so both are one holder.</summary>
+    public bool Continues(Slot root) =>
+        SymbolEqualityComparer.Default.Equals(Type, root.Type)
+        && SymbolEqualityComparer.Default.Equals(Field?.ContainingType, root.Type);
+
     public static Slot Of(ISymbol field) =>
         new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
 

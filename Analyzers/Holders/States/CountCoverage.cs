@@ -128,7 +128,8 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
 
         bool IsSubtractedAlone(Slot other) =>
-            IsSubtracted(other) && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other)));
+            IsSubtracted(other)
+            && (field is null || !(IsSubtracted(field) || IsEmptiedWith(field, other) || field.Continues(other)));
     }
 
     /// <summary>Whether the holder may drop the bytes before a count of them ends. Only paths could tell.</summary>
