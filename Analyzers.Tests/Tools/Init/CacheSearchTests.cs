@@ -62,6 +62,35 @@ public sealed class CacheSearchTests
             )
         );
 
+    [Theory]
+    [InlineData("cached", 1)]
+    [InlineData("origin", 0)]
+    public void CachingDecorator_LendsFromItsCacheOnly(string source, int lines) =>
+        Assert.Equal(
+            Enumerable.Repeat("LendsMemory ; CachedStore.Peek", lines),
+            LinesOf(
+                $$"""
+                public class Store { public virtual byte[] Read(int id) => []; }
+                public class CachedStore(Store cached, Store origin) : Store { public byte[] Peek(int id) => {{source}}.Read(id); }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData("Bitmap", 1)]
+    [InlineData("ImageFormat", 0)]
+    public void PictureOfALibrary_IsBulkData(string value, int lines)
+    {
+        var graphics = CacheSources.Load($"public class {value};", "Graphics");
+        var source =
+            $$"""public class IconCache(Dictionary<int, {{value}}> icons) { public {{value}} Get(int id) => icons[id]; }""";
+
+        Assert.Equal(
+            lines,
+            new InitPlan([CacheSources.Load(source, "App", graphics)]).Proposals.Count(line => line.IsSure)
+        );
+    }
+
     [Fact]
     public void MemberThatReturnsAShard_GetsNoLine() =>
         Assert.Equal(

@@ -38,7 +38,6 @@ internal sealed class MapCommand : Command
             OutputFile.Prepare(file);
 
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
-        WarmUp.Start();
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
         var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
         _terminal.ShowProgress("Following cached bytes");

@@ -44,7 +44,7 @@ internal sealed class Payloads(SolutionCode code)
 
     private bool HasBuffer(Shape value, int depth) =>
         _hasBuffer.GetOrCompute((value, depth), _ =>
-            IsBuffer(value) || (depth > 0 && HasBufferInside(value.Type, depth - 1))
+            IsBuffer(value) || IsPicture(value) || (depth > 0 && HasBufferInside(value.Type, depth - 1))
         );
 
     private bool HasBufferInside(ITypeSymbol type, int depth)
@@ -62,6 +62,10 @@ internal sealed class Payloads(SolutionCode code)
             is { Kind: ShapeKind.Bytes }
                 or { Type: IArrayTypeSymbol { ElementType: ITypeParameterSymbol } }
         && Vocabulary.Content.IsIn(member.Name);
+
+    /// <summary>A graphics library keeps the pixels behind a handle, so no member shows them.</summary>
+    private static bool IsPicture(Shape value) =>
+        value.Kind == ShapeKind.Library && Vocabulary.Picture.IsIn(value.Type.Name);
 
     /// <summary>Bytes, samples and vectors are bulk data. A list of integers is more often a list of ids.</summary>
     private static bool IsBuffer(Shape value) =>

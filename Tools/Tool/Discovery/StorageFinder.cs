@@ -21,7 +21,9 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
             where
                 signs.Of(type, field.Symbol) is null
                     ? IsTableOfBuffers(field.Type)
-                    : CanStore(field.Type) || IsOwnStorage(type, field.Type)
+                    : CanStore(field.Type)
+                        || IsOwnStorage(type, field.Type)
+                        || IsBackend(type, field.Symbol, field.Type)
             select field.Symbol.OriginalDefinition;
     }
 
@@ -57,6 +59,13 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
                 .Any(field => CanStore(field.Type) && payloads.In(field.Type) >= Payload.Indirect),
             _ => false,
         };
+
+    /// <summary>A caching decorator keeps its values in another store of its own kind, which shows no sign itself.</summary>
+    private bool IsBackend(INamedTypeSymbol cache, ISymbol field, ITypeSymbol store) =>
+        Vocabulary.Cache.IsIn(field.Name)
+        && !Vocabulary.Cache.IsIn(store.Name)
+        && code.Shapes.HasSource(store)
+        && code.Shapes.Of(cache).DerivesFrom(store);
 
     /// <summary>A pool does not keep what it returns.</summary>
     private static bool IsPool(ITypeSymbol type) => type.Name.EndsWith("Pool", StringComparison.Ordinal);

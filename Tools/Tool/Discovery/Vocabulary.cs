@@ -27,6 +27,8 @@ internal sealed partial class Vocabulary(string alternatives)
 
     public static Vocabulary StorageUnit { get; } = new("page|block|chunk|sector|tile|blob");
 
+    public static Vocabulary Picture { get; } = new("(image|bitmap)$");
+
     public static Vocabulary Bytes { get; } = new("byte|memory|mem");
 
     public static Vocabulary Size { get; } = new("byte|memory|mem|size|length|len|weight|cost|used|usage");

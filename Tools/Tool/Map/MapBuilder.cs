@@ -36,7 +36,9 @@ internal static class MapBuilder
         if (failure is not null)
             notes.Add($"The map has no holders: {failure}.");
         else if (caches.Count == 0)
-            notes.Add($"No cache of bytes is known. 'memtrace init' lists any candidates. {InitAdvice.HowToAnnotate}");
+            notes.Add(
+                $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"
+            );
         return new(name, folder, caches, [.. CountersOf(linked)], notes, solution.IsComplete && failure is null);
     }
 
