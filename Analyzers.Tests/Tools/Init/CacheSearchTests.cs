@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Tool.Init;
 
 namespace MemTrace.Analyzers.Tests.Tools.Init;
@@ -81,14 +82,13 @@ public sealed class CacheSearchTests
     [InlineData("ImageFormat", 0)]
     public void PictureOfALibrary_IsBulkData(string value, int lines)
     {
-        var graphics = CacheSources.Load($"public class {value};", "Graphics");
-        var source =
-            $$"""public class IconCache(Dictionary<int, {{value}}> icons) { public {{value}} Get(int id) => icons[id]; }""";
+        var graphics = ReferencedContractTests.Emit(ContractCompilation.CreateBare($"public class {value};"));
+        var source = $$"""public class IconCache({{value}}[] icons) { public {{value}} Get(int id) => icons[id]; }""";
+        var app = ContractCompilation.CreateBare(source).WithAssemblyName("App").AddReferences(graphics);
 
-        Assert.Equal(
-            lines,
-            new InitPlan([CacheSources.Load(source, "App", graphics)]).Proposals.Count(line => line.IsSure)
-        );
+        var plan = new InitPlan([CacheSources.Load("") with { Compilation = app }]);
+
+        Assert.Equal(lines, plan.Proposals.Count(line => line.IsSure));
     }
 
     [Fact]
