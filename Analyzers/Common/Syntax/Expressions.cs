@@ -10,26 +10,15 @@ internal static class Expressions
     extension(ExpressionSyntax expression)
     {
         /// <summary>Without the parentheses around it.</summary>
-        public ExpressionSyntax Bare =>
-            expression is ParenthesizedExpressionSyntax inner ? inner.Expression.Bare : expression;
+        public ExpressionSyntax Bare => expression is ParenthesizedExpressionSyntax inner ? inner.Expression.Bare : expression;
 
         /// <summary>With the <c>this.</c> in front of it, where it is a name that has one: what stands around that tells how the member is used.</summary>
-        public ExpressionSyntax Qualified =>
-            expression.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access
-            && access.Name == expression
-                ? access
-                : expression;
+        public ExpressionSyntax Qualified => expression.Parent is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access && access.Name == expression ? access : expression;
 
         /// <summary>What the expression stands for: of a local that is set once, what it is set to.</summary>
-        public ExpressionSyntax Meant =>
-            expression.Bare is IdentifierNameSyntax name && Locals.ValueOf(name) is { } value
-                ? value.Meant
-                : expression.Bare;
+        public ExpressionSyntax Meant => expression.Bare is IdentifierNameSyntax name && Locals.ValueOf(name) is { } value ? value.Meant : expression.Bare;
 
         /// <summary>Where the value is used: of what such a local is set to, the only place that names it.</summary>
-        public ExpressionSyntax Used =>
-            expression.Parent is ParenthesizedExpressionSyntax around ? around.Used
-            : Locals.UsesOf(expression) is [var only] ? only.Used
-            : expression;
+        public ExpressionSyntax Used => expression.Parent is ParenthesizedExpressionSyntax around ? around.Used : Locals.UsesOf(expression) is [var only] ? only.Used : expression;
     }
 }

@@ -33,8 +33,7 @@ internal static class AnnotationParser
         var parts = content.TrimEnd(' ', ';').Split(';');
         if (parts.Length is < 2 or > 3 || parts[1].Trim().Length == 0)
         {
-            error =
-                $"{(parts.Length > 3 ? "The line has more than three parts" : "The line needs an attribute, a ';' and a member")}. {LineForm}";
+            error = $"{(parts.Length > 3 ? "The line has more than three parts" : "The line needs an attribute, a ';' and a member")}. {LineForm}";
             return null;
         }
 
@@ -87,14 +86,11 @@ internal static class AnnotationParser
         }
 
         var name = WithoutNamespace(text);
-        var known = MemoryAttributeNames.Short.FirstOrDefault(one =>
-            name.Equals(one, AnyCase) || name.Equals(one + MemoryAttributeNames.Suffix, AnyCase)
-        );
+        var known = MemoryAttributeNames.Short.FirstOrDefault(one => name.Equals(one, AnyCase) || name.Equals(one + MemoryAttributeNames.Suffix, AnyCase));
         if (known is null || !MemoryAttributeNames.TryGetKind(known, out var kind))
         {
             var nearest = MemoryAttributeNames.Short.Prefer(one => Typos.IsNear(name, one));
-            error =
-                $"{Quote.Text(text)} is not a MemTrace attribute. Write {Quote.Alternatives(nearest.Select(Quote.Text))}";
+            error = $"{Quote.Text(text)} is not a MemTrace attribute. Write {Quote.Alternatives(nearest.Select(Quote.Text))}";
             return null;
         }
 
@@ -127,16 +123,8 @@ internal static class AnnotationParser
             error = $"'{attribute}' has no 'When' argument. Remove it";
         }
         else if (hasPortion || !name.Equals("portion", AnyCase))
-            error =
-                $"The argument {Quote.Text(argument)} is not valid here. Write at most one portion and one 'When = true' or 'When = false'";
-        else if (
-            mark.Kind
-            is MemoryAttributeKind.Releases
-                or MemoryAttributeKind.Shares
-                or MemoryAttributeKind.Changes
-                or MemoryAttributeKind.Lends
-                or MemoryAttributeKind.Counts
-        )
+            error = $"The argument {Quote.Text(argument)} is not valid here. Write at most one portion and one 'When = true' or 'When = false'";
+        else if (mark.Kind is MemoryAttributeKind.Releases or MemoryAttributeKind.Shares or MemoryAttributeKind.Changes or MemoryAttributeKind.Lends or MemoryAttributeKind.Counts)
             error = $"'{attribute}' has no portion. Remove {Quote.Text(argument)}";
         else if (ParsePortion(value) is { } portion)
             mark = mark with { Portion = portion };
@@ -173,8 +161,7 @@ internal static class AnnotationParser
         else if (SyntaxFacts.IsValidIdentifier(Without("@", name)))
             return annotation with { ParameterName = Without("@", name) };
         else
-            error =
-                $"{Quote.Text(target)} is not a parameter. Write '#name', '#0' for the first parameter, or '#return'";
+            error = $"{Quote.Text(target)} is not a parameter. Write '#name', '#0' for the first parameter, or '#return'";
         return annotation;
     }
 
@@ -186,9 +173,7 @@ internal static class AnnotationParser
         if (annotation.OnReturn && kind != MemoryAttributeKind.Tracks)
             return $"'{name}' does not apply to a return value. Remove '#return', or name a parameter";
         if (annotation.Parameter >= 0 || annotation.ParameterName is not null)
-            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes or MemoryAttributeKind.Counts
-                ? $"'{name}' does not apply to a parameter. Remove the last part of the line"
-                : null;
+            return kind is MemoryAttributeKind.Bytes or MemoryAttributeKind.Changes or MemoryAttributeKind.Counts ? $"'{name}' does not apply to a parameter. Remove the last part of the line" : null;
 
         // The result itself cannot tell whether it is one: only parameters and receivers depend on the return value.
         return annotation.Mark is { When: not null, Kind: not MemoryAttributeKind.Reports }
@@ -196,9 +181,7 @@ internal static class AnnotationParser
             : null;
     }
 
-    private static string WithoutNamespace(string name) =>
-        Without(MemoryAttributeNames.Namespace + ".", Without("global::", name));
+    private static string WithoutNamespace(string name) => Without(MemoryAttributeNames.Namespace + ".", Without("global::", name));
 
-    private static string Without(string prefix, string text) =>
-        text.StartsWith(prefix, AnyCase) ? text.Substring(prefix.Length) : text;
+    private static string Without(string prefix, string text) => text.StartsWith(prefix, AnyCase) ? text.Substring(prefix.Length) : text;
 }
