@@ -32,6 +32,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     private const int MaxInstantiations = 4;
 
     private readonly Dictionary<ISymbol, CacheSign?> _ofClass = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, bool> _fillsOnMiss = new(SymbolEqualityComparer.Default);
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
         from use in SolutionCode.FieldsOf(type).Append((Symbol: type, Type: type.BaseType ?? type))
@@ -86,7 +87,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
             : null;
 
     private CacheSign? OfLookup(ISymbol field) =>
-        new ReadThrough(code).Fills(field)
+        _fillsOnMiss.GetOrCompute(field, new ReadThrough(code).Fills)
             ? new(SignStrength.Weak, "fills that on a miss") { ImpliesBulk = true }
             : null;
 

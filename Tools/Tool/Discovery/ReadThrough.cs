@@ -10,11 +10,12 @@ internal sealed class ReadThrough(SolutionCode code)
 {
     public bool Fills(ISymbol field) =>
         Slot.TypeOf(field) is { } table
-        && ValueOf(table) is { } value
+        && ValueOf(code, table) is { } value
         && Vocabulary.StorageUnit.IsIn(value.Kind == ShapeKind.Bytes ? field.Name : value.Type.Name)
         && field.ContainingType.GetMembers().OfType<IMethodSymbol>().Any(method => LoadsOnMiss(method, value));
 
-    private Shape? ValueOf(ITypeSymbol? table) =>
+    /// <summary>Null if the type is no dictionary.</summary>
+    public static Shape? ValueOf(SolutionCode code, ITypeSymbol? table) =>
         table is not null && code.Shapes.Of(table).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
             ? value
             : null;
@@ -30,7 +31,7 @@ internal sealed class ReadThrough(SolutionCode code)
 
         var uses = code.BodyOf(method)
             .Select(UseOf)
-            .Where(use => ValueOf(use.Table?.Type) == value)
+            .Where(use => ValueOf(code, use.Table?.Type) == value)
             .Select(use => use.Name)
             .ToHashSet();
         return uses.Overlaps(["TryGetValue", "ContainsKey", "GetOrAdd"])

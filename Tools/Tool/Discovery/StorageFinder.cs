@@ -32,9 +32,7 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
         || SymbolEqualityComparer.Default.Equals(field.ContainingType, type);
 
     private bool IsTableOfBuffers(ITypeSymbol type) =>
-        code.Shapes.Of(type).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
-        && value.Kind == ShapeKind.Bytes
-        && payloads.In(value.Type) == Payload.Buffer;
+        ReadThrough.ValueOf(code, type) is { Kind: ShapeKind.Bytes } value && payloads.In(value.Type) == Payload.Buffer;
 
     private bool CanStore(ITypeSymbol type) =>
         code.Shapes.Of(type) switch
