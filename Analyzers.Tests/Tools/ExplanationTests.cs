@@ -52,6 +52,25 @@ public sealed class ExplanationTests
     }
 
     [Fact]
+    public void A_borrow_that_goes_back_into_its_cache_is_no_finding()
+    {
+        var text = Explain(
+            "Move",
+            """
+            public sealed class Pages
+            {
+                readonly Dictionary<int, byte[]> _pages = [];
+                [LendsMemory] public byte[] Get(int id) => _pages[id];
+                public void Move(int from, int to) => _pages[to] = Get(from);
+            }
+            """
+        );
+
+        Assert.Contains("None in this method.", text, StringComparison.Ordinal);
+        Assert.Matches(@"the state of its holder covers it:\s+line 5: MT1007", text);
+    }
+
+    [Fact]
     public void A_path_ends_where_an_await_throws()
     {
         var text = Explain(

@@ -42,8 +42,4 @@ internal static class AnalyzerRules
 
     public static Diagnostic DiagnosticOf(Finding finding) =>
         FindingDiagnostic.Create(s_descriptors[finding.Kind], finding);
-
-    /// <summary>Also for a verdict that a build leaves out because another one has the same cause.</summary>
-    public static Diagnostic DiagnosticOf(FoundVerdict found, GroupCheck group) =>
-        DiagnosticOf(GroupFindings.FindingOf(found, group));
 }

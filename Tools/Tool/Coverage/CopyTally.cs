@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
@@ -13,7 +14,7 @@ namespace MemTrace.Tool.Coverage;
 /// Collects the places and the verdicts of all groups of a project, and then joins them. A copy may be acquired in one group, and
 /// go wrong in a caller or a field in another.
 /// </summary>
-internal sealed class CopyTally(SkippedCode skipped)
+internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
 {
     private readonly Dictionary<SourceSite, (string Subject, string? Gap)> _places = [];
 
@@ -41,8 +42,11 @@ internal sealed class CopyTally(SkippedCode skipped)
         var subjects = new VerdictSubjects(group, found);
         foreach (var verdict in group.Verdicts.Where(one => files.Contains(((SourceSite)one.Verdict.Site).Tree)))
         {
-            var finding = AnalyzerRules.DiagnosticOf(verdict, group);
-            _findings.AddRange(subjects.Of(verdict).Select(subject => (subject, finding)));
+            var finding = GroupFindings.FindingOf(verdict, group);
+            if (!analysis.IsRefuted(finding))
+                _findings.AddRange(
+                    subjects.Of(verdict).Select(subject => (subject, AnalyzerRules.DiagnosticOf(finding)))
+                );
         }
     }
 

@@ -22,11 +22,16 @@ internal sealed record ProjectCoverage(
     /// <param name="errors">Its compiler errors.</param>
     public static ProjectCoverage? Of(Compilation compilation, AnalyzerOptions options, IEnumerable<Diagnostic> errors)
     {
-        if (SharedAnalysis.Of(compilation, options).Project(default) is not { } project)
+        var analysis = SharedAnalysis.Of(compilation, options);
+        if (analysis.Project(default) is not { } project)
             return null;
 
         var skipped = new SkippedCode(compilation, errors);
-        var (copies, counters, shown) = (new CopyTally(skipped), new CounterTally(skipped), new List<Diagnostic>());
+        var (copies, counters, shown) = (
+            new CopyTally(skipped, analysis),
+            new CounterTally(skipped),
+            new List<Diagnostic>()
+        );
         foreach (var group in GroupsOf(compilation))
         {
             // As in a build, each file gets the findings of a check with its own options.
@@ -40,7 +45,9 @@ internal sealed record ProjectCoverage(
                 shown.AddRange(
                     GroupFindings
                         .Of(check)
-                        .Findings.Where(finding => files.Contains(finding.Location.SourceTree!))
+                        .Findings.Where(finding =>
+                            files.Contains(finding.Location.SourceTree!) && !analysis.IsRefuted(finding)
+                        )
                         .Select(AnalyzerRules.DiagnosticOf)
                 );
             }

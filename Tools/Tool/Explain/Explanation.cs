@@ -19,7 +19,8 @@ internal static class Explanation
     )
     {
         output.WriteLine($"{method}, {SourceSite.Of(method)} of {declaration.SyntaxTree.FilePath}\n");
-        if (SharedAnalysis.Of(loaded.Compilation, loaded.Options).Project(default) is not { } project)
+        var analysis = SharedAnalysis.Of(loaded.Compilation, loaded.Options);
+        if (analysis.Project(default) is not { } project)
         {
             output.WriteLine(
                 $"Nothing is annotated in {loaded.Name}. Use --pools to check pooled buffers, or --annotations FILE.\n"
@@ -47,7 +48,7 @@ internal static class Explanation
         var group = project.Check(FileGroup.Of(model, default), options, check => check, default);
         var member = new ExplainedMember(method.Definition(), SourceSite.Of(declaration), group, journal);
 
-        new FindingSections(member).Write(output);
+        new FindingSections(member, analysis).Write(output);
         new CopySections(member).Write(output);
         new CounterSection(member).Write(output);
         if (!isBrief)

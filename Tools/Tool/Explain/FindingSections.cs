@@ -10,7 +10,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Explain;
 
 /// <summary>Prints the findings that concern a method, and the suspicions that have not become one.</summary>
-internal sealed class FindingSections(ExplainedMember member)
+internal sealed class FindingSections(ExplainedMember member, SharedAnalysis analysis)
 {
     private const int MaxPathsElsewhere = 2;
 
@@ -20,7 +20,11 @@ internal sealed class FindingSections(ExplainedMember member)
     {
         var group = member.Group;
         var verdicts = group.Verdicts.ToLookup(found => IdentityOf(GroupFindings.FindingOf(found, group)));
-        var findings = GroupFindings.Of(group).Findings.OrderBy(finding => finding.Location.SourceSpan.Start).ToList();
+        var findings = GroupFindings
+            .Of(group)
+            .Findings.Where(finding => !analysis.IsRefuted(finding))
+            .OrderBy(finding => finding.Location.SourceSpan.Start)
+            .ToList();
         var isHere = findings.ToLookup(finding => member.Declaration.Contains(SiteOf(finding)));
         var related = isHere[false].Where(finding => verdicts[IdentityOf(finding)].Any(InvolvesMethod));
         var hidden = verdicts
@@ -33,7 +37,7 @@ internal sealed class FindingSections(ExplainedMember member)
             related.SelectMany((finding, index) => index < MaxPathsElsewhere ? Describe(finding) : [Headline(finding)])
         );
         output.WriteSection(
-            "Not shown, because another finding or the check of a counter covers it",
+            "Not shown, because another finding, the check of a counter or the state of its holder covers it",
             hidden.Select(found => Headline(GroupFindings.FindingOf(found, group)))
         );
         output.WriteSection(
