@@ -8,15 +8,6 @@ namespace MemTrace.Analyzers.Tests.Services;
 /// <summary>Whole programs whose authors knew only the manual, each with faults that are put in one at a time.</summary>
 public sealed class ServiceTests(ITestOutputHelper output)
 {
-    private static readonly CSharpCompilation s_empty = TestCompilation
-        .Library.RemoveAllSyntaxTrees()
-        .WithReferences(
-            Directory
-                .GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll")
-                .Append(typeof(TracksMemoryAttribute).Assembly.Location)
-                .Select(path => MetadataReference.CreateFromFile(path))
-        );
-
     public static TheoryData<string> Names => ["Agent", "Broker", "Gateway"];
 
     [Theory]
@@ -58,7 +49,7 @@ public sealed class ServiceTests(ITestOutputHelper output)
     private static async Task<List<(string Rule, string Message)>> FindingsAsync(string source)
     {
         var tree = CSharpSyntaxTree.ParseText(source, TestCompilation.ParseOptions, "/Service.cs");
-        var findings = await AllAnalyzers.RunAsync(s_empty.AddSyntaxTrees(tree), new([]));
+        var findings = await AllAnalyzers.RunAsync(TestCompilation.OnAllLibraries.AddSyntaxTrees(tree), new([]));
         return [.. findings.Select(finding => (finding.Id, finding.GetMessage(CultureInfo.InvariantCulture)))];
     }
 }

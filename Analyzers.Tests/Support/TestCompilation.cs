@@ -54,6 +54,17 @@ internal static class TestCompilation
     /// <summary>A project that has the vocabulary as a reference, and only its global usings as source.</summary>
     public static CSharpCompilation Empty { get; } = ReferenceVocabulary();
 
+    /// <summary>A project without the vocabulary that references all of .NET.</summary>
+    public static CSharpCompilation OnAllLibraries =>
+        field ??= Library
+            .RemoveAllSyntaxTrees()
+            .WithReferences(
+                Directory
+                    .GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll")
+                    .Append(typeof(TracksMemoryAttribute).Assembly.Location)
+                    .Select(path => MetadataReference.CreateFromFile(path))
+            );
+
     /// <summary>Adds one file to <see cref="Empty"/>.</summary>
     public static (CSharpCompilation Compilation, SyntaxTree Tree) Create(string source, string path = "/Program.cs")
     {

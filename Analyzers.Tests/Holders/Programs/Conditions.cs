@@ -8,7 +8,7 @@ namespace MaximumIsNoSmallPiece.Faulty
 
     class Service(IBlobs blobs)
     {
-        readonly List<byte[]> _kept = []; // uncounted
+        readonly List<byte[]> _kept = []; // undecided
 
         public void Keep(int id)
         {

@@ -1039,3 +1039,43 @@ namespace WeakTableVisitCounts.Correct
         }
     }
 }
+
+// This budget counts when it returns false, as its annotation says.
+namespace FalseMeansCharged.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public interface IPageCache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public interface IBudget
+    {
+        bool TryThrottle([ReportsMemory(When = false)] long bytes);
+        void Refund([ReleasesMemory] long bytes);
+    }
+
+    public sealed class Service(IPageCache cache, IBudget budget)
+    {
+        private readonly Queue<byte[]> _queue = new();
+
+        public void Add(int id)
+        {
+            byte[] copy = cache.Get(id).Data.ToArray();
+            if (!budget.TryThrottle(copy.Length))
+            {
+                _queue.Enqueue(copy);
+            }
+        }
+
+        public void Drain()
+        {
+            while (_queue.TryDequeue(out var old))
+            {
+                budget.Refund(old.Length);
+            }
+        }
+    }
+}

@@ -138,7 +138,8 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         {
             // The callee may leave a ref variable as it is.
             var port = argument.Parameter!.Ordinal + 1;
-            var unchanged = Variables.NamedBy(argument.Value) is null ? null : call.Arguments[port];
+            var isReplaced = call.Results[port]?.Allocation == Allocation.New;
+            var unchanged = isReplaced || Variables.NamedBy(argument.Value) is null ? null : call.Arguments[port];
             member.Places.Assign(
                 argument.Value,
                 writer.Link(

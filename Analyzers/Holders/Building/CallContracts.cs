@@ -54,6 +54,10 @@ internal static class CallContracts
         return returnsReported || method.HasTag("reserves");
     }
 
+    /// <summary>Whether a library member neither stores the argument nor writes payload to it.</summary>
+    public static bool IsAuxiliary(this IParameterSymbol parameter) =>
+        ModelTable.Shipped.HasTag("auxiliary", parameter.ContainingType.Name, parameter.Name);
+
     /// <summary>Whether a row of the models names a library member, or the member that it overrides.</summary>
     public static bool HasTag(this IMethodSymbol method, string tag) =>
         ModelTable.Shipped.HasTag(

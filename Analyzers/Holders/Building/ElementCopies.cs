@@ -8,27 +8,37 @@ namespace MemTrace.Analyzers.Holders.Building;
 internal static class ElementCopies
 {
     /// <summary>Adds the copies that the write of one element into a buffer belongs to.</summary>
-    public static void Add(GraphWriter writer, Node? element, Node destination)
+    public static void Add(GraphWriter writer, Node? element, Node destination, EdgeKind kind = EdgeKind.Fill)
     {
+        // A lambda may be the body of a loop, as in 'Parallel.For'.
         var loop = writer.Syntax.Ancestors().FirstOrDefault(StatementOrder.IsLoop);
-        if (element is null || loop is null)
+        if (element is null || (loop is null && !writer.Function.IsLambda))
             return;
-        var reads =
-            from term in Graphs.Closure([element], OperandsOf)
-            where !term.Shape.IsBuffer
-            from read in term.In
-            where read.IsAlias || term.ResultOf?.Call.Method.AssociatedSymbol is IPropertySymbol { IsIndexer: true }
-            where read.From.Shape.IsBuffer && read.From != destination
-            select read;
-        foreach (var read in reads.ToList())
+        foreach (var read in ReadsFor(element).FindAll(read => read.From != destination))
         {
             // Other loops pick a few values, as a parser does: offsets[slot] = page[2 * slot].
             if (HaveSameElements(read.From, destination) || IsSizedBy(destination, read.From))
-                writer.Link(read.From, destination, EdgeKind.Fill);
+                writer.Link(
+                    read.From,
+                    destination,
+                    kind,
+                    isPossible: loop is null || (destination.Shape.IsLazy && read.Syntax.Parent != loop)
+                );
             else if (read.Syntax.Parent == loop && (destination.Shape.Grows || destination.Shape.IsOutput))
-                writer.Link(read.From, destination, EdgeKind.Fill, isPossible: MayFilter(loop));
+                writer.Link(read.From, destination, kind, isPossible: MayFilter(loop!));
         }
     }
+
+    /// <summary>The edges that take the elements from which a value is computed out of their buffers.</summary>
+    public static List<Edge> ReadsFor(Node element) =>
+        [
+            .. from term in Graphs.Closure([element], OperandsOf)
+            where !term.Shape.IsBuffer
+            from read in term.In
+            where read.IsAlias || term.ResultOf?.Call.Method.AssociatedSymbol is IPropertySymbol { IsIndexer: true }
+            where read.From.Shape.IsBuffer
+            select read,
+        ];
 
     private static bool HaveSameElements(Node one, Node other) =>
         one.Shape.Parts is [var element] && other.Shape.Parts.Contains(element);
@@ -36,7 +46,7 @@ internal static class ElementCopies
     private static bool IsSizedBy(Node destination, Node source) =>
         destination
             .Origins()
-            .Where(array => array.Allocation == Allocation.New)
+            .Where(array => array.Allocation is Allocation.New or Allocation.Limited)
             .SelectMany(array => array.LengthTerms())
             .Any(term => term.Shape == source.Shape || HaveSameElements(term, source));
 

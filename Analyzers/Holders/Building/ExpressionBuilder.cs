@@ -51,7 +51,9 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IArrayCreationOperation array => Elements(
                 member.Calls.Allocate(
                     array.Type,
-                    array.Initializer is null ? array.DimensionSizes.FirstOrDefault() : null
+                    array.Initializer is null
+                        ? array.DimensionSizes.OrderBy(size => size.ConstantValue.HasValue).FirstOrDefault()
+                        : null
                 ),
                 array.Initializer?.ElementValues ?? []
             ),

@@ -14,7 +14,18 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
     private Node? Self => call.IsConstructor ? null : call.Arguments[call.Self];
 
     private bool WritesReceiver =>
-        Self?.Shape.IsBuffer == true && (_method.HasTag("writes") || _method.HasTag("appends"));
+        Self?.Shape.IsBuffer == true
+        && (_method.HasTag("writes") || _method.HasTag("appends") || _method.HasTag("inserts"));
+
+    /// <summary><c>class Body(byte[] bytes) : MemoryStream(bytes)</c> has them in a field that is out of sight.</summary>
+    private bool StoresInBaseClass =>
+        _method
+            is {
+                MethodKind: MethodKind.Constructor or MethodKind.PropertySet,
+                AssociatedSymbol: not IPropertySymbol { IsIndexer: true }
+            }
+        && call.Arguments[0]?.Shape.Kind == ShapeKind.Object
+        && call.Arguments.Any(argument => argument?.Shape.Kind == ShapeKind.Bytes);
 
     private ShapeTable Shapes => writer.Graph.Shapes;
 
@@ -22,6 +33,11 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
     {
         if (writer.Graph.Projects.WhyNotFollowed(_method.ContainingAssembly) is { } reason)
             writer.LinkAll(call.Arguments, writer.Sink(SinkKind.Unchecked, reason));
+        else if (_method.HasTag("roots") || StoresInBaseClass)
+            writer.LinkAll(
+                call.Arguments.Skip(1),
+                writer.Sink(SinkKind.Unchecked, $"'{_method.ContainingType.Name}' keeps them")
+            );
         else if (_method.HasTag("replies"))
             BuildReply();
         else if (_method.HasTag("forwards"))
@@ -43,11 +59,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         if (_method.IsGenericMethod || _method.ContainingType.IsGenericType)
             new SignatureFlows(call, writer).Build();
 
-        if (call.IsConstructor && call.ValueAt(0) is { Shape.KeepsDelegate: true } lazy)
-            writer.LinkAll(call.Arguments.Skip(1), lazy, EdgeKind.Capture);
-
-        PassState();
-        // pages.Clone() has the same objects in a new array, and its signature does not say so.
+        new LibraryCallbacks(call, writer).Build(); // pages.Clone() has the same objects in a new array, and its signature does not say so.
         if (Self?.Shape.Kind == ShapeKind.Container && _method.HasTag("clones"))
         {
             writer.Link(Self, call.Results[0], EdgeKind.Collect);
@@ -62,39 +74,26 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         var destination = isFluent ? call.Self : DestinationPort();
         for (var port = call.IsConstructor ? 1 : 0; port < call.Arguments.Length; port++)
         {
-            if (call.Arguments[port] is not { } argument)
+            if (call.Arguments[port] is not { } argument || (port > 0 && _method.Parameters[port - 1].IsAuxiliary()))
                 continue;
             if (port != call.Self && Self is not null)
                 StoreInReceiver(argument, port);
             if (port == destination || DataIn(argument, port) is not { } data)
                 continue;
             if (destination is { } filled)
-                writer.Link(data, call.Arguments[filled], EdgeKind.Fill, extent: extent, isPossible: !_isKnown);
+                writer.Link(
+                    data,
+                    call.Arguments[filled],
+                    EdgeKind.Fill,
+                    extent: extent,
+                    isPossible: !_isKnown || _method.HasTag("filters")
+                );
             else
                 PassToResults(data, port);
         }
 
         if (destination is { } target)
             MoveElements(call.Arguments[target]);
-    }
-
-    /// <summary><c>QueueUserWorkItem(callback, state)</c> passes its <c>object</c> to the callback that takes one.</summary>
-    private void PassState()
-    {
-        var passes =
-            from callback in _method.Parameters
-            from taken in (callback.Type as INamedTypeSymbol)?.DelegateInvokeMethod?.Parameters ?? []
-            from state in _method.OriginalDefinition.Parameters
-            where
-                taken.Type.SpecialType == SpecialType.System_Object
-                && state.Type.SpecialType == SpecialType.System_Object
-            select (
-                State: call.Arguments[state.Ordinal + 1],
-                Callback: call.Arguments[callback.Ordinal + 1],
-                Port: taken.Ordinal + 1
-            );
-        foreach (var (state, callback, port) in passes)
-            writer.Link(state, callback, EdgeKind.Invoke, Slot.At(port));
     }
 
     private ITypeSymbol DeclaredAt(int port) =>
@@ -105,7 +104,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
     {
         if (argument.Shape.Kind is ShapeKind.Number or ShapeKind.Delegate)
             return null;
-        if (_method.HasTag("encodes"))
+        if (_method.HasTag("encodes") || _method.HasTag("serializes"))
             return writer.Link(
                 argument,
                 writer.Untyped(),
@@ -139,7 +138,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         var candidates =
             from parameter in _method.Parameters.Skip(call.Self)
             let isArray = parameter.Type is IArrayTypeSymbol or { SpecialType: SpecialType.System_Array }
-            where !returnsData && parameter.RefKind != RefKind.Out
+            where !returnsData && parameter.RefKind != RefKind.Out && !parameter.IsAuxiliary()
             where
                 parameter.Type.Name is "Span" or "Memory"
                 || Shapes.Of(parameter.Type).IsOutput
@@ -165,7 +164,9 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
             port == call.Arguments.Length - 1
             || DeclaredAt(port) is ITypeParameterSymbol
             || argument.Shape.Kind == ShapeKind.Bytes;
-        var addsValue = _method.HasTag("inserts") || (WritesReceiver && _method.Parameters.Length == 1);
+        var addsValue =
+            _method.HasTag("inserts")
+            || (WritesReceiver && (_method.Parameters.Length == 1 || _method.HasTag("formats")));
         if (Self!.Shape.IsBuffer && isValue && addsValue)
             ElementCopies.Add(writer, argument, Self);
         if (_method.HasTag("keeps"))
@@ -230,7 +231,16 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         else if (hasOwnStorage || (canWrap && _method.HasTag("copies")))
         {
             result.Allocation = Allocation.New;
-            writer.Link(data, result, EdgeKind.Copy, extent: extent, isPossible: !_isKnown);
+
+            // The result of 'Aggregate' has whatever type its caller chooses, and need not have the bytes.
+            var isDefinite = _isKnown && _method.OriginalDefinition.ReturnType is not ITypeParameterSymbol;
+            writer.Link(
+                data,
+                result,
+                EdgeKind.Copy,
+                extent: _method.HasTag("splits") ? Extent.Whole : extent,
+                isPossible: !isDefinite
+            );
         }
         else if (canWrap && !isLabel)
         {

@@ -38,7 +38,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             values,
             range,
             range.Shape.IsView ? EdgeKind.View : EdgeKind.Copy,
-            extent: Extents.OfRange(access.ChildOperations.Last())
+            extent: Extents.OfRange(access.ChildOperations.First(), access.ChildOperations.Last())
         );
     }
 

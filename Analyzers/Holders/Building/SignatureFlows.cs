@@ -24,7 +24,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                     signature.ReturnType,
                     port
                 );
-            else
+            else if (!parameter.IsAuxiliary())
                 AddInput(call.Arguments[port], parameter.Type, port);
         }
 

@@ -32,10 +32,12 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
             case IExpressionStatementOperation { Operation: not IAssignmentOperation } statement:
                 Drop(member.Evaluate(statement.Operation));
                 break;
+            case IReturnOperation { Kind: OperationKind.YieldReturn } next:
+                Yield(member.Evaluate(next.ReturnedValue));
+                break;
             case IReturnOperation exit:
                 writer.Link(member.Evaluate(exit.ReturnedValue), member.Result);
-                if (exit.Kind != OperationKind.YieldReturn)
-                    variables.Reaching = Variables.None;
+                variables.Reaching = Variables.None;
                 break;
             case IThrowOperation thrown:
                 writer.Link(
@@ -86,6 +88,17 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         writer.Link(task, wait, EdgeKind.Load, Slot.Captured);
         writer.LinkAll(_enumerated.Where(collection => collection?.Function == writer.Function), wait);
         variables.Suspend(wait);
+    }
+
+    /// <summary>An iterator keeps its arguments, as a query keeps its lambda.</summary>
+    private void Yield(Node? element)
+    {
+        if (writer.Link(element, member.Result) is not { } sequence)
+            return;
+        if (sequence.Shape.IsBuffer)
+            ElementCopies.Add(writer, element, sequence, EdgeKind.View);
+        foreach (var argument in sequence.Shape.IsQuery ? writer.Function.Inputs.Skip(1) : [])
+            writer.Link(argument, sequence, EdgeKind.Capture, isPossible: true);
     }
 
     private void Loop(ILoopOperation loop)

@@ -82,6 +82,9 @@ internal enum Extent
     /// <summary>A range whose start and end the code has chosen.</summary>
     Piece,
 
+    /// <summary>A range whose length is computed, and may be only a few bytes.</summary>
+    Limited,
+
     /// <summary>A few bytes, by a constant.</summary>
     Small,
 

@@ -68,6 +68,9 @@ internal enum Allocation
     /// <summary><c>new byte[8]</c></summary>
     Small,
 
+    /// <summary><c>new byte[tag &amp; 15]</c></summary>
+    Limited,
+
     /// <summary><c>_jobs.Dequeue()</c>: it has left its collection, and keeps the size that it had there.</summary>
     Removed,
 

@@ -18,9 +18,12 @@ internal static class BufferGrowth
             ? assigned.Exists(value => value.Shape.Grows && !value.Origins().Exists(IsOverFixedBytes))
             : assigned.Exists(value => value.Shape.Grows)
                 || load.To.Shape.Contents().Any(content => content.Shape is { IsBuffer: true, Grows: true });
-        if (canGrow || assigned.Exists(IsMadeToFit))
+        var fitted = assigned.FindAll(IsMadeToFit);
+        if (canGrow || fitted.Exists(array => array.Allocation == Allocation.New))
             return Growth.WithPayload;
-        return !load.To.Shape.IsBuffer && assigned.Exists(IsAddedBlock) ? Growth.ByBlocks : Growth.Never;
+        return fitted is not [] || (!load.To.Shape.IsBuffer && assigned.Exists(IsAddedBlock))
+            ? Growth.ByBlocks
+            : Growth.Never;
     }
 
     /// <summary><c>new MemoryStream(page)</c></summary>
@@ -47,7 +50,7 @@ internal static class BufferGrowth
         if (
             array
             is not {
-                Allocation: Allocation.New,
+                Allocation: Allocation.New or Allocation.Limited,
                 Function.IsConstructor: false,
                 Shape: { IsOutput: false, IsView: false }
             }

@@ -6,6 +6,9 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Says of a node that it has payload, or a size of payload, under an access path.</summary>
 internal readonly record struct Fact(Content Content, AccessPath? Path = null)
 {
+    /// <summary>The <see cref="Unit"/> of <c>pages.Count</c>, which is no number of bytes until it is multiplied.</summary>
+    public const byte WholeBuffers = byte.MaxValue;
+
     /// <summary>The type of the entry, for <see cref="Content.Entry"/>.</summary>
     public Shape? Entry { get; init; }
 

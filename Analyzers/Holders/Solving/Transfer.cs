@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
@@ -11,7 +12,7 @@ internal sealed class Transfer(PayloadTypes types)
             return OfSize(edge, fact);
         if (edge.To.Shape.Kind == ShapeKind.Number)
             return IsMeasured(edge, fact)
-                ? [new(Content.Size) { Acquisition = fact.Acquisition, Unit = edge.From.Shape.ElementSize }]
+                ? [new(Content.Size) { Acquisition = fact.Acquisition, Unit = UnitOf(edge) }]
                 : [];
 
         var next = fact with { IsPossible = fact.IsPossible || edge.IsPossible };
@@ -67,6 +68,12 @@ internal sealed class Transfer(PayloadTypes types)
         fact.Path?.Head != Slot.Captured
         && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
 
+    private static byte UnitOf(Edge measure) =>
+        measure.From.Shape.Kind == ShapeKind.Container
+        && measure.To.ResultOf?.Call.Method.MethodKind == MethodKind.PropertyGet
+            ? Fact.WholeBuffers
+            : measure.From.Shape.ElementSize;
+
     private static Fact OfBuffer(Edge edge, Fact fact)
     {
         var isCopied = edge.Kind != EdgeKind.View;
@@ -88,7 +95,14 @@ internal sealed class Transfer(PayloadTypes types)
         edge.Kind switch
         {
             EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
-            EdgeKind.Measure => [size with { Path = null }],
+            EdgeKind.Measure =>
+            [
+                size with
+                {
+                    Path = null,
+                    Unit = size.Unit == Fact.WholeBuffers ? (byte)0 : size.Unit,
+                },
+            ],
             EdgeKind.Scale => [size with { Unit = (byte)(edge.Factor == size.Unit ? 1 : 0) }],
             EdgeKind.Negate =>
             [

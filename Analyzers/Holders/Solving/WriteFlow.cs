@@ -138,6 +138,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             var room = node.Allocation switch
             {
                 Allocation.Small => Extent.Small,
+                Allocation.Limited when !fact.IsMinor => Extent.Limited,
                 Allocation.Fixed or Allocation.Removed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed,
                 _ => fact.Extent,
             };

@@ -11,16 +11,26 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <remarks>The solver keeps one way to each value, and there may be another. So such a chain is undecided, and not harmless.</remarks>
 internal static class Contradictions
 {
-    public static SyntaxNode? In(Chain chain)
+    public static StoreVerdict? In(Chain chain)
     {
-        var moves = chain.Links.Where(link => link.Role != LinkRole.Origin && !link.IsGenerated).ToList();
-        return moves.Where((link, position) => IsRuledOut(link, moves.GetRange(0, position))).FirstOrDefault()?.Syntax;
-    }
+        var earlier = new Dictionary<FlowFunction, List<Link>>();
+        var calls = new List<FlowCall>();
+        foreach (var link in chain.Links.Where(link => link.Role != LinkRole.Origin && !link.IsGenerated))
+        {
+            var local = earlier.ListAt(link.Function);
+            var reason =
+                ReadsBeforeWrite(link, local) ? "they may be written only after their carrier is copied"
+                : ReadsAfterClearing(link, local) ? "their carrier may have been emptied before it is used"
+                : IsSwitchedOff(link, calls) ? "a constant argument may turn off the code that passes them on"
+                : null;
+            if (reason is not null)
+                return new(HolderState.Undecided, reason, link.Syntax);
+            local.Add(link);
+            if (link is { Role: LinkRole.Call, Call: { } call })
+                calls.Add(call);
+        }
 
-    private static bool IsRuledOut(Link link, List<Link> earlier)
-    {
-        var local = earlier.FindAll(other => other.Function == link.Function);
-        return ReadsBeforeWrite(link, local) || ReadsAfterClearing(link, local) || IsSwitchedOff(link, earlier);
+        return null;
     }
 
     /// <summary><c>_headers.Add(frame.ToArray()); frame.Write(page);</c>: a copy, or a stored struct, does not get what is written later.</summary>
@@ -41,45 +51,32 @@ internal static class Contradictions
     }
 
     /// <summary><c>batch.Add(page); batch.Clear(); _spare.Push(batch);</c></summary>
-    private static bool ReadsAfterClearing(Link read, List<Link> earlier) =>
-        read.Step.Edge is { From: { Shape.IsView: false } container }
-        && container.ArgumentOf.Exists(use =>
-            use.Port == 0
-            && use.Call.Method.IsLibrary()
-            && use.Call.Method.HasTag("empties")
-            && StatementOrder.AlwaysPrecedes(use.Call.Syntax, read.Syntax)
-            && earlier.TrueForAll(fill => StatementOrder.IsBefore(fill.Syntax, use.Call.Syntax))
+    private static bool ReadsAfterClearing(Link read, List<Link> earlier)
+    {
+        if (read.Step is not { Edge.From: { Shape.IsView: false } carrier, Previous.Fact.Path: var path })
+            return false;
+        var clearings = carrier.ArgumentOf.Where(use =>
+            use.Port == 0 && use.Call.Method.IsLibrary() && use.Call.Method.HasTag("empties")
         );
+        var overwrites = carrier.In.Where(edge =>
+            edge is { Kind: EdgeKind.Write, Slot: not null, From: { In: [], ResultOf: null } }
+            && edge.Slot == path?.Head
+        );
+        return clearings
+            .Select(use => use.Call.Syntax)
+            .Concat(overwrites.Select(edge => edge.Syntax))
+            .Any(removal =>
+                StatementOrder.AlwaysPrecedes(removal, read.Syntax)
+                && earlier.TrueForAll(fill => StatementOrder.IsBefore(fill.Syntax, removal))
+            );
+    }
 
     /// <summary><c>Build(page, withBody: false)</c>, where the payload moves only under <c>if (withBody)</c>.</summary>
-    private static bool IsSwitchedOff(Link link, List<Link> earlier) =>
-        earlier
-            .FindLast(entry =>
-                entry.Role == LinkRole.Call && SymbolFacts.Same(entry.Call?.Method, link.Function.Symbol)
-            )
-            ?.Call
-            is { } call
-        && link.Syntax.AncestorsAndSelf()
-            .Any(branch =>
-                branch.Parent switch
-                {
-                    IfStatementSyntax test when branch != test.Condition => ValueOf(test.Condition, call)
-                        == (branch == test.Else),
-                    ConditionalExpressionSyntax test when branch != test.Condition => ValueOf(test.Condition, call)
-                        == (branch == test.WhenFalse),
-                    _ => false,
-                }
-            );
-
-    private static bool? ValueOf(ExpressionSyntax condition, FlowCall call) =>
-        condition switch
-        {
-            IdentifierNameSyntax name when call.Flags?.TryGetValue(name.Identifier.ValueText, out var value) == true =>
-                value,
-            PrefixUnaryExpressionSyntax not when not.IsKind(SyntaxKind.LogicalNotExpression) => !ValueOf(
-                not.Operand,
-                call
-            ),
-            _ => null,
-        };
+    private static bool IsSwitchedOff(Link link, List<FlowCall> calls) =>
+        calls.FindLast(entry => SymbolFacts.Same(entry.Method, link.Function.Symbol)) is { Flags: { } flags }
+        && new Branches(test =>
+            test is IdentifierNameSyntax name && flags.TryGetValue(name.Identifier.ValueText, out var value)
+                ? value
+                : null
+        ).Skip(link.Syntax);
 }

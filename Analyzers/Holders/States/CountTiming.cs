@@ -25,7 +25,7 @@ internal static class CountTiming
             return false;
         var scope = ScopeOf(end);
         if (count.Function == wait.Store.Function)
-            return StatementOrder.IsBefore(scope, wait.Store.Syntax);
+            return StatementOrder.IsBefore(scope, wait.Store.Syntax) || wait.Store.Syntax.Contains(scope);
 
         var outlivesCaller = wait.Store.Function.Symbol is { IsAsync: true, ReturnsVoid: true };
         var isCalledLater = wait.Frames.Any(frame =>
@@ -53,28 +53,32 @@ internal static class CountTiming
         };
 
     /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
-    public static bool RunsAfterWait(Count count, Chain chain) =>
-        chain.Arrival.Kind == HolderKind.Field
-        && !count.IsEnd
-        && !chain.Fact.IsTracked
-        && Captures(chain).LastOrDefault()?.Step.Node is { Lambda: { } closure }
-        && count.Function == closure;
+    public static bool RunsAfterWait(Count count, Chain chain)
+    {
+        if (count.IsEnd || chain.Fact.IsTracked || !count.Function.IsLambda)
+            return false;
+        return chain.Arrival.Kind == HolderKind.Field
+            ? Captures(chain).LastOrDefault()?.Step.Node.Lambda == count.Function
+            : IsScheduled(chain) && chain.Store.Syntax.Contains(count.Syntax);
+    }
 
-    /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that returns false has counted nothing.</summary>
+    /// <summary><c>new Timer(Send, copy, delay, period)</c>: the bytes wait before any code of the task runs.</summary>
+    public static bool IsScheduled(Chain task) =>
+        task.Store.Function.Calls.Exists(call => call.Syntax == task.Store.Syntax && call.Method.HasTag("schedules"));
+
+    /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that refuses has counted nothing.</summary>
     public static bool IsRefused(Count count, Chain chain)
     {
-        var isTry = count.Function.Calls.Exists(call =>
-            call.Syntax == count.Syntax
-            && SymbolFacts.Same(call.Method, count.Counter)
-            && call.Method.Name.StartsWith("Try", StringComparison.Ordinal)
-        );
-        var refusal = count.Syntax.Parent switch
-        {
-            PrefixUnaryExpressionSyntax { Parent: IfStatementSyntax negated } => negated.Statement,
-            IfStatementSyntax test => test.Else?.Statement,
-            _ => null,
-        };
-        return isTry && !count.IsEnd && chain.Frames.Any(frame => refusal?.Contains(frame.Syntax) == true);
+        var success = (
+            from call in count.Function.Calls
+            where call.Syntax == count.Syntax && SymbolFacts.Same(call.Method, count.Counter)
+            where call.Method.Name.StartsWith("Try", StringComparison.Ordinal)
+            select (bool?)call.Caller.Project.ContractOf(call.Method).Parameters.All(one => one.Reports?.When != false)
+        ).FirstOrDefault();
+        var afterSuccess = new Branches(test => test == count.Syntax ? success : null);
+        return success is not null
+            && !count.IsEnd
+            && chain.Frames.Any(frame => frame.Function == count.Function && afterSuccess.Skip(frame.Syntax));
     }
 
     /// <summary><c>if (urgent) _urgent.Add(copy); else _bytes += copy.Length;</c></summary>

@@ -24,12 +24,11 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
                 Undecided,
                 "they are copied into a buffer whose size does not depend on them"
             ),
-            _ when Contradictions.In(chain) is { } step => new(
+            { Extent: Extent.Limited, IsCopy: true } => new(
                 Undecided,
-                "they may not be there when one step of the chain runs",
-                step
+                "the length of the copy is computed, and may be only a few bytes"
             ),
-            _ => null,
+            _ => Contradictions.In(chain),
         };
 
     /// <summary><c>if (!trace.TryReserve(size, out var room)) await SpillAsync(copy);</c></summary>
