@@ -110,7 +110,7 @@ namespace CounterIsPassedByReference.Correct
             _bytes += item.Length;
         }
 
-        public void Drop() => Sums.Lower(ref _bytes, _items.Dequeue().Length);
+        public void Drop() => Sums.Lower(ref _bytes, _items.Dequeue().Length); // MT5001
     }
 }
 
@@ -487,5 +487,47 @@ namespace CallerWithACopyLeavesTheCounterUnchecked.Correct
             using var lease = cache.RentReported();
             store.Grow();
         }
+    }
+}
+
+namespace RemovalRoundsTheOtherWay.Faulty
+{
+    class Store
+    {
+        readonly Queue<byte[]> _items = new();
+
+        [CountsMemory]
+        long _bytes;
+
+        public void Add(byte[] item)
+        {
+            _items.Enqueue(item);
+            _bytes += (item.Length + 7) & ~7;
+        }
+
+        public void Drop() => _bytes -= _items.Dequeue().Length / 8 * 8; // MT2008
+    }
+}
+
+namespace ElementOfAnyClassIsDropped.Faulty
+{
+    abstract record Item;
+
+    sealed record Put(byte[] Data) : Item;
+
+    class Store
+    {
+        readonly Queue<Item> _items = new();
+
+        [CountsMemory]
+        long _bytes;
+
+        public void Add(byte[] data)
+        {
+            _items.Enqueue(new Put(data));
+            _bytes += data.Length;
+        }
+
+        public void Drop() => _items.Dequeue(); // MT2008
     }
 }

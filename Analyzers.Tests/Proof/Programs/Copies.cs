@@ -244,3 +244,103 @@ namespace WithExpressionStripsPayload.Correct
         public long Newest() => _seen.Max(x => x.Version);
     }
 }
+
+// Every handle is counted until it is closed.
+namespace OpenHandleStreams.Correct
+{
+    public sealed record Row(long Version, byte[] Value);
+
+    public interface IRows
+    {
+        [TracksMemory]
+        byte[] CopyValue(string key);
+    }
+
+    public sealed class RowCache : IRows
+    {
+        private readonly Dictionary<string, Row> _entries = [];
+
+        [CountsMemory]
+        private long _size;
+
+        [TracksMemory]
+        public byte[] CopyValue(string key) => _entries[key].Value.ToArray();
+
+        public void Put(string key, Row entry)
+        {
+            Evict(key);
+            _entries.Add(key, entry);
+            _size += entry.Value.Length;
+        }
+
+        public void Evict(string key)
+        {
+            if (_entries.Remove(key, out var old))
+                _size -= old.Value.Length;
+        }
+    }
+
+    public sealed record Handle(Stream Content, long Charge);
+
+    public interface IHandleTable
+    {
+        int Register(Handle handle);
+    }
+
+    public sealed class HandleTable(MemoryTrace trace) : IHandleTable
+    {
+        private readonly Dictionary<int, Handle> _open = [];
+
+        private int _next;
+
+        public int Register(Handle handle)
+        {
+            _open.Add(++_next, handle);
+            trace.Add(handle.Charge);
+            return _next;
+        }
+
+        public int Read(int id, Span<byte> target) => _open[id].Content.Read(target);
+
+        public void Close(int id)
+        {
+            if (_open.Remove(id, out var handle))
+                trace.Subtract(handle.Charge);
+        }
+    }
+
+    public sealed class LargeObjects(IRows rows, IHandleTable handles)
+    {
+        public int Create(int size) => handles.Register(new Handle(new MemoryStream(new byte[size]), size));
+
+        public int OpenRead(string key)
+        {
+            byte[] value = rows.CopyValue(key);
+            return handles.Register(new Handle(new MemoryStream(value, writable: false), value.Length));
+        }
+    }
+}
+
+namespace TaskWaitAll.Correct
+{
+    public sealed record Page(long Version, byte[] Data);
+
+    public interface IPageCache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Service(IPageCache cache)
+    {
+        private static void Use(object value) =>
+            Console.WriteLine(value is byte[] bytes ? bytes.Length : value.GetHashCode());
+
+        public void Capture(int id)
+        {
+            Page p = cache.Get(id);
+            byte[] d = p.Data;
+            Task.WaitAll(Task.Run(() => Use(d)), Task.Run(() => Use(p)));
+        }
+    }
+}

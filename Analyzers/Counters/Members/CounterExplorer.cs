@@ -71,7 +71,9 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
         needsDetail |= model.Users.Nestings is not [] && effort.Took(Shortcuts.Widened);
         if (effort.RanOutOfBudget)
             found = Run(options with { IsSliced = true, Reach = Reach.Near }).Found;
-        needsDetail |= found.Exists(mismatch => mismatch.Kind != MismatchKind.Fault || mismatch.DependsOnCallers);
+
+        // A slice may leave out the test or the number that makes a path right, so all values have to confirm a mismatch.
+        needsDetail |= found is not [];
         if (needsDetail && Refine(ExactStatesPerJoin) && model.Users.Nestings is not [] && found.Exists(IsUnproven))
             Refine(NestedStatesPerJoin);
 
@@ -92,6 +94,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             var check = new CounterCheck(model.Measures, model.Samples, RoleOf(method, model.Users.Counter));
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
             HasMatchedRemoval |= check.SubtractsRemovals;
+
             needsDetail |= check.ResetsAfterRemovals;
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))

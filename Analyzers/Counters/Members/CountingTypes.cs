@@ -45,7 +45,7 @@ internal static class CountingTypes
     public static IEnumerable<CountedNesting> NestingsOf(INamedTypeSymbol type, LoweringContext context) =>
         from field in type.GetMembers().OfType<IFieldSymbol>()
         let outer = context.Fields.Of(field)
-        let element = IsCollection(field.Type) ? ValueTypeOf(outer) : null
+        let element = IsCollection(field.Type) ? outer.ValueType as SourceType : null
         where element is not null || (!IsCollection(field.Type) && IsCreatedHere(field, context))
         let holder = element?.Symbol ?? field.Type
         let parts = context.Project.HasSource(holder) ? holder.GetMembers().OfType<IFieldSymbol>() : []
@@ -59,12 +59,6 @@ internal static class CountingTypes
             part,
             new($"{outer}/{part}", list) { Words = words, Member = outer.Member }
         );
-
-    /// <summary>The type of the elements of a collection, without their keys.</summary>
-    public static SourceType? ValueTypeOf(Field collection) =>
-        collection.Type?.Element is { } item
-            ? (item.Has(TypeTraits.Pair) ? item.Declared(Field.Value).Type : item) as SourceType
-            : null;
 
     /// <summary>Whether a type expects concurrent calls for a collection, and has nothing that keeps two from loading one key.</summary>
     public static bool IsShared(INamedTypeSymbol type, Field collection, LoweringContext context)

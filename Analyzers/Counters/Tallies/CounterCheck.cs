@@ -98,12 +98,10 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (change.Kind == ChangeKind.Removed && change.Collection == taken)
             state.Tally = state.Tally with { Clearing = null };
 
-        if (change.Kind == ChangeKind.Inserted)
-            HiddenRelations.OnInsertion(path, change.Entry!);
         if (
             change.Kind == ChangeKind.Inserted
             && state.Tally.Clearing is { } emptied
-            && !Reckoning.IsOfCaller(state, change.Entry!)
+            && !TallyJudge.IsOfCaller(state, change.Entry!)
         )
             _refilled.Add(emptied.Site);
 
@@ -117,21 +115,28 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
 
     public override void OnCall(PathRun path, UnknownCall call)
     {
-        var scope = path.Explorer.Options.Counter!;
-        _mayExplainZero |= scope.IsInvolved(call.Callee);
-        HiddenRelations.OnCall(path, call);
+        var (state, scope, callee) = (path.State, path.Explorer.Options.Counter!, call.Callee);
+        _mayExplainZero |= scope.IsInvolved(callee);
+        FreeSizes.NoteCall(state, call);
         if (call.ResultType?.Has(TypeTraits.ByteHolder) == true && scope.Recodes(call))
             _wrongSizes.NoteRecoding(call);
-        if (!call.Callee.Has(CalleeTraits.Pure) && call.Arguments.Any(argument => IsChangeable(path, argument)))
-            path.State.Tally = path.State.Tally.With(TallyFlags.HasUnseenChange);
-        if (
-            !call.Callee.Has(CalleeTraits.MovesElements)
-            || call.Arguments is not [var first, ..]
-            || scope.CollectionOf(path.State, first) is null
-        )
+        if (!callee.Has(CalleeTraits.Pure) && call.Arguments.Any(argument => IsChangeable(path, argument)))
+            state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
+        if (scope.MayBeUpdatedBy(state, call))
+            state.Tally = state.Tally with
+            {
+                Doubt = path.DoubtHere(Remedy.ChangeBoth.For($"{callee.Words} may update it")),
+            };
+        if (!callee.IsLibrary || call.Arguments is not [var first, ..] || scope.CollectionOf(state, first) is null)
+            return;
+
+        // After '_items.IndexOfKey(key)', the code knows whether the key is there, and the path does not.
+        if (call.Arguments.Length > 1 && call.ResultType?.Has(TypeTraits.Scalar) == true)
+            state.Tally = state.Tally.With(TallyFlags.IsStale);
+        if (!callee.Has(CalleeTraits.MovesElements))
             return;
         _mismatches.Add(
-            new(MismatchKind.Unclear, path.Site, path.Node, Remedy.ChangeBoth.For($"{call.Callee.Words} has no model"))
+            new(MismatchKind.Unclear, path.Site, path.Node, Remedy.ChangeBoth.For($"{callee.Words} has no model"))
         );
         path.End();
     }
@@ -178,7 +183,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     public override void OnJoin(PathRun path)
     {
         Simplify(path);
-        if (IsAtLoopHead(path))
+        if (path.State.Frame.IsAtLoopHeadOfSource)
             EndIteration(path);
         SettleTakenList(path);
     }
@@ -197,7 +202,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var lag =
             tally.Drifts.IsEmpty || mayRecount
                 ? null
-                : new Reckoning(path, measures, samples, role, _wrongSizes).Mismatch(isInLoop: true);
+                : new TallyJudge(path, measures, samples, role, _wrongSizes).Mismatch(isInLoop: true);
         if (lag is not null)
         {
             AddUnlessSwitchedOff(_lags, lag, PathTests.OfSettings(path));
@@ -224,7 +229,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var isJudged = !path.IsOver && !isUnexpected && !path.State.Totals.HasFlag(TotalFlags.SwitchedOff);
         if (!isJudged)
             return;
-        var mismatch = new Reckoning(path, measures, samples, role, _wrongSizes).Mismatch(isInLoop);
+        var mismatch = new TallyJudge(path, measures, samples, role, _wrongSizes).Mismatch(isInLoop);
 
         _hasCaughtUp |= isInLoop && mismatch is null;
         if (mismatch is not null)
@@ -324,7 +329,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
                 new(MismatchKind.Unclear, insertion.Site, path.Node, s_countedLate) { Change = insertion.Kind }
             );
 
-        bool DriftsBy(int sign) => tally.Drifts.All(drift => Reckoning.SignOf(drift.Terms) == sign);
+        bool DriftsBy(int sign) => tally.Drifts.All(drift => TallyJudge.SignOf(drift.Terms) == sign);
     }
 
     /// <summary>An update without a change to a collection is a fault if it has such a change on another path.</summary>
@@ -352,6 +357,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>Under settings for which no member counts an element, the counter is not kept.</summary>
     private void AddUnlessSwitchedOff(List<Mismatch> found, Mismatch mismatch, PathTests settings)
     {
+        if (mismatch is { Kind: MismatchKind.Unclear, Change: { } excused })
+            _counted.Add((mismatch.Site, excused));
         var possible = samples.FindAll(sample => !sample.Settings.Excludes(settings));
         var isKept = possible.Exists(sample => !sample.MayBeGuarded || sample.Changes.Exists(one => one.IsInsertion));
         if (mismatch.HasUpdate || possible.Count == samples.Count || isKept)
@@ -387,7 +394,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>Uses the facts that show a drift to be zero, while the path still has them.</summary>
     private void Simplify(PathRun path)
     {
-        HiddenRelations.CheckTests(path);
+        FreeSizes.NoteEqualObjects(path);
         var tally = path.State.Tally;
         ImmutableArray<Value> drifts =
         [
@@ -442,7 +449,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         NoteCounted(tally.Changes);
         _hasCaughtUp |= tally.OpenSteps > 0;
         if (tally.Update is { } update && tally.Changes.Any(change => MayBeCountedBy(tally.Counted, change)))
-            _matched.Add((update, Reckoning.SignOf(tally.Counted.Terms)));
+            _matched.Add((update, TallyJudge.SignOf(tally.Counted.Terms)));
         return tally.Balanced();
     }
 

@@ -11,7 +11,7 @@ internal static class CounterVerdicts
     /// <summary>A fault stays one only if it is certain.</summary>
     public static List<Mismatch> Of(Exploration exploration, CounterCheck check, Site member)
     {
-        var certainty = check.Mismatches.Count == 0 ? null : new Certainty(exploration.Start);
+        var certainty = new Certainty(exploration.Start);
         var found = check
             .Mismatches.GroupBy(mismatch => (mismatch.Kind, mismatch.Site))
             .Select(same => Weigh([.. same]))
@@ -36,7 +36,7 @@ internal static class CounterVerdicts
             [
                 .. check.Events.Where(change => change.Site == same[0].Site).Select(change => change.Node),
             ];
-            var obstacle = certainty!.Obstacle([.. same.Select(mismatch => mismatch.Node)], events, node =>
+            var obstacle = certainty.Obstacle([.. same.Select(mismatch => mismatch.Node)], events, node =>
                 node.Doubt is not null
             );
             return obstacle is null || same[0].Kind != MismatchKind.Fault

@@ -50,10 +50,6 @@ internal abstract class CounterWatch : Check
             Count(path, path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount);
     }
 
-    /// <summary>Whether a loop of the program, and not one of a model, starts its next iteration.</summary>
-    protected static bool IsAtLoopHead(PathRun path) =>
-        path.State.Frame is { Function.Kind: not FunctionKind.Synthetic, IsAtLoopHead: true };
-
     protected virtual void OnOtherStore(PathRun path, Store store) { }
 
     protected virtual void OnOtherRemoval(PathRun path, IrType list) { }

@@ -18,7 +18,7 @@ internal sealed class EntryReader
     {
         (_state, _scope) = (path.State, path.Explorer.Options.Counter!);
         AddRoot(Field.Value, ElementName(collection));
-        if (HasKeys(collection))
+        if (collection.IsDictionary)
             AddRoot(Field.Key, "key");
         for (var (depth, done) = (1, 0); depth < MaxDepth; depth++)
         {
@@ -35,7 +35,9 @@ internal sealed class EntryReader
 
         void AddRoot(Field field, string name)
         {
-            var type = HasKeys(collection) ? collection.Type!.Element!.Declared(field).Type : collection.Type?.Element;
+            var type = collection.IsDictionary
+                ? collection.Type!.Element!.Declared(field).Type
+                : collection.Type?.Element;
             var reads = field == Field.Key ? EntryParts.Key : EntryParts.Element;
             var term = new SizeTerm(name, reads, (anyPath, anyEntry) => Read(anyPath, anyEntry, field)) { Type = type };
             if (_state[entry][field] is { } value)
@@ -72,9 +74,7 @@ internal sealed class EntryReader
             .Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol, term.Factor));
 
     /// <summary>What formulas call an element of the collection.</summary>
-    public static string ElementName(Field collection) => HasKeys(collection) ? "value" : "item";
-
-    private static bool HasKeys(Field collection) => collection.Type?.Element?.Has(TypeTraits.Pair) == true;
+    public static string ElementName(Field collection) => collection.IsDictionary ? "value" : "item";
 
     /// <summary>Whether a value is the same in every call, as far as a size is concerned.</summary>
     private static bool IsSetting(State state, Symbol value) =>

@@ -63,7 +63,7 @@ internal sealed class SizeSampler : CounterWatch
 
     public override void OnJoin(PathRun path)
     {
-        if (IsAtLoopHead(path))
+        if (path.State.Frame.IsAtLoopHeadOfSource)
             OnFinish(path, null);
     }
 

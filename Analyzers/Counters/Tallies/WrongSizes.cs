@@ -73,8 +73,7 @@ internal sealed class WrongSizes
 
     private static IEnumerable<Symbol> SymbolsOf(Value amount) => amount.Terms.Select(term => term.Symbol);
 
-    private static bool IsLengthOfArgument(Symbol number) =>
-        number.Field == Field.Count && number.Root is { IsArgument: true, Role: not InputRole.This };
+    private static bool IsLengthOfArgument(Symbol number) => number.Field == Field.Count && number.Root.IsParameter;
 
     private bool IsMadeFrom(Symbol size, Symbol inputLength) =>
         size.Parent is { Parent: null, IsArgument: false } result && _recoded.Contains((inputLength.Root, result.Type));

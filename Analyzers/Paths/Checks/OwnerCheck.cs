@@ -120,8 +120,7 @@ internal sealed class OwnerCheck : Check
     private static void LeaveNewOwners(PathRun path, Value value, Store store, Field? field)
     {
         var state = path.State;
-        var isForCaller =
-            field is null && store.Field is null && store.Holder.Root is { IsArgument: true, Role: not InputRole.This };
+        var isForCaller = field is null && store.Field is null && store.Holder.Root.IsParameter;
         if (isForCaller || field?.Custody == Custody.Released)
         {
             Owners.Transfer(state, value);

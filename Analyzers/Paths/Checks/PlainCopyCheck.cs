@@ -45,6 +45,18 @@ internal sealed class PlainCopyCheck : Check
 
     public override void OnCall(PathRun path, UnknownCall call)
     {
+        // '_table.Register(new Handle(copy, copy.Length))': an implementation that counts any number may count this one.
+        var targets =
+            call.Sizes is not [] && call.Callee.Has(CalleeTraits.Virtual) && !call.Callee.IsLibrary
+                ? call.Callee.Implementations
+                : [];
+        if (
+            targets.Any(target =>
+                target.Body is { } body
+                && CallTree.Contains(body, step => step.Op == OpCode.Report, inner => inner.IsFollowable)
+            )
+        )
+            call.Sizes.ForEach(size => path.State.Flag(size.Copy!, AmountFlags.MayBeCounted));
         for (var i = 0; i < call.Arguments.Length && call.Copies.Count > 0; i++)
         {
             var plain = path

@@ -14,6 +14,9 @@ internal sealed class Frame(Function function, Frame? caller, int capacity = 0)
 
     public bool IsAtLoopHead => Function.Liveness.IsLoopHead(Position);
 
+    /// <summary>The loop is one of the program, and not of a model.</summary>
+    public bool IsAtLoopHeadOfSource => IsAtLoopHead && Function.Kind != FunctionKind.Synthetic;
+
     public int Position { get; set; }
 
     public SortedList<int, Value> Registers { get; } = new(capacity);

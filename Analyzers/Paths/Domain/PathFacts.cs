@@ -146,7 +146,11 @@ internal sealed class PathFacts(Dictionary<Value, Fact> facts)
         return false;
     }
 
-    private static bool ShareInput(Symbol one, Symbol other) => DependsOn(one, other) || DependsOn(other, one);
+    /// <summary>Two lengths of one collection differ only by what has happened to it in between.</summary>
+    private static bool ShareInput(Symbol one, Symbol other) =>
+        (one.Field == Field.Count && other.Field == Field.Count && one.Parent == other.Parent)
+        || DependsOn(one, other)
+        || DependsOn(other, one);
 
     // A function of a library object, such as a string, may also depend on that object's properties.
     private static bool DependsOn(Symbol computed, Symbol other)

@@ -61,6 +61,9 @@ internal sealed class Symbol(SymbolSource source, IrType? type = null) : Value
     /// <summary>Whether it is the receiver or an argument of the analyzed member.</summary>
     public bool IsArgument => this is { Source: SymbolSource.Input, Parent: null, Site: not null };
 
+    /// <summary>The same, without the receiver.</summary>
+    public bool IsParameter => IsArgument && Role != InputRole.This;
+
     public Symbol Root => Parent?.Root ?? this;
 
     /// <summary>The value, and the objects through which it was reached.</summary>

@@ -88,7 +88,10 @@ internal sealed record KnownKey(Field Collection, Value Key, Symbol? Entry)
 /// <param name="Entry">An object with the element as its <see cref="Field.Value"/>, and with its <see cref="Field.Key"/> if it has one.</param>
 /// <param name="Kind">What has happened to it.</param>
 /// <param name="Site">Where.</param>
-internal sealed record ElementChange(Field Collection, Symbol? Entry, ChangeKind Kind, Site Site);
+internal sealed record ElementChange(Field Collection, Symbol? Entry, ChangeKind Kind, Site Site)
+{
+    public Value ElementIn(State state) => state[Entry!][Field.Value] ?? Value.Null;
+}
 
 internal enum ChangeKind
 {

@@ -69,6 +69,11 @@ internal sealed class Field(string name, IrType? type = null)
 
     public IrType? Type { get; } = type;
 
+    public bool IsDictionary => Type?.Element?.Has(TypeTraits.Pair) == true;
+
+    /// <summary>The type of the elements of a collection, without their keys.</summary>
+    public IrType? ValueType => IsDictionary ? Type!.Element!.Declared(Value).Type : Type?.Element;
+
     public FieldKind Kind { get; init; }
 
     /// <summary>Its possible values, if these are fewer than those of its type.</summary>

@@ -92,8 +92,10 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             field == Field.Count ? members.FirstOrDefault(member => member.Name is "Length" or "Count")
             : Symbol is INamedTypeSymbol { IsTupleType: true } tuple
                 ? tuple.TupleElements.FirstOrDefault(element => element.CorrespondingTupleField?.Name == field.Name)
-            : members.FirstOrDefault(member => member.Name == field.Name);
-        return declared is null ? base.Declared(field) : (declared.Name, context.TypeOf(declared.HeldType()));
+            : members.FirstOrDefault(member => CapturedParameters.NameOf(member) == field.Name);
+        return declared is null
+            ? base.Declared(field)
+            : (CapturedParameters.NameOf(declared), context.TypeOf(declared.HeldType()));
     }
 
     public override string ToString() => Symbol.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);

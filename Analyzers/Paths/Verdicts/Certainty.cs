@@ -15,24 +15,18 @@ namespace MemTrace.Analyzers.Paths.Verdicts;
 /// </list>
 /// The last two do not hold for a test whose value the analysis knew and has forgotten.
 /// </remarks>
-internal sealed class Certainty
+internal sealed class Certainty(PathNode start)
 {
-    private readonly PathNode _start;
-    private readonly List<PathNode> _nodes;
+    private readonly PathNode _start = start;
+
+    private List<PathNode> Nodes => field ??= Graphs.Closure([_start], node => node.Next);
 
     /// <summary>The nodes from which a path ends. Any other node lies on impossible paths or in an endless loop.</summary>
-    private readonly HashSet<PathNode> _finishing;
+    private HashSet<PathNode> Finishing => field ??= Ancestors(Nodes.Where(node => node.IsEnd));
 
     /// <summary>The nodes from which a path ends without an exception.</summary>
-    private readonly HashSet<PathNode> _returning;
-
-    public Certainty(PathNode start)
-    {
-        _start = start;
-        _nodes = Graphs.Closure([start], node => node.Next);
-        _finishing = Ancestors(_nodes.Where(node => node.IsEnd));
-        _returning = Ancestors(_nodes.Where(node => node is { IsEnd: true, IsFailure: false }));
-    }
+    private HashSet<PathNode> Returning =>
+        field ??= Ancestors(Nodes.Where(node => node is { IsEnd: true, IsFailure: false }));
 
     /// <summary>The first inexact fork that stands between the start and the faults. Null if a fault is certain.</summary>
     /// <param name="faults">The nodes at which the fault happens.</param>
@@ -72,7 +66,7 @@ internal sealed class Certainty
             if (won.Contains(graph._start) || isEveryCopyFaulty)
                 return null;
 
-            var inexact = graph._nodes.FindAll(node =>
+            var inexact = graph.Nodes.FindAll(node =>
                 _leading.Contains(node) && !won.Contains(node) && isInexact(node)
             );
             return inexact.Find(node => !LeadsOnlyTo(node, _leading)) ?? inexact[0];
@@ -127,7 +121,7 @@ internal sealed class Certainty
             return found;
         }
 
-        private bool IsPossible(PathNode node) => graph._finishing.Contains(node) || _leading.Contains(node);
+        private bool IsPossible(PathNode node) => graph.Finishing.Contains(node) || _leading.Contains(node);
 
         private bool LeadsOnlyTo(PathNode fork, HashSet<PathNode> nodes) =>
             fork.Next.TrueForAll(next => nodes.Contains(next) || !CanChoose(fork, next));
@@ -135,7 +129,7 @@ internal sealed class Certainty
         private bool CanChoose(PathNode fork, PathNode next)
         {
             var avoidsAcquisition = Before.Contains(fork) && !_acquiring.Contains(next);
-            var onlyThrows = graph._returning.Contains(fork) && !graph._returning.Contains(next);
+            var onlyThrows = graph.Returning.Contains(fork) && !graph.Returning.Contains(next);
             var failsGuard = onlyThrows && !IsForgotten(fork) && !_leading.Contains(next);
             return IsPossible(next) && !avoidsAcquisition && !failsGuard;
         }

@@ -60,7 +60,7 @@ internal static class Calls
         }
 
         var receiver = callee.Has(CalleeTraits.Instance) ? arguments[0] as Symbol : null;
-        callee = Resolve(callee, receiver);
+        callee = CounterCallPolicy.IsVirtualSize(path, callee, arguments) ? callee : Resolve(callee, receiver);
         if (receiver is { Copy: null } && callee.Kind == CalleeKind.Helper && path.State[receiver].IsList)
             Escapes.Escape(
                 path,

@@ -50,7 +50,7 @@ internal static class PayloadCopies
             return;
         if (destination.Has(TypeTraits.Growing))
             ForgetSizes(state, destination);
-        if (destination.Root is { IsArgument: true, Role: not InputRole.This })
+        if (destination.Root.IsParameter)
         {
             path.Copies.FillsArgument = true;
         }
@@ -104,7 +104,7 @@ internal static class PayloadCopies
     /// <summary>Whether a value is the copy, its destination, or the length of that.</summary>
     public static bool IsPlaceOf(State state, Symbol copy, Symbol value) =>
         value == copy
-        || value == state[copy][s_end]
+        || state[copy][s_end]?.Terms.Any(term => term.Symbol.Inputs.Contains(value)) == true
         || (
             state[copy].Obligation!.Destination is { } destination
             && (value == destination || value == state[destination][Field.Count])
@@ -118,7 +118,7 @@ internal static class PayloadCopies
             || (operands is [_, var start, var end] && (IsShort(end.Minus(start)) || IsShort(end)));
         if (isBounded && (Borrows.HasBorrow(state, slice) || Borrows.IsOnlyReserved(state, slice)))
             state.Set(slice, s_bounded, Value.Zero);
-        else if (operands is [_, _, Symbol { IsArgument: true } given] && Borrows.HasBorrow(state, slice))
+        else if (operands is [_, _, var given] && Borrows.HasBorrow(state, slice))
             state.Set(slice, s_end, given);
 
         // The path may know only a limit, as for 'data[..Math.Min(8, data.Length)]'.

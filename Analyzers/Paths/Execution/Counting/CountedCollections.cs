@@ -24,7 +24,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
 
     private Symbol? Instance => Scope.IsNested(collection) ? list : null;
 
-    private bool HasKeys => collection.Type?.Element?.Has(TypeTraits.Pair) == true;
+    private bool HasKeys => collection.IsDictionary;
 
     public static Value Run(PathRun path, string operation, Value[] operands)
     {
@@ -134,7 +134,8 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         var isOpen = presumed is null || IsResultRead() || IsChosenByCaller(key);
         // Code that has gone through the keys may know more about this one than the path does.
         var isUnsure = isOpen ? _state[list].IsList : IsReadFromData(key);
-        var doubt = presumed == false && isUnsure ? path.DoubtHere(s_mayBeThere) : null;
+        var reliesOnPresumption = presumed == false || (presumed == true && isOpen && !IsResultRead());
+        var doubt = reliesOnPresumption && isUnsure ? path.DoubtHere(s_mayBeThere) : null;
         if (_state.Facts.Is(Lists.Length(path, list), 0) || (!isOpen && doubt is null && presumed == false))
             return Learn(key, null);
         if (isOpen || doubt is not null)
@@ -178,9 +179,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
         && root != _state.Statics;
 
     private static bool IsFromArguments(Value key) =>
-        !key.IsConstant
-        && key.Terms.SelectMany(term => term.Symbol.Inputs)
-            .All(input => input.Root is { IsArgument: true, Role: not InputRole.This });
+        !key.IsConstant && key.Terms.SelectMany(term => term.Symbol.Inputs).All(input => input.Root.IsParameter);
 
     /// <summary>The entry of a key or element that came out of this collection, by enumeration or through a node.</summary>
     private Symbol? EntryWith(Value key)

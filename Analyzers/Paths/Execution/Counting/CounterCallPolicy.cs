@@ -11,7 +11,7 @@ internal static class CounterCallPolicy
 
     public static Treatment Decide(PathRun path, CounterScope scope, Callee callee, Value[] arguments)
     {
-        if (callee.Kind is not (CalleeKind.Helper or CalleeKind.Source))
+        if (callee.Kind is not (CalleeKind.Helper or CalleeKind.Source) || IsVirtualSize(path, callee, arguments))
             return Treatment.Unknown;
 
         // What a class does to the collection inside it is known only from its code.
@@ -58,10 +58,17 @@ internal static class CounterCallPolicy
 
         return
             path.State.Frame.OptionalDepth < MaxOptionalDepth
-            && (DecidesSize(path, callee) || IsGuard(callee, arguments.Length))
+            && (DecidesSize(path, callee) || MayRuleOutPath(path, callee))
             ? Treatment.RunForResult
             : Treatment.Unknown;
     }
+
+    /// <summary>An insertion may know the class of its element, and a removal does not. Both must see the same <c>item.Size</c>.</summary>
+    public static bool IsVirtualSize(PathRun path, Callee callee, Value[] arguments) =>
+        path.Explorer.Options.Counter is not null
+        && callee.Has(CalleeTraits.Virtual)
+        && arguments is [Symbol { Role: not InputRole.This }]
+        && path.Instruction.Type?.Has(TypeTraits.Number) == true;
 
     /// <summary><c>_bytes = _items.Sum(…)</c> also makes up for what the caller has not counted.</summary>
     private static bool Recounts(Callee callee, Field counter) =>
@@ -72,11 +79,16 @@ internal static class CounterCallPolicy
                 && body.ConstantsIn(store.Args[1]).Contains(null)
             );
 
-    /// <summary><c>Ensure(trace.TryAdd(size))</c> ends the path on which nothing was added.</summary>
-    private static bool IsGuard(Callee callee, int arguments) =>
-        Enumerable.Range(0, arguments).Any(position => callee.TypeOfArgument(position)?.Has(TypeTraits.Boolean) == true)
+    /// <summary>A small callee that throws may end the path. While the counter is right, running it can only take a fault away.</summary>
+    private static bool MayRuleOutPath(PathRun path, Callee callee) =>
+        path.State.Tally is { Drifts.IsEmpty: true, Clearing: null, Reset: null }
+        && !path.State.Frame.Function.Registers.IsRead(path.Instruction.Result)
         && callee.IsSmall
-        && callee.Body!.Code.Any(step => step.Op == OpCode.Throw);
+        && CallTree.Contains(
+            callee.Body!,
+            step => step.Op == OpCode.Throw,
+            inner => inner.IsFollowable && inner.IsSmall
+        );
 
     /// <summary>
     /// A constructor makes the fields from which a size is read. A function with branches does not run, so that it gives the same
@@ -93,6 +105,7 @@ internal static class CounterCallPolicy
         if (isConstructor)
             return callee.Body?.Code.Length <= MaxLength;
         var isValue = callee.Property is not null || path.Instruction.Type?.Has(TypeTraits.Number) == true;
+
         return isValue && callee.IsSmall && !callee.Body!.Code.Any(instruction => instruction.Op == OpCode.Branch);
     }
 }

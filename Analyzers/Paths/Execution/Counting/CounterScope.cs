@@ -34,9 +34,7 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
 
     /// <summary>Whether one of the collections is a dictionary or a set.</summary>
     public bool HasKeys =>
-        Collections.Values.Any(collection =>
-            collection.Type is { } type && (type.Has(TypeTraits.Set) || type.Element?.Has(TypeTraits.Pair) == true)
-        );
+        Collections.Values.Any(collection => collection.IsDictionary || collection.Type?.Has(TypeTraits.Set) == true);
 
     /// <summary>
     /// Notes that a value comes from another owner, or goes to one, with its report. A disposable carries its own release. For any
@@ -96,6 +94,25 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
                 nesting.IsHolder(value as Symbol)
                 || CollectionOf(state, state[value][nesting.Part!] ?? Value.Null) == nesting.Inner
             );
+
+    /// <summary>Whether a call that is not run gets the counter, as in <c>copy.ChargeTo(_trace)</c>, or updates it through its object.</summary>
+    public bool MayBeUpdatedBy(State state, UnknownCall call)
+    {
+        if (call.Callee.IsLibrary || call.Callee.Has(CalleeTraits.Annotated | CalleeTraits.Constructor))
+            return false;
+        var given = call.Arguments.Where(argument =>
+            argument != call.Receiver && (!Counter.IsCounter || state[argument].IsReferenceCell)
+        );
+        var getsOwner =
+            call.Receiver?.Role != InputRole.This
+            && state.Reach(call.Arguments).Exists(part => part.Role == InputRole.This);
+        return given.Any(argument => (state.Referent(argument) as Symbol)?.Field == Counter)
+            || (
+                getsOwner
+                && call.Callee.Body is { } body
+                && CallTree.Contains(body, use => use.Data == Counter, inner => inner.IsFollowable)
+            );
+    }
 
     public bool IsNested(Field collection) => Nestings.Exists(nesting => nesting.Inner == collection);
 

@@ -70,13 +70,6 @@ internal static class Arithmetic
                 return Value.Zero;
             }
 
-            // Two sizes of an element are compared as sums, so '<< 1' has to equal '* 2'.
-            if (
-                function == "<<"
-                && b is { IsPoint: true, Min: >= 0 and < 31 }
-                && path.Explorer.Options.Counter is not null
-            )
-                return Multiply(path, left, Value.Of(1 << (int)b.Min));
             if (function == "*" && (path.Facts.Is(left, 0) || path.Facts.Is(right, 0)))
                 return Value.Zero;
             if (a.IsPoint && b.IsPoint && Fold(function, (long)a.Min, (long)b.Min) is { } folded)
@@ -143,7 +136,7 @@ internal static class Arithmetic
             });
     }
 
-    private static double? Fold(string function, long left, long right) =>
+    public static double? Fold(string function, long left, long right) =>
         function switch
         {
             "*" => (double)left * right,

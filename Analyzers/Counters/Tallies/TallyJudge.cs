@@ -5,7 +5,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Counters.Tallies;
 
 /// <summary>Judges the tally at the end of a path.</summary>
-internal sealed class Reckoning(
+internal sealed class TallyJudge(
     PathRun path,
     List<Measure> measures,
     List<SizeSample> samples,
@@ -41,7 +41,9 @@ internal sealed class Reckoning(
         if (role == MemberRole.Disposal)
             return null;
         if (_tally.Has(TallyFlags.Recounted))
-            return _tally.Reset is { } reset && role == MemberRole.Ordinary ? OfReset(reset) : null;
+            return _tally.Reset is { } reset && role == MemberRole.Ordinary ? OfReset(reset)
+                : _tally.Doubt is { Site: { } call } unseen ? Unclear(call, unseen.Cause)
+                : null;
         if (HasNothingToSubtract())
             return null;
         if (_tally.Clearing is { } clearing)
@@ -50,6 +52,10 @@ internal sealed class Reckoning(
         var drifts = _tally.Drifts.ToList();
         if (drifts.Count == 0 || (role == MemberRole.Constructor && Changes.Count == 0))
             return null;
+
+        // After '_heads[id] = new Version(bytes, older: _heads[id]);', one element stands for a chain of them.
+        if (Changes.Find(StaysInSuccessor) is { } linked)
+            return new(MismatchKind.Disagreement, linked.Site, path.Node, "an element keeps the one that it replaces");
 
         // The measure that comes closest shows best what was meant. If an element was changed, the measure must be one
         // of its own collection: that of a mirror drifts too, and has no formula for the element.
@@ -61,6 +67,13 @@ internal sealed class Reckoning(
             .First();
         return OfDrift(drifts[best], measures[best], isInLoop);
     }
+
+    private bool StaysInSuccessor(ElementChange removal) =>
+        IsReplaced(removal)
+        && Changes.Exists(next =>
+            next.Kind == ChangeKind.Inserted
+            && path.State.Contents(next.ElementIn(path.State)).Skip(1).Contains(removal.ElementIn(path.State))
+        );
 
     /// <summary>Under <c>if (_bytes == 0)</c>, the elements that leave have no size.</summary>
     private bool HasNothingToSubtract() =>
@@ -142,29 +155,17 @@ internal sealed class Reckoning(
         if (wrongSizes.Find(path, measure, drift, isInLoop) is { } miscounted)
             return Fault(miscounted, measure, "another amount is counted for it") with { DependsOnCallers = !isInLoop };
 
-        // Unknown values on both sides may be equal. So may two functions that are not run.
-        var hasBothSigns = variable.Any(term => term.Factor < 0) && variable.Any(term => term.Factor > 0);
-        // So may '(n + 7) & ~7' and '(n + 7) / 8 * 8'.
-        var isAllComputed = variable.All(term =>
-            term.Symbol.Formula?.Function is "/" or "%" or "&" or "|" or ">>" or "*"
-        );
-        var mayCancel =
-            hasBothSigns
-            && (
-                isAllComputed
-                || variable.Any(term => term.Symbol is { Doubt: not null } or { Formula.Function: OpaqueFunction })
-            );
+        var hasBothSigns = variable is not [] && SignOf(variable) == 0;
         var isFromElements = variable.All(term => measured.Exists(change => ReaderOf(change).Explains(term.Symbol)));
         culprit ??= isFromElements && !hasBothSigns ? first : null;
-        // 'item.End - item.Start' may be the length of the item.
-        var isDifference =
-            Changes is [_] && isFromElements && _tally.Counted.Terms is [_, _] bounds && SignOf(bounds) == 0;
-        // '_items[key] = Tombstone' may add nothing.
-        var isOfSharedObject =
-            drift.Terms is [({ Parent: { } shared } length, _)]
-            && length.Field == Field.Count
-            && shared.Parent == path.State.Statics;
-        if (culprit is null || mayCancel || isDifference || isOfSharedObject)
+
+        // A size is a sum of positive terms, so 'item.End - item.Start' cannot be compared with one.
+        var isNoSize =
+            Changes is [_] && isFromElements && _tally.Counted.Terms is [_, ..] counted && SignOf(counted) == 0;
+        var mayBeZero =
+            FreeSizes.AreDecidedByProgram(path.State, drift)
+            || (hasBothSigns && FreeSizes.MayCancel(path.Facts, drift));
+        if (culprit is null || isNoSize || mayBeZero)
             return Unclear(
                 update,
                 Remedy.ShareSize.For("it is not known whether this amount is the size of the element")
@@ -183,26 +184,11 @@ internal sealed class Reckoning(
     /// <summary>Whether the sizes that have entered and left may add up to nothing. A caller can choose an argument for which they do not.</summary>
     private bool MayNeedNoUpdate(Value drift)
     {
-        var (entered, left) = (InputsOf(sign: -1), InputsOf(sign: 1));
-
-        // '_queue.Enqueue(EndMarker)'
-        if (left is [])
-            return entered is not [] && entered.TrueForAll(size => size.Root == path.State.Statics);
-
-        // '_slots[i] = slot.AsBusy()', '_parts[i] = whole[..at]', or 'if (old.SequenceEqual(item)) _map[key] = item;'
-        return entered.Exists(size => size.Doubt is not null || !IsFromParameter(size))
-            || path.Facts.All.Keys.OfType<Symbol>()
-                .Any(test => Reads(test, entered, left) && Reads(test, left, entered));
-
-        List<Symbol> InputsOf(int sign) =>
-            [.. drift.Terms.Where(term => term.Factor * sign > 0).SelectMany(term => term.Symbol.Inputs)];
-
-        // A test of what both sides share, such as their key, does not compare them.
-        static bool Reads(Symbol test, List<Symbol> sizes, List<Symbol> others) =>
-            test.Inputs.Any(input =>
-                sizes.Exists(size => size.Holders.Contains(input))
-                && !others.Exists(size => size.Holders.Contains(input))
-            );
+        // '_slots[i] = slot.AsBusy()', or '_parts[i] = whole[..at]'
+        var entered = drift.Terms.Where(term => term.Factor < 0).SelectMany(term => term.Symbol.Inputs);
+        var mayKeepSize =
+            SignOf(drift.Terms) == 0 && entered.Any(size => size.Doubt is not null || !IsFromParameter(size));
+        return mayKeepSize || FreeSizes.AreDecidedByProgram(path.State, drift);
     }
 
     /// <summary>Why an element may have no size in this counter. Null if it has one.</summary>
@@ -216,14 +202,8 @@ internal sealed class Reckoning(
                 )
             );
 
-        // Every update is under a test that this element has failed, such as 'if (mail is Data data)'.
-        var tests = PathTests.OfElement(path, ReaderOf(change));
-        var counted = Measures.SizedChanges(samples).FindAll(other => other.Collection == change.Collection);
-        return counted is not [] && counted.TrueForAll(other => other.Tests.Excludes(tests))
-            ? Unclear(
-                change.Site,
-                Remedy.SplitCollection.For("the size of the element is counted only if it passes a test")
-            ) with
+        return new ElementDoubts(path, change, samples).Find() is { } reason
+            ? Unclear(change.Site, reason) with
             {
                 Change = change.Kind,
             }
@@ -279,7 +259,7 @@ internal sealed class Reckoning(
     public static bool IsOfCaller(State state, Symbol entry) =>
         state.Contents(entry).Prepend(entry).Any(IsFromParameter);
 
-    private static bool IsFromParameter(Symbol input) => input.Root is { IsArgument: true, Role: not InputRole.This };
+    private static bool IsFromParameter(Symbol input) => input.Root.IsParameter;
 
     private EntryReader ReaderOf(ElementChange change) => new(path, change.Collection, change.Entry!);
 
@@ -346,94 +326,4 @@ internal sealed class Reckoning(
             : reader.FormulasFor(amount) is [var formula, ..] ? $"'{formula.Text}' is {verb}"
             : $"another amount is {verb}";
     }
-}
-
-/// <summary>A path on which a counter does not match its collections, or may not.</summary>
-internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, string Reason)
-{
-    public const string NoElement =
-        "this amount matches no element that enters or leaves the collections which it measures";
-
-    public Mismatch(MismatchKind kind, Site site, PathNode node, Reason doubt)
-        : this(kind, site, node, doubt.Text) => Remedy = doubt.Remedy;
-
-    /// <summary>The advice, if it is shown as a doubt.</summary>
-    public Remedy Remedy { get; init; } = Remedy.ShareSize;
-
-    /// <summary>If only the counter changes: 1 if it grows, and -1 if it shrinks.</summary>
-    public int Sign { get; init; }
-
-    /// <summary>It is a fault only if no caller does the rest, or knows more about the element.</summary>
-    public bool DependsOnCallers { get; init; }
-
-    /// <summary>Only the counter changes, by the sizes of what the object still holds. That may end the use of a trace.</summary>
-    public bool IsFromContent { get; init; }
-
-    /// <summary>The element, or a part of it, comes from the caller.</summary>
-    public bool IsOfArgument { get; init; }
-
-    /// <summary>Another element has taken the place of the one that is not subtracted.</summary>
-    public bool IsReplacement { get; init; }
-
-    /// <summary>What has happened to the collection at the site.</summary>
-    public ChangeKind? Change { get; init; }
-
-    /// <summary>The counter has changed too, by the wrong amount.</summary>
-    public bool HasUpdate { get; init; }
-
-    /// <summary>The change, if one more update of the counter would settle it.</summary>
-    public ChangeKind? Uncounted => HasUpdate || IsReplacement ? null : Change;
-
-    /// <summary>The counter is set to zero, and these collections may be empty. Null for any other mismatch.</summary>
-    public List<Field>? EmptyAtReset { get; init; }
-
-    /// <summary>The collections that are known to have elements at that point.</summary>
-    public List<Field> FilledAtReset { get; init; } = [];
-
-    /// <summary>The compiler's symbol for the member that was checked. The site may be in a helper of it.</summary>
-    public object? Member { get; init; }
-
-    /// <summary>The fault that an undecided path would be. It is only for explanations.</summary>
-    public string? Suspicion { get; init; }
-
-    /// <summary>The fault of an update that is known to be for an element.</summary>
-    public Mismatch AsStray() =>
-        this with
-        {
-            Kind = MismatchKind.Fault,
-            Reason =
-                Sign > 0 ? "a size is added, and no element enters" : "a size is subtracted, and no element leaves",
-        };
-
-    public Mismatch Undecided(Reason reason) =>
-        this with
-        {
-            Kind = MismatchKind.Unclear,
-            Reason = reason.Text,
-            Remedy = reason.Remedy,
-            Suspicion = Kind == MismatchKind.Fault ? Reason : Suspicion,
-        };
-}
-
-internal enum MismatchKind
-{
-    Fault,
-
-    /// <summary>It is a fault only if an <c>await</c> or a delegate call throws.</summary>
-    OnException,
-
-    /// <summary>This path is undecided.</summary>
-    Unclear,
-
-    /// <summary>The exploration has not finished.</summary>
-    OutOfBudget,
-
-    /// <summary>The counter changes, and no collection does. This path is undecided.</summary>
-    OtherAmount,
-
-    /// <summary>The size is not known, so the whole counter is undecided.</summary>
-    Disagreement,
-
-    /// <summary>A removal may leave its subtraction to this member, so the whole counter is undecided.</summary>
-    InFlight,
 }

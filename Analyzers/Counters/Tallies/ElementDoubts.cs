@@ -1,0 +1,47 @@
+using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Execution;
+using MemTrace.Analyzers.Paths.Ir;
+
+namespace MemTrace.Analyzers.Counters.Tallies;
+
+/// <summary>Tells why the size that other members count may not be that of the element of one change.</summary>
+internal sealed class ElementDoubts(PathRun path, ElementChange change, List<SizeSample> samples)
+{
+    private readonly Value _element = change.ElementIn(path.State);
+
+    /// <summary>Null if the element has that size.</summary>
+    public Reason? Find() =>
+        FailsTestOfUpdates() ? Remedy.SplitCollection.For("the size of the element is counted only if it passes a test")
+        : MayBeOfOtherClass() ? Remedy.ShareSize.For("the size of the element depends on its class")
+        : null;
+
+    /// <summary>Every update is under a test that this element has failed, such as <c>if (!item.IsPinned)</c>.</summary>
+    private bool FailsTestOfUpdates()
+    {
+        var tests = PathTests.OfElement(path, new(path, change.Collection, change.Entry!));
+        var counted = Measures.SizedChanges(samples).FindAll(other => other.Collection == change.Collection);
+        return counted is not [] && counted.TrueForAll(other => other.Tests.Excludes(tests));
+    }
+
+    /// <summary>A size such as <c>put.Data.Length</c> holds for one class. Code that drops any element without a look is still wrong.</summary>
+    private bool MayBeOfOtherClass()
+    {
+        if (change.Collection.ValueType is not { } declared)
+            return false;
+        var read = path.State[_element]
+            .Fields.Select(part => part.Field)
+            .Where(field => field.Member is not null)
+            .ToList();
+        if (_element is Symbol { Source: SymbolSource.Created, Type: { } made })
+            return !declared.IsSubtypeOf(made)
+                && read.Exists(field => field.Kind == FieldKind.Computed || Lacks(made, field));
+        var isClassTested = path.Facts.All.Keys.Any(test =>
+            test is Symbol { Formula: { Function: IrType, Operands: [var tested] } }
+            && tested == _element
+            && path.Facts.Is(test, 0)
+        );
+        return (isClassTested || path.State.Tally.Update is not null) && read.Exists(field => Lacks(declared, field));
+    }
+
+    private static bool Lacks(IrType type, Field field) => type.Declared(new(field.Name)).Type is null;
+}
