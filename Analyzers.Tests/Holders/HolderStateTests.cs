@@ -42,6 +42,7 @@ public sealed class HolderStateTests
     )]
     [InlineData("byte[] _kept;", "if (n < 16) return; _kept = data[..n];")]
     [InlineData("byte[] _kept;", "_kept = data[4..^4];")]
+    [InlineData("byte[] _kept;", "_kept = new System.Buffers.SequenceReader<byte>(new(data)).UnreadSpan.ToArray();")]
     [InlineData(Budget, "var fits = TryTake(data.Length); if (!fits && n > 0) _kept.Enqueue(data);")]
     [InlineData(Budget, "if (TryTake(data.Length)) return; _kept.Enqueue(data);")]
     [InlineData(CountedQueue, "_ = new Timer(state => Add((byte[])state), data.ToArray(), 1000, -1);")]
@@ -53,6 +54,11 @@ public sealed class HolderStateTests
         Assert.Equal([HolderState.Uncounted], OpenStates(members, statement));
 
     [Theory]
+    [InlineData("Memory<byte> _kept;", "_kept = data.ToArray().AsMemory(n, 8);")]
+    [InlineData(
+        "IEnumerator<int> _kept; IEnumerator<int> Walk(byte[] all) { yield return all.Length; }",
+        "_kept = Walk(data.ToArray());"
+    )]
     [InlineData("", "AppContext.SetData(\"page\", data);")]
     [InlineData("", "AppDomain.CurrentDomain.ProcessExit += (_, _) => data.GetHashCode();")]
     [InlineData("Stream _kept; class Body(byte[] all) : MemoryStream(all);", "_kept = new Body(data);")]
@@ -78,6 +84,11 @@ public sealed class HolderStateTests
     [InlineData("byte[] _kept;", "_kept = data[(n * 8)..((n + 1) * 8)];")]
     [InlineData("byte[] _kept;", "_kept = data.AsSpan(data.Length - 4).ToArray();")]
     [InlineData(Budget, "var fits = TryTake(data.Length); if (!fits) return; _kept.Enqueue(data);")]
+    [InlineData("byte[] _kept;", "_kept = data.ToArray().AsMemory(n, 8).ToArray();")]
+    [InlineData(
+        "byte[] _kept; long _charge; byte[] Count(byte[] all) { _charge = all.Length; trace.Add(_charge); return all; }",
+        "_kept = Count(data.ToArray());"
+    )]
     public void Nothing_is_open_where_no_uncounted_payload_stays(string members, string statement) =>
         Assert.Empty(OpenStates(members, statement));
 

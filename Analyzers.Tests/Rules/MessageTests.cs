@@ -90,6 +90,10 @@ public sealed class MessageTests
             + "Give both members the same attributes."
     )]
     [InlineData(
+        "public interface IPages { [LendsMemory] bool TryGet(out int version, out byte[] page); }",
+        "[LendsMemory] does not apply here: the method returns its data in the parameter 'page'. Move or remove the attribute."
+    )]
+    [InlineData(
         "[ReportsMemory] public static void Charge() { }",
         "[ReportsMemory] does not apply here: a static method has no receiver. Move or remove the attribute."
     )]

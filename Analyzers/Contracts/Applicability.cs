@@ -54,6 +54,8 @@ internal static class Applicability
 
     private static string? OfMethod(MemoryMark mark, IMethodSymbol method) => mark.Kind switch
     {
+        MemoryAttributeKind.Tracks or MemoryAttributeKind.Lends when OutputBeside(method) is { } output =>
+            $"the method returns its data in the parameter '{output.Name}'",
         MemoryAttributeKind.Tracks => OfResult(mark, method),
         MemoryAttributeKind.Owns or MemoryAttributeKind.Counts => "it is not valid on a method",
         MemoryAttributeKind.Lends => method.MethodKind == MethodKind.Constructor ? "it is not valid on a constructor" : OfBorrow(ResultTypes.Of(method)),
@@ -61,6 +63,12 @@ internal static class Applicability
         MemoryAttributeKind.Shares => NoReceiver(method) ?? NoResult(method),
         _ => NoReceiver(method) ?? OfWhen(mark, method),
     };
+
+    /// <summary>The parameter that has the data in <c>bool TryGet(int key, out Page page)</c>.</summary>
+    private static IParameterSymbol? OutputBeside(IMethodSymbol method) =>
+        NoResult(method) is null
+            ? null
+            : method.Parameters.FirstOrDefault(one => one.RefKind == RefKind.Out && !ResultTypes.IsPlainValue(one.Type));
 
     private static string? OfResult(MemoryMark mark, IMethodSymbol method)
     {

@@ -65,8 +65,11 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
     /// <summary>A constructor reads back what it has written: <c>_samples = copy; trace.Add(_samples.Length);</c>.</summary>
     public Node? Load(Node? owner, Slot slot, ITypeSymbol? type)
     {
-        var written = Function.IsConstructor && owner == This ? owner?.In.FindLast(write => write.Slot == slot) : null;
-        return Link(written?.From, Link(owner, Value(type), EdgeKind.Load, slot));
+        var value = Link(owner, Value(type), EdgeKind.Load, slot);
+
+        // _charge = copy.Length; trace.Add(_charge); the solver follows no size into a field.
+        var readsOwnWrite = owner == This && (Function.IsConstructor || value?.Shape.Kind == ShapeKind.Number);
+        return Link(readsOwnWrite ? owner?.In.FindLast(write => write.Slot == slot)?.From : null, value);
     }
 
     /// <summary>A write of a constant gets an edge too, because it empties the field.</summary>

@@ -39,9 +39,10 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     /// <summary>It may compute each element when that is asked for.</summary>
     public bool IsLazy => type.Name is "IEnumerable" or "IAsyncEnumerable";
 
-    /// <summary>A lazy sequence whose elements capture nothing. So what it captures stays behind when it is enumerated.</summary>
+    /// <summary>A lazy sequence or an enumerator whose elements capture nothing. So what it captures stays behind when it is enumerated.</summary>
     public bool IsQuery =>
-        IsLazy && Parts is [{ Kind: ShapeKind.Object or ShapeKind.Number or ShapeKind.Empty or ShapeKind.Text }];
+        (IsLazy || type.Name is "IEnumerator")
+        && Parts is [{ Kind: ShapeKind.Object or ShapeKind.Number or ShapeKind.Empty or ShapeKind.Text }];
 
     /// <summary>The bytes of one element of a buffer. One if that is not known.</summary>
     public byte ElementSize =>

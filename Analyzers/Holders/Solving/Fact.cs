@@ -23,6 +23,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
 
     public Extent Extent { get; init; }
 
+    /// <summary>The value is a few bytes of a larger copy, which it keeps alive.</summary>
+    public bool ViewsLargeCopy { get; init; }
+
     /// <inheritdoc cref="Edge.IsPossible"/>
     public bool IsPossible { get; init; }
 
@@ -41,7 +44,7 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     public bool IsSize => Content is Content.Size or Content.NegatedSize;
 
     /// <summary>A short view still keeps its whole buffer alive, so only a copy can be minor.</summary>
-    public bool IsMinor => IsCopy && Extent >= Extent.Small;
+    public bool IsMinor => IsCopy && Extent >= Extent.Small && !ViewsLargeCopy;
 
     /// <summary>A delegate will return the payload, and does not keep it.</summary>
     public bool IsDeferred => Path?.Slots.Contains(Slot.Returned) == true;

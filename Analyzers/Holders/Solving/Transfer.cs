@@ -77,12 +77,14 @@ internal sealed class Transfer(PayloadTypes types)
     private static Fact OfBuffer(Edge edge, Fact fact)
     {
         var isCopied = edge.Kind != EdgeKind.View;
+        var narrowsCopy = fact is { IsCopy: true, Extent: Extent.Whole } && edge.Extent == Extent.Small;
 
         // What is copied out of a scratch buffer has its own size again.
         var before = isCopied && fact.Extent == Extent.Fixed ? Extent.Whole : fact.Extent;
         return PayloadTypes.AsBufferIn(edge.To.Shape, fact) with
         {
             Extent = before > edge.Extent ? before : edge.Extent,
+            ViewsLargeCopy = !isCopied && (fact.ViewsLargeCopy || narrowsCopy),
             IsCopy = fact.IsCopy || isCopied,
             IsTracked = fact.IsTracked && !isCopied,
             Acquisition = isCopied ? new(edge.Syntax, edge.Function) : fact.Acquisition,

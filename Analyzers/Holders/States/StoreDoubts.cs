@@ -28,6 +28,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
                 Undecided,
                 "the length of the copy is computed, and may be only a few bytes"
             ),
+            { ViewsLargeCopy: true } => new(Undecided, "it is a short view, which may keep the whole copy alive"),
             _ => Contradictions.In(chain),
         };
 
