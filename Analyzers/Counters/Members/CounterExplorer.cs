@@ -94,7 +94,6 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             var check = new CounterCheck(model.Measures, model.Samples, RoleOf(method, model.Users.Counter));
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
             HasMatchedRemoval |= check.SubtractsRemovals;
-
             needsDetail |= check.ResetsAfterRemovals;
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))

@@ -28,17 +28,7 @@ internal static class Extents
             : null;
         if (arguments.FirstOrDefault(argument => argument.Value is IRangeOperation) is { } range)
             return OfRange(buffer, range.Value);
-        var start = arguments
-            .FirstOrDefault(argument =>
-                argument.Parameter?.Name
-                    is "start"
-                        or "startIndex"
-                        or "index"
-                        or "offset"
-                        or "sourceIndex"
-                        or "srcOffset"
-            )
-            ?.Value;
+        var start = arguments.FirstOrDefault(IsStart)?.Value;
         return arguments.FirstOrDefault(IsLength)?.Value is { } length
                 ? OrPiece(
                     new SliceLength(buffer).Between(null, length),
@@ -65,6 +55,9 @@ internal static class Extents
             Extent.Limited => Allocation.Limited,
             _ => length?.ConstantValue.HasValue == true ? Allocation.Fixed : Allocation.New,
         };
+
+    private static bool IsStart(IArgumentOperation argument) =>
+        argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset";
 
     private static bool SkipsBytes(IOperation? start) =>
         ExpressionBuilder.WithoutConversions(start) is { ConstantValue.Value: not 0 };

@@ -59,7 +59,9 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         if (_method.IsGenericMethod || _method.ContainingType.IsGenericType)
             new SignatureFlows(call, writer).Build();
 
-        new LibraryCallbacks(call, writer).Build(); // pages.Clone() has the same objects in a new array, and its signature does not say so.
+        new LibraryCallbacks(call, writer).Build();
+
+        // pages.Clone() has the same objects in a new array, and its signature does not say so.
         if (Self?.Shape.Kind == ShapeKind.Container && _method.HasTag("clones"))
         {
             writer.Link(Self, call.Results[0], EdgeKind.Collect);

@@ -24,10 +24,8 @@ internal sealed class LibraryCallbacks(FlowCall call, GraphWriter writer)
     private void AddCallback(Node callback, List<Node?> states)
     {
         // QueueUserWorkItem(callback, state) passes its object to the callback that takes one.
-        foreach (
-            var taken in (callback.Shape.Type as INamedTypeSymbol)?.DelegateInvokeMethod?.Parameters.Where(IsUntyped)
-                ?? []
-        )
+        var signature = (callback.Shape.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
+        foreach (var taken in signature?.Parameters.Where(IsUntyped) ?? [])
             states.ForEach(state => writer.Link(state, callback, EdgeKind.Invoke, Slot.At(taken.Ordinal + 1)));
 
         var result = call.ValueAt(0);

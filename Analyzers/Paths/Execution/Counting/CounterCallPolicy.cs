@@ -105,7 +105,6 @@ internal static class CounterCallPolicy
         if (isConstructor)
             return callee.Body?.Code.Length <= MaxLength;
         var isValue = callee.Property is not null || path.Instruction.Type?.Has(TypeTraits.Number) == true;
-
         return isValue && callee.IsSmall && !callee.Body!.Code.Any(instruction => instruction.Op == OpCode.Branch);
     }
 }
