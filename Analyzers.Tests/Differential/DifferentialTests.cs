@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Tests.Differential.Judging;
 using MemTrace.Analyzers.Tests.Differential.Programs;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Differential;
 
@@ -17,7 +18,7 @@ public sealed class DifferentialTests
         .. Grammar.Names.Select(name => KeyValuePair.Create<string, Func<int, ProofProgram>>(name, Grammar.Named(name).Generate)),
     ]);
 
-    public static TheoryData<string> GeneratorNames => [.. Generators.Keys];
+    public static TheoryData<string> GeneratorNames => [.. LongTests.Sample(Generators.Keys)];
 
     [Theory]
     [MemberData(nameof(GeneratorNames))]

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -14,6 +15,7 @@ internal static class BareProject
         params IEnumerable<(string Name, string Content)> files
     )
     {
+        LongTests.SkipUnlessEnabled();
         using UserFolder user = new();
         user.Write(
             "Bare/Bare.proj",

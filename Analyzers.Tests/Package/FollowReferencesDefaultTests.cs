@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -22,6 +23,7 @@ public sealed class FollowReferencesDefaultTests
         bool writesGeneratedFiles
     )
     {
+        LongTests.SkipUnlessEnabled();
         using UserFolder user = new();
         user.Write(
             "Bare.proj",

@@ -524,8 +524,9 @@ namespace ElementOfAnyClassIsDropped.Faulty
 
         public void Add(byte[] data)
         {
-            _items.Enqueue(new Put(data));
-            _bytes += data.Length;
+            var item = new Put(data);
+            _items.Enqueue(item);
+            _bytes += item.Data.Length;
         }
 
         public void Drop() => _items.Dequeue(); // MT2008
