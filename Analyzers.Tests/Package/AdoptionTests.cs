@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -26,7 +25,6 @@ public sealed class AdoptionTests(Consumers consumers)
     [Fact]
     public async Task DotNetFormat_AttributesOnly_AnnotatesOwnersAndLeavesTheLeak()
     {
-        LongTests.SkipUnlessEnabled();
         Assert.Equal(["MT2001", "MT2001"], consumers.Findings(Consumers.Pools).Select(finding => finding.RuleId));
 
         DotNetResult format = await consumers.RunAsync(

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Tests.Rules;
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -10,7 +9,6 @@ public sealed class CodeFixTests(Consumers consumers)
     [Fact]
     public async Task DotNetFormat_AFaultOfEachFixableRule_IsFixedAndTheRebuildIsClean()
     {
-        LongTests.SkipUnlessEnabled();
         string[] rules = [.. FaultySources.ByRule.Keys.Order(StringComparer.Ordinal)];
 
         // The one fix for MT5001 is that of MT3001.

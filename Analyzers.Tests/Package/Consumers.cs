@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -88,6 +89,8 @@ public sealed class Consumers : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (!LongTests.AreEnabled)
+            return;
         LayOut();
         Feed = await ReadmeInstall.CreateFeedAsync(_user);
         Feed.AddRestored("netstandard.library");

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -37,7 +36,6 @@ public sealed class FollowReferencesTests(Consumers consumers)
     [Fact]
     public async Task Severity_SetInTheLowestProject_AppliesAndNothingCompilesAgain()
     {
-        LongTests.SkipUnlessEnabled();
         string solution = Create("FollowerSeverity", Outbox(Keeps));
         Write(solution, "Queues/.editorconfig", "[*.cs]\ndotnet_diagnostic.MT1010.severity = warning");
 
@@ -48,7 +46,6 @@ public sealed class FollowReferencesTests(Consumers consumers)
     [Fact]
     public async Task AnnotationFile_WithAWrongLine_IsReportedOnlyByItsProject()
     {
-        LongTests.SkipUnlessEnabled();
         string solution = Create("FollowerTypo", Outbox(""));
         Write(solution, "Storage/MemTrace.Annotations.Wrong.txt", "no attribute at all");
 
@@ -61,7 +58,6 @@ public sealed class FollowReferencesTests(Consumers consumers)
     public async Task GeneratedFile_IsListedUntilItIsStale()
     {
         const string Generated = "RegexGenerator.g.cs";
-        LongTests.SkipUnlessEnabled();
         string solution = Create("FollowerGenerated", Outbox(""));
         string list = consumers.Folder(solution + "/Storage/obj/Debug/net10.0/memtrace/Storage.list");
         Write(

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Tests.Docs;
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -13,7 +12,6 @@ public sealed class RecipeTests(Consumers consumers)
     [Fact]
     public async Task GettingStarted_WarnsFailsFixesAndPasses()
     {
-        LongTests.SkipUnlessEnabled();
         const string Project = "GettingStarted";
         string[] blocks =
         [
@@ -48,7 +46,6 @@ public sealed class RecipeTests(Consumers consumers)
     [Fact]
     public async Task SarifLogs_HaveTheFindingsOfEachTargetFramework()
     {
-        LongTests.SkipUnlessEnabled();
         const string Project = "TwoFrameworks";
         const string Reader = """
             public static class Reader
@@ -78,7 +75,6 @@ public sealed class RecipeTests(Consumers consumers)
     [InlineData("Declared", "namespace MemTrace { class TracksMemoryAttribute : Attribute { } }")]
     public async Task OldCompiler_InModeNone_BuildsAnnotatedCode(string project, string attributes)
     {
-        LongTests.SkipUnlessEnabled();
         consumers.Add(project, "", ("Store.cs", Store), ("Attributes.cs", attributes));
 
         DotNetResult build = await consumers.RunAsync(

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
@@ -78,7 +77,6 @@ public sealed class SecondBuildTests(Consumers consumers)
 
     private string Create(string name, string file, string content)
     {
-        LongTests.SkipUnlessEnabled();
         consumers.Add("Second" + name, "", ("Reader.cs", Source), (file, content));
         return "Second" + name;
     }

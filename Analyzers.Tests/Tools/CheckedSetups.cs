@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Tests.Support;
+
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>One run of <c>memtrace check</c> on a solution whose projects are set up in different ways.</summary>
@@ -57,6 +59,8 @@ public sealed class CheckedSetups(InstalledTool tool) : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (!LongTests.AreEnabled)
+            return;
         tool.WriteProject($"{Folder}/NoPackage", "<MemTracePools>true</MemTracePools>");
         WriteCache("NoPackage", "Cache.Get");
         tool.Write($"{Folder}/NoPackage/Window.cs", Window);

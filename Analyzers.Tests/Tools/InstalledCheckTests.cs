@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using MemTrace.Analyzers.Tests.Package;
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Reports;
 
 namespace MemTrace.Analyzers.Tests.Tools;
@@ -64,7 +63,6 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     [InlineData("check Pooled --pools", 0, "Only pooled buffers were checked")]
     public async Task Without_annotations_it_shows_how_to_annotate_a_cache(string line, int exitCode, string note)
     {
-        LongTests.SkipUnlessEnabled();
         var folder = line.Split(' ')[1];
         tool.WriteProject(folder);
         tool.Write($"{folder}/Sender.cs", CheckedSetups.Sender);
@@ -78,7 +76,6 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     [Fact]
     public async Task Without_annotations_it_names_the_members_that_look_like_caches()
     {
-        LongTests.SkipUnlessEnabled();
         tool.WriteProject("Candidate");
         tool.Write("Candidate/Cache.cs", CacheSources.PageCache.Replace("PageCache", "TileCache"));
 
@@ -88,7 +85,6 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     [Fact]
     public async Task The_documented_fix_command_guards_a_second_disposal()
     {
-        LongTests.SkipUnlessEnabled();
         tool.WriteProject("Fixed", "<MemTracePools>true</MemTracePools>", InstalledTool.Analyzers);
         tool.Write("Fixed/Window.cs", CheckedSetups.Window);
         var command = File.ReadLines(Path.Combine(Repository.Folder, "docs", "ci.md"))

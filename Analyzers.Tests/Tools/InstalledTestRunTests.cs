@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
@@ -27,7 +26,6 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
     [Fact]
     public async Task A_test_project_covers_its_library_and_leaves_the_ordinary_build_to_be_packed()
     {
-        LongTests.SkipUnlessEnabled();
         WriteProjects(
             "Packed",
             "<TargetFrameworks>net10.0;net10.0-windows</TargetFrameworks><GenerateDocumentationFile>true</GenerateDocumentationFile>"
@@ -57,7 +55,6 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
     [Fact]
     public async Task Tests_in_another_language_run_against_the_instrumented_library()
     {
-        LongTests.SkipUnlessEnabled();
         WriteProjects(
             "Basic",
             "<OutDir>../out/lib</OutDir><GeneratePackageOnBuild>true</GeneratePackageOnBuild>",
@@ -82,7 +79,6 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
     [Fact]
     public async Task A_killed_run_leaves_no_instrumented_file_where_a_build_looks()
     {
-        LongTests.SkipUnlessEnabled();
         tool.Write(
             "Killed/Directory.Build.props",
             "<Project><PropertyGroup><UseArtifactsOutput>true</UseArtifactsOutput></PropertyGroup></Project>"
@@ -100,7 +96,6 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
     [Fact]
     public async Task An_interrupted_run_removes_its_build_and_its_temporary_folders()
     {
-        LongTests.SkipUnlessEnabled();
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows cannot send a signal to one process.");
 
         // SIGINT has the same handler, but a test run in the background of a shell ignores it.

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Tools;
@@ -19,6 +20,8 @@ public sealed class InstalledTool : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (!LongTests.AreEnabled)
+            return;
         await Task.WhenAll(PackAsync("Tools/Tool"), PackAsync("CodeFixes"));
         await DotNetAsync(0, "new", "tool-manifest");
         await DotNetAsync(0, "tool", "install", "MemTrace.Tool", "--source", Feed.Folder);
@@ -127,5 +130,6 @@ public sealed class InstalledTool : IAsyncLifetime
     }
 }
 
+[LongTests]
 [CollectionDefinition(nameof(InstalledTool))]
 public sealed class InstalledToolCollection : ICollectionFixture<InstalledTool>;

@@ -1,5 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
-
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>Uses each command on a solution that has never heard of MemTrace.</summary>
@@ -51,7 +49,6 @@ public sealed class InstalledToolTests(InstalledTool tool)
     [Fact]
     public async Task The_installed_tool_checks_explains_and_tests_a_solution()
     {
-        LongTests.SkipUnlessEnabled();
         WriteSolution();
 
         var check = await tool.MemTraceAsync(2, "check", "Shop", "--pools");

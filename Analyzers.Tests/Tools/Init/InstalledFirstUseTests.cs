@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Tests.Docs;
-using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Tools.Init;
 
@@ -9,7 +8,6 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
     [Fact]
     public async Task TheReadme_LeadsToABuildThatFailsOnlyOnANewQueue()
     {
-        LongTests.SkipUnlessEnabled();
         tool.WriteProject("First/Core");
         tool.WriteProject("First/Server", items: """<ProjectReference Include="../Core/Core.csproj" />""");
         tool.Write("First/Core/PageCache.cs", CacheSources.PageCache);

@@ -1,5 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
-
 namespace MemTrace.Analyzers.Tests.Tools.Map;
 
 [Collection(nameof(InstalledTool))]
@@ -21,7 +19,6 @@ public sealed class InstalledStandInTests(InstalledTool tool)
     [Fact]
     public async Task ProjectsThatDoNotLoad_AreMappedAndNamed()
     {
-        LongTests.SkipUnlessEnabled();
         tool.Write("Broken/Old/Old.csproj", OldProject);
         tool.Write("Broken/Old/PageCache.cs", "using System.Collections.Generic;" + CacheSources.PageCache);
         tool.WriteProject("Broken/Future", "<TargetFramework>net99.0</TargetFramework>", ReferenceTo("Old"));
