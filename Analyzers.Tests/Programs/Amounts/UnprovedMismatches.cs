@@ -502,10 +502,14 @@ namespace RemovalRoundsTheOtherWay.Faulty
         public void Add(byte[] item)
         {
             _items.Enqueue(item);
-            _bytes += (item.Length + 7) & ~7;
+            _bytes += (item.Length + 7 & -8);
         }
 
-        public void Drop() => _bytes -= _items.Dequeue().Length / 8 * 8; // MT2008
+        public void Drop()
+        {
+            var item = _items.Dequeue(); // MT2008
+            _bytes -= 8 * (item.Length / 8);
+        }
     }
 }
 

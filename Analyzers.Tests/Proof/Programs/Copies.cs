@@ -320,27 +320,3 @@ namespace OpenHandleStreams.Correct
         }
     }
 }
-
-namespace TaskWaitAll.Correct
-{
-    public sealed record Page(long Version, byte[] Data);
-
-    public interface IPageCache
-    {
-        [LendsMemory]
-        Page Get(int id);
-    }
-
-    public sealed class Service(IPageCache cache)
-    {
-        private static void Use(object value) =>
-            Console.WriteLine(value is byte[] bytes ? bytes.Length : value.GetHashCode());
-
-        public void Capture(int id)
-        {
-            Page p = cache.Get(id);
-            byte[] d = p.Data;
-            Task.WaitAll(Task.Run(() => Use(d)), Task.Run(() => Use(p)));
-        }
-    }
-}

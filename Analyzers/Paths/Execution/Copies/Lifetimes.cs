@@ -44,10 +44,7 @@ internal static class Lifetimes
             print.Read(path.State);
         foreach (var copy in print.Unreachable)
         {
-            // 'var task = Task.Run(() => Use(page)); …; task.Wait();': the wait that ends the borrow is yet to come.
-            var mayBeAwaited =
-                path.State.ObligationOf(copy)?.Kept?.By == RetainedBy.Task && !path.State.Frame.IsAtLoopHeadOfSource;
-            if (mayBeAwaited || (path.State.IsOpen(copy) && !IsFateKnown(path.State, copy)))
+            if (path.State.IsOpen(copy) && !IsFateKnown(path.State, copy))
                 path.State.Flag(copy, CopyFlags.Unreachable);
             else
                 Judge(path, copy, null);
