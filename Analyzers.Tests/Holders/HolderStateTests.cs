@@ -50,6 +50,9 @@ public sealed class HolderStateTests
         "byte[] Pack(byte[] all) { trace.Add(all.Length); var copy = all.ToArray(); trace.Subtract(all.Length); return copy; }",
         "await Stream.Null.WriteAsync(Pack(data));"
     )]
+    [InlineData("byte[] _kept;", "var start = (n + 4); _kept = data[start..];")]
+    [InlineData("byte[] _kept;", "var start = n; n += data[0]; _kept = data[start..n];")]
+    [InlineData("byte[] _kept;", "_kept = data[Console.Read()..Console.Read()];")]
     public void Bytes_that_surely_stay_are_uncounted(string members, string statement) =>
         Assert.Equal([HolderState.Uncounted], OpenStates(members, statement));
 
@@ -59,6 +62,7 @@ public sealed class HolderStateTests
         "IEnumerator<int> _kept; IEnumerator<int> Walk(byte[] all) { yield return all.Length; }",
         "_kept = Walk(data.ToArray());"
     )]
+    [InlineData("byte[] _kept;", "var start = n; n += data[0]; _kept = data[start..(n + 1)];")]
     [InlineData("", "AppContext.SetData(\"page\", data);")]
     [InlineData("", "AppDomain.CurrentDomain.ProcessExit += (_, _) => data.GetHashCode();")]
     [InlineData("Stream _kept; class Body(byte[] all) : MemoryStream(all);", "_kept = new Body(data);")]
@@ -89,6 +93,7 @@ public sealed class HolderStateTests
         "byte[] _kept; long _charge; byte[] Count(byte[] all) { _charge = all.Length; trace.Add(_charge); return all; }",
         "_kept = Count(data.ToArray());"
     )]
+    [InlineData("byte[] _kept;", "var start = Console.Read(); _kept = data[start..(start + 8)];")]
     public void Nothing_is_open_where_no_uncounted_payload_stays(string members, string statement) =>
         Assert.Empty(OpenStates(members, statement));
 

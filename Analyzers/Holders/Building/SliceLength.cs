@@ -24,13 +24,22 @@ internal sealed class SliceLength(IOperation? buffer)
         var open = sum.Where(term => ConstantOf(term.Number) is null)
             .GroupBy(
                 term => TextOf(term.Number),
-                (text, same) => (Text: text, same.First().Number, Factor: same.Sum(term => term.Factor))
+                (text, same) =>
+                    (
+                        Text: text,
+                        same.First().Number,
+                        Factor: same.Sum(term => term.Factor),
+                        Reads: same.Select(term => term.Number)
+                    )
             )
             .ToLookup(term => Math.Sign(term.Factor));
-        if (constant > Constants.MaxSmallLength || (constant < 0 && !open[1].Any()))
+
+        // 'var start = at; at += size; data[start..at]' only looks empty, because one text has two values.
+        var looksEmpty = !open[1].Any() && (constant < 0 || (constant == 0 && open[0].Any() && !open[-1].Any()));
+        if (constant > Constants.MaxSmallLength || looksEmpty)
             return Extent.Whole;
         if (open[1].All(term => term.Factor == 1 && HasSmallMaximum(term.Number)))
-            return Extent.Small;
+            return open[0].Any(cancelled => MayDiffer(cancelled.Reads)) ? Extent.Limited : Extent.Small;
 
         // In 'data[Math.Max(0, data.Length - 8)..]', the start is a function of the end.
         var inStart = open[-1].SelectMany(term => term.Number.Descendants()).Select(TextOf);
@@ -38,6 +47,22 @@ internal sealed class SliceLength(IOperation? buffer)
             ? Extent.Limited
             : Extent.Whole;
     }
+
+    /// <summary>Whether expressions with the same text may have different values.</summary>
+    private static bool MayDiffer(IEnumerable<IOperation?> same)
+    {
+        var reads = same.OfType<IOperation>().Distinct().ToList();
+        var areApart = reads.Select(read => StatementOrder.StatementOf(read.Syntax)).Distinct().Count() > 1;
+        return reads is [var first, _, ..]
+            && first.DescendantsAndSelf().Any(part => part is IInvocationOperation || (areApart && MayChange(part)));
+    }
+
+    private static bool MayChange(IOperation part) =>
+        part is IMemberReferenceOperation
+        || (part.Syntax is IdentifierNameSyntax variable && UsesOf(variable).Any(Assignments.MayBeWritten));
+
+    private static List<IdentifierNameSyntax> UsesOf(IdentifierNameSyntax variable) =>
+        [.. Locals.NamesIn(StatementOrder.FunctionOf(variable) ?? variable, variable.Identifier.ValueText)];
 
     /// <summary>Null stands for the length of the buffer. A local that is set once stands for its value.</summary>
     private static IEnumerable<(IOperation? Number, double Factor)> TermsOf(
@@ -53,7 +78,7 @@ internal sealed class SliceLength(IOperation? buffer)
             ILocalReferenceOperation { Syntax: IdentifierNameSyntax name }
                 when !MayBeLimited(number) && Locals.ValueOf(name) is { } value =>
             [
-                (number.SemanticModel!.GetOperation(value), 1),
+                (number.SemanticModel!.GetOperation(value.Bare), 1),
             ],
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Hat } fromEnd => [(null, 1), (fromEnd.Operand, -1)],
             IBinaryOperation { LeftOperand: var left, RightOperand: var right } binary => binary.OperatorKind switch
@@ -89,9 +114,7 @@ internal sealed class SliceLength(IOperation? buffer)
     /// <summary>A large value does not get here, as after <c>if (n > 16) return;</c>, or the statement with the test sets the variable.</summary>
     private static bool IsLimitedByTest(IdentifierNameSyntax variable, SemanticModel model)
     {
-        var uses = Locals
-            .NamesIn(StatementOrder.FunctionOf(variable) ?? variable, variable.Identifier.ValueText)
-            .ToList();
+        var uses = UsesOf(variable);
         var tests = uses.Select(use => use.Parent!)
             .Where(test => IfLarge(test) is not null)
             .Select(StatementOrder.StatementOf)
