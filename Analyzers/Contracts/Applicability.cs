@@ -65,7 +65,7 @@ internal static class Applicability
     };
 
     /// <summary>The parameter that has the data in <c>bool TryGet(int key, out Page page)</c>.</summary>
-    private static IParameterSymbol? OutputBeside(IMethodSymbol method) =>
+    public static IParameterSymbol? OutputBeside(IMethodSymbol method) =>
         NoResult(method) is null
             ? null
             : method.Parameters.FirstOrDefault(one => one.RefKind == RefKind.Out && !ResultTypes.IsPlainValue(one.Type));
@@ -119,6 +119,7 @@ internal static class Applicability
         MemoryAttributeKind.Owns => ResultTypes.IsPlainValue(field.Type) ? "a number or a 'bool' cannot be a copy" : null,
         MemoryAttributeKind.Bytes => OfBytesMember(field, field.Type),
         MemoryAttributeKind.Counts => OfCounter(field.Type),
+        MemoryAttributeKind.Lends => "it is not valid on a field, but on the members that return its values, or on a property that replaces the field",
         _ => "it is not valid on a field",
     };
 
