@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
+using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Holders;
@@ -53,6 +54,70 @@ public sealed class HolderLimitTests
             [(HolderKind.Field, HolderState.Uncounted), (HolderKind.Unchecked, HolderState.Undecided)],
             holders.Select(holder => (holder.Kind, holder.State))
         );
+    }
+
+    [Theory]
+    [InlineData(30, false)]
+    [InlineData(40, true)]
+    public void ManyCallersOfManyStores_AreCutOffAndKeepTheWarning(int ways, bool isCutOff)
+    {
+        var source = $$"""
+            public class Reader(ICache cache)
+            {
+                private static readonly List<byte[]> s_kept = [];
+                public void Read() { {{Repeat(ways, id => $"Keep(cache.Get({id}));")}} }
+                private void Keep(Page page) { {{Repeat(ways, _ => "s_kept.Add(page.Data);")}} }
+            }
+            """;
+
+        var holders = In(Project("App", Cache + source));
+
+        Assert.Equal(("s_kept", HolderState.Uncounted), (holders[0].Symbol.Name, holders[0].State));
+        Assert.Equal(Math.Min(ways * ways, ChainSearch.MaxChainsOfHolder), holders[0].Stores.Length);
+        Assert.Equal(isCutOff, holders.Any(holder => holder.Kind == HolderKind.Unchecked));
+    }
+
+    [Fact]
+    public void ManySourcesOfManyValues_AreCutOffAndKeepTheWarning()
+    {
+        var source = $$"""
+            public class Reader(ICache cache)
+            {
+                private Page? _kept;
+                public void Read()
+                {
+                    Page[] pages0 = [{{Repeat(200, id => $"cache.Get({id}),")}}];
+                    {{Repeat(200, step => $"var pages{step + 1} = pages{step};")}}
+                    _kept = pages200[0];
+                }
+            }
+            """;
+
+        var holders = In(Project("App", Cache + source));
+
+        Assert.Equal(("_kept", HolderState.Uncounted), (holders[0].Symbol.Name, holders[0].State));
+        Assert.Contains(holders, holder => holder.Stores[0].Verdict.Reason == "they reach one value in too many ways");
+    }
+
+    [Fact]
+    public void EntryGoesToAnUnknownSerializer_IsUndecided()
+    {
+        using var image = new MemoryStream();
+        Project("Packer", "public static class Packer { public static byte[] Pack<T>(T value) => []; }")
+            .Emit(image, cancellationToken: Token);
+        var source = """
+            public class Reader(ICache cache)
+            {
+                private byte[]? _packed;
+                public void Read() => _packed = Packer.Pack(cache.Get(1));
+            }
+            """;
+
+        var holders = In(
+            Project("App", Cache + source).AddReferences(MetadataReference.CreateFromImage(image.ToArray()))
+        );
+
+        Assert.Equal(("_packed", HolderState.Undecided), (Assert.Single(holders).Symbol.Name, holders[0].State));
     }
 
     [Theory]
@@ -115,4 +180,7 @@ public sealed class HolderLimitTests
         Assert.Empty(HolderAnalysis.Run(graph));
         Assert.Equal(1, graph.FunctionCount);
     }
+
+    private static string Repeat(int times, Func<int, string> code) =>
+        string.Concat(Enumerable.Range(0, times).Select(code));
 }

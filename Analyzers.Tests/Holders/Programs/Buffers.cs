@@ -524,3 +524,339 @@ namespace OnlyAStreamWithoutAnArrayGrows.Faulty
         }
     }
 }
+
+// Neither buffer is a holder, but each passes the bytes on.
+namespace CopyOutOfAScratchBuffer.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        private readonly byte[] _scratch = new byte[4096];
+        private readonly List<byte[]> _images = []; // uncounted
+        private readonly MemoryStream _tee = new(); // uncounted
+
+        public void Snapshot()
+        {
+            Fill(_scratch);
+            _images.Add(_scratch.ToArray());
+        }
+
+        public void Read(Span<byte> buffer)
+        {
+            Fill(buffer);
+            _tee.Write(buffer);
+        }
+
+        private void Fill(Span<byte> target) => cache.Get(1).Data.CopyTo(target);
+    }
+}
+
+// Each frame is as large without the bytes.
+namespace NewObjectHasAFixedArray.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Frame
+    {
+        public byte[] Data { get; } = new byte[4096];
+    }
+
+    public sealed class Journal(ICache cache)
+    {
+        private readonly List<Frame> _frames = []; // undecided
+
+        public void Log()
+        {
+            var frame = new Frame();
+            cache.Get(1).Data.CopyTo(frame.Data, 0);
+            _frames.Add(frame);
+        }
+    }
+}
+
+// The helper seems to insert elements, but the array does not grow.
+namespace GenericHelperCopiesIntoAScratchBuffer.Correct
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        private readonly byte[] _scratch = new byte[4096];
+
+        public void Read() => Move<byte>(cache.Get(1).Data, _scratch);
+
+        private static void Move<T>(Memory<T> from, Memory<T> to) => from.CopyTo(to);
+    }
+}
+
+// Only a small constant makes the piece minor, and only if the helper takes it as it is.
+namespace CallerChoosesTheLength.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Index(ICache cache)
+    {
+        private readonly List<byte[]> _keys = [];
+        private readonly List<byte[]> _rows = []; // uncounted
+        private readonly List<byte[]> _blocks = []; // uncounted
+
+        public void Add()
+        {
+            var page = cache.Get(1);
+            _keys.Add(Take(page, 16));
+            _rows.Add(Take(page, 4096));
+            _blocks.Add(TakeBlocks(page, 16));
+        }
+
+        private static byte[] Take(Page page, int count) => page.Data.AsSpan(0, count).ToArray();
+
+        private static byte[] TakeBlocks(Page page, int count)
+        {
+            count *= 512;
+            return page.Data[..count];
+        }
+    }
+}
+
+// The end is at most 32 bytes after the start.
+namespace EndClampedByMin.Correct
+{
+    public sealed record Page(int Id, byte[] Data);
+
+    public sealed class Cache
+    {
+        private readonly Dictionary<int, Page> _map = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        [LendsMemory]
+        public Page Get(int id) => _map[id];
+
+        public void Load(int id, byte[] data)
+        {
+            var page = new Page(id, data);
+            _map.Add(id, page);
+            _bytes += page.Data.Length;
+        }
+
+        public void Evict(int id)
+        {
+            if (!_map.Remove(id, out var old))
+                return;
+            _bytes -= old.Data.Length;
+        }
+    }
+
+    public sealed class KeyIndex(Cache cache)
+    {
+        private readonly List<byte[]> _keys = [];
+
+        public void Add(int id)
+        {
+            byte[] data = cache.Get(id).Data;
+            int start = Array.IndexOf(data, (byte)':') + 1;
+            int end = Math.Min(data.Length, start + 32);
+            _keys.Add(data.AsSpan(start, end - start).ToArray());
+        }
+    }
+}
+
+// The address of an element stands for its buffer. The key has only sixteen bytes.
+namespace CopiesThroughAddresses.Faulty
+{
+    using System.Runtime.CompilerServices;
+    using System.Runtime.InteropServices;
+
+    public sealed unsafe class Frame(IntPtr address, int length)
+    {
+        public Span<byte> Data => new((void*)address, length);
+    }
+
+    public interface IPool
+    {
+        [LendsMemory]
+        Frame Pin(int id);
+    }
+
+    public sealed unsafe class Reader(IPool pool)
+    {
+        private byte[]? _fixed; // uncounted
+        private byte[]? _block; // uncounted
+        private byte[]? _marshalled; // uncounted
+        private byte[]? _viewed; // uncounted
+        private byte[]? _key;
+
+        public void Read(int size)
+        {
+            var page = pool.Pin(1).Data;
+            var block = new byte[size];
+            var marshalled = new byte[size];
+            fixed (byte* start = &page[4])
+            {
+                _fixed = new Span<byte>(start, size).ToArray();
+                Marshal.Copy((IntPtr)start, marshalled, 0, size);
+            }
+            Unsafe.CopyBlock(ref block[0], ref MemoryMarshal.GetReference(page), (uint)size);
+            _block = block;
+            _marshalled = marshalled;
+            _viewed = MemoryMarshal.CreateSpan(ref page[0], size).ToArray();
+            _key = MemoryMarshal.CreateSpan(ref page[0], 16).ToArray();
+        }
+    }
+}
+
+// Only one of the views is the whole block.
+namespace NativeEntryHasASmallKey.Faulty
+{
+    public sealed unsafe class Block(IntPtr address, int length)
+    {
+        public Span<byte> Data => new(address.ToPointer(), length);
+        public Span<byte> Key => new((void*)address, 16);
+    }
+
+    public interface IBlocks
+    {
+        [LendsMemory]
+        Block Get(int id);
+    }
+
+    public sealed class Manifest(IBlocks cache)
+    {
+        private byte[]? _key;
+        private byte[]? _data; // uncounted
+
+        public void Load() => (_key, _data) = (cache.Get(1).Key.ToArray(), cache.Get(1).Data.ToArray());
+    }
+}
+
+// Each result has nearly all the bytes.
+namespace SmallCountIsWhatIsLeftOut.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        private byte[]? _body; // uncounted
+        private string? _text; // uncounted
+        private string[]? _halves; // uncounted
+
+        public void Read()
+        {
+            var data = cache.Get(1).Data;
+            _body = data.Skip(4).SkipLast(2).ToArray();
+            _text = System.Text.Encoding.UTF8.GetString(data).Remove(0, 3);
+            _halves = System.Text.Encoding.UTF8.GetString(data).Split(':', 2);
+        }
+    }
+}
+
+// The helper also copies the rest, and a short view keeps its whole copy.
+namespace SmallLengthHoldsForOnlyOneWay.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        private byte[]? _joined; // uncounted
+        private ReadOnlyMemory<byte> _head; // uncounted
+
+        public void Read() => (_joined, _head) = (Join(cache.Get(1).Data, 16), Head(cache.Get(1).Data.ToArray(), 16));
+
+        private static ReadOnlyMemory<byte> Head(byte[] data, int count) => data.AsMemory(0, count);
+
+        private static byte[] Join(byte[] data, int count)
+        {
+            var all = new MemoryStream();
+            all.Write(data, 0, count);
+            all.Write(data, count, data.Length - count);
+            return all.ToArray();
+        }
+    }
+}
+
+// Only eight bytes fit into it.
+namespace ScratchBufferIsSmall.Correct
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        private readonly byte[] _tag = new byte[8];
+        private readonly List<byte[]> _tags = [];
+
+        public void Read()
+        {
+            Fill(_tag);
+            _tags.Add(_tag.ToArray());
+        }
+
+        private void Fill(Span<byte> target) => cache.Get(1).Data.AsSpan(0, target.Length).CopyTo(target);
+    }
+}
+
+// The start depends on the page size, but no small constant limits the length.
+namespace RestOfAPageIsNoSmallPiece.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache, int pageSize)
+    {
+        private byte[]? _rest; // uncounted
+
+        public void Read(int position, int count)
+        {
+            var offset = position % pageSize;
+            _rest = cache.Get(1).Data.AsSpan(offset, Math.Min(count, pageSize - offset)).ToArray();
+        }
+    }
+}

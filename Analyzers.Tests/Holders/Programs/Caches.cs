@@ -412,3 +412,194 @@ namespace ReplicationLogSitsBesideCache.Faulty
         }
     }
 }
+
+// The tables return pages of the cache, so the database has no storage of its own.
+namespace FacadeOnlyPassesOnWhatIsLent.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Table
+    {
+        public Page Find(ICache cache) => cache.Get(1);
+    }
+
+    public sealed class Database(ICache cache, List<Table> tables)
+    {
+        private readonly List<Page> _versions = []; // uncounted
+
+        [LendsMemory]
+        public Page Read() => tables[0].Find(cache);
+
+        public void Remember() => _versions.Add(Read());
+    }
+}
+
+// Links between wrappers are no links between entries.
+namespace LinkedListOutsideTheCache.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed record Node(Page Page, Node? Next);
+
+    public sealed class Bin(ICache cache)
+    {
+        private Node? _head; // uncounted
+
+        public Node? Second => _head?.Next;
+
+        public void Add() => _head = new(cache.Get(1), _head);
+    }
+}
+
+// The cache has no accessor that returns its entries.
+namespace PropertyIsTheStorage.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public sealed class Pager
+    {
+        private readonly List<Page> _recent = []; // uncounted
+
+        [LendsMemory]
+        private Dictionary<int, Page> Pages { get; } = [];
+
+        public void Rename(int from, int to) => Pages[to] = Pages[from];
+
+        public void Evict(int id) => Pages.Remove(id);
+
+        public void Touch(int id) => _recent.Add(Pages[id]);
+    }
+}
+
+// The dirty list is swapped out and flushed before any eviction.
+namespace DirtyListSwapped.Correct
+{
+    public sealed record Page(int Id, byte[] Data);
+
+    public sealed class Cache(Stream disk)
+    {
+        private readonly Dictionary<int, Page> _map = [];
+
+        [CountsMemory]
+        private long _bytes;
+        private List<Page> _dirty = [];
+
+        [LendsMemory]
+        public Page Get(int id) => _map[id];
+
+        public void Load(int id, byte[] data)
+        {
+            var page = new Page(id, data);
+            _map.Add(id, page);
+            _bytes += page.Data.Length;
+        }
+
+        public void MarkDirty(int id) => _dirty.Add(Get(id));
+
+        public void Evict(int id)
+        {
+            foreach (var p in Interlocked.Exchange(ref _dirty, []))
+                disk.Write(p.Data);
+            if (!_map.Remove(id, out var old))
+                return;
+            _bytes -= old.Data.Length;
+        }
+    }
+}
+
+// Pages are only evicted as an extension method takes them from the expiry heap.
+namespace ExpiryHeapDrainedByExtension.Correct
+{
+    public sealed record Page(int Id, byte[] Data);
+
+    public static class Heaps
+    {
+        public static IEnumerable<T> Due<T>(this PriorityQueue<T, long> heap, long now)
+        {
+            while (heap.TryPeek(out _, out long at) && at <= now)
+                yield return heap.Dequeue();
+        }
+    }
+
+    public sealed class Cache
+    {
+        private readonly Dictionary<int, Page> _map = [];
+
+        [CountsMemory]
+        private long _bytes;
+        private readonly PriorityQueue<Page, long> _expiry = new();
+
+        [LendsMemory]
+        public Page Get(int id) => _map[id];
+
+        public void Load(int id, byte[] data, long until)
+        {
+            var page = new Page(id, data);
+            _map.Add(id, page);
+            _bytes += page.Data.Length;
+            Schedule(id, until);
+        }
+
+        private void Schedule(int id, long until) => _expiry.Enqueue(Get(id), until);
+
+        public void Sweep(long now)
+        {
+            foreach (var p in _expiry.Due(now))
+                if (_map.Remove(p.Id, out var old))
+                    _bytes -= old.Data.Length;
+        }
+    }
+}
+
+// Eviction removes the page from every tag bucket.
+namespace TagIndexEmptiedThroughAlias.Correct
+{
+    public sealed record Page(int Id, byte[] Data);
+
+    public sealed class Cache
+    {
+        private readonly Dictionary<int, Page> _map = [];
+
+        [CountsMemory]
+        private long _bytes;
+        private readonly Dictionary<string, List<Page>> _tags = [];
+
+        [LendsMemory]
+        public Page Get(int id) => _map[id];
+
+        public void Load(int id, byte[] data)
+        {
+            var page = new Page(id, data);
+            _map.Add(id, page);
+            _bytes += page.Data.Length;
+        }
+
+        public void Tag(int id, string tag)
+        {
+            if (!_tags.TryGetValue(tag, out var list))
+                _tags[tag] = list = [];
+            list.Add(Get(id));
+        }
+
+        public void Evict(int id)
+        {
+            if (!_map.Remove(id, out var old))
+                return;
+            _bytes -= old.Data.Length;
+            foreach (var (_, bucket) in _tags)
+                bucket.RemoveAll(p => p.Id == id);
+        }
+    }
+}

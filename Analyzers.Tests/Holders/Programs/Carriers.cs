@@ -571,3 +571,63 @@ namespace ExceptionCarriesTheEntry.Undecided
         public void Reject(int id) => throw new CorruptPageException(cache.Get(id)); // undecided
     }
 }
+
+// The records are copied from a field that the base class has set.
+namespace ConstructorReadsBackThroughAMethod.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public abstract class Block(byte[] raw)
+    {
+        protected byte[] Raw { get; } = raw;
+    }
+
+    public sealed class Leaf : Block
+    {
+        public Leaf(byte[] raw)
+            : base(raw) => Parse();
+
+        public List<byte[]> Records { get; } = [];
+
+        private void Parse() => Records.Add(Raw[8..]);
+    }
+
+    public sealed class Table(ICache cache)
+    {
+        private readonly List<byte[]> _rows = []; // uncounted
+
+        public void Load() => _rows.AddRange(new Leaf(cache.Get(1).Data).Records);
+    }
+}
+
+// The clone refers to the same array.
+namespace MemberwiseCloneSharesThePayload.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Packet
+    {
+        public byte[]? Body { get; init; }
+
+        public Packet Clone() => (Packet)MemberwiseClone();
+    }
+
+    public sealed class Bridge(ICache cache)
+    {
+        private readonly List<Packet> _sent = []; // uncounted
+
+        public void Send() => _sent.Add(new Packet { Body = cache.Get(1).Data }.Clone());
+    }
+}

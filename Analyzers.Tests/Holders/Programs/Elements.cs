@@ -432,3 +432,37 @@ namespace FieldsOfStructsAreCopiedOneByOne.Faulty
         }
     }
 }
+
+// The samples grow with the page. The offsets are only its header.
+namespace LoopDecodesAWholeBuffer.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public readonly record struct Sample(long Time, double Value);
+
+    public sealed class Series(ICache cache)
+    {
+        private readonly List<Sample[]> _samples = []; // uncounted
+        private readonly List<int[]> _offsets = [];
+
+        public void Load()
+        {
+            var data = cache.Get(1).Data;
+            var samples = new Sample[data.Length / 16];
+            for (var i = 0; i < samples.Length; i++)
+                samples[i] = new(BitConverter.ToInt64(data, 16 * i), BitConverter.ToDouble(data, 16 * i + 8));
+            _samples.Add(samples);
+
+            var offsets = new int[BitConverter.ToInt32(data, 0)];
+            for (var i = 0; i < offsets.Length; i++)
+                offsets[i] = BitConverter.ToInt32(data, 4 * i + 4);
+            _offsets.Add(offsets);
+        }
+    }
+}

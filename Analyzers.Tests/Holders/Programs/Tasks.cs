@@ -408,3 +408,30 @@ namespace ThreadPoolStateIsEntry.Faulty
         }
     }
 }
+
+// The caller sees only a method without a result.
+namespace AsyncVoidBehindAnInterface.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public interface IHandler
+    {
+        void Handle(Page page);
+    }
+
+    public sealed class Scanner(Stream peer) : IHandler
+    {
+        public async void Handle(Page page) => await peer.WriteAsync(page.Data); // uncounted
+    }
+
+    public sealed class Bus(ICache cache, IHandler handler)
+    {
+        public void Raise() => handler.Handle(cache.Get(1));
+    }
+}

@@ -410,3 +410,92 @@ namespace CountBeginsAfterTheWait.Undecided
         }
     }
 }
+
+// The list has another copy than the one that is sent.
+namespace HelperMakesACopyForEachCaller.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache, MemoryTrace trace)
+    {
+        private readonly List<byte[]> _kept = [];
+
+        public void Keep()
+        {
+            var copy = Load();
+            trace.Add(copy.Length);
+            _kept.Add(copy);
+        }
+
+        public async Task SendAsync(Stream peer) => await peer.WriteAsync(Load()); // uncounted
+
+        private byte[] Load() => Clone(cache.Get(1));
+
+        private static byte[] Clone(Page page) => page.Data.ToArray();
+    }
+}
+
+// The list has all copies during the wait. The lazy query has made none.
+namespace CopiesAreMadeInALambda.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Reader(ICache cache)
+    {
+        public async Task<int> EagerAsync(int[] ids)
+        {
+            var copies = ids.Select(id => cache.Get(id).Data.ToArray()).ToList();
+            await Task.Delay(100); // uncounted
+            return copies.Count;
+        }
+
+        public async Task<int> LazyAsync(int[] ids)
+        {
+            var copies = ids.Select(id => cache.Get(id).Data.ToArray());
+            await Task.Delay(100);
+            return copies.Count();
+        }
+    }
+}
+
+// The count of the list does not cover its image.
+namespace CountedStateIsSerialized.Faulty
+{
+    public sealed record Page(byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class State(ICache cache, MemoryTrace trace)
+    {
+        private readonly List<Page> _pages = [];
+
+        public void Add()
+        {
+            var page = cache.Get(1);
+            trace.Add(page.Data.Length);
+            _pages.Add(page);
+        }
+
+        public async Task SaveAsync(Stream file)
+        {
+            var image = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(_pages);
+            await file.WriteAsync(image); // uncounted
+        }
+    }
+}

@@ -60,11 +60,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 
     public void Dispose(Node resource)
     {
-        var members = resource
-            .Shape.Type.WithoutNullable()
-            .SelfAndBases()
-            .SelectMany(type => type.GetMembers("Dispose").Concat(type.GetMembers("DisposeAsync")));
-        if (members.OfType<IMethodSymbol>().FirstOrDefault(method => method.Parameters.IsEmpty) is { } disposal)
+        if (resource.Shape.Disposal is { } disposal)
             Implicit(disposal, resource);
     }
 
@@ -82,6 +78,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     {
         var array = writer.Value(type, Allocation.New);
         writer.Link(array, member.Evaluate(length), EdgeKind.Measure);
+        writer.NoteLength(length);
         if (array?.Shape.IsBuffer == true)
             array.Allocation = Extents.OfBuffer(length);
         return array;
@@ -114,11 +111,12 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         foreach (var argument in arguments.Where(one => one.Parameter!.RefKind != RefKind.Out))
         {
             call.Arguments[argument.Parameter!.Ordinal + 1] = member.Evaluate(argument.Value);
-            if (argument.Value.ConstantValue.Value is bool flag)
-                (call.Flags ??= [])[argument.Parameter.Name] = flag;
+            call.Constants[argument.Parameter.Ordinal] = argument.Value.ConstantValue.Value;
         }
 
         var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
+        if (isLibrary)
+            writer.NoteLength(arguments.Find(Extents.IsLength)?.Value);
         Finish(call, isLibrary ? Extents.OfCall(call.Method, arguments) : Extent.Whole);
         if (
             isLibrary
@@ -179,7 +177,8 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         else if (!hasSource && !isDescribed)
             new LibraryCall(call, writer, extent).Build();
 
-        if ((!hasSource || call.Method.IsAbstract) && !isDescribed && !call.Method.IsLibrary())
+        var hidesPayload = !hasSource || call.Method.IsAbstract;
+        if (hidesPayload && !isDescribed && !call.Method.IsLibrary())
         {
             foreach (var result in call.Results)
                 writer.Link(call.Arguments[0], result, EdgeKind.Member);
@@ -228,7 +227,9 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
     {
         var method = call.Method;
         var isLibrary = !writer.Graph.Shapes.HasSource(method);
-        var startsWork = method is { IsAsync: true, ReturnsVoid: true } || (isLibrary && method.HasTag("starts"));
+        var startsWork =
+            (method is { IsAsync: true, ReturnsVoid: true } && !MemberBuilder.IsHiddenTask(method))
+            || (isLibrary && method.HasTag("starts"));
         var mayRun =
             method.IsAsync
             || method.IsAbstract

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
@@ -38,6 +39,13 @@ internal static class CallContracts
             { Tracks: not null } => true,
             _ => project.ChecksLibraryCaches && LibraryCaches.IsSource(method, port),
         };
+
+    public static bool IsFromSource(this Node value) =>
+        value.ResultOf is var (call, port) && call.Caller.Project.IsSource(call.Method, port);
+
+    /// <summary>Its disposal ends a count.</summary>
+    public static bool IsReservation(this Node value) =>
+        value.Shape.Disposal is { } disposal && value.Function.Project.ContractOf(disposal).ReleasesReceiver;
 
     public static IEnumerable<int> SourcePorts(this SourceProject project, IMethodSymbol method) =>
         Enumerable.Range(0, method.Parameters.Length + 1).Where(port => project.IsSource(method, port));

@@ -19,6 +19,9 @@ internal sealed class Dispatch(FlowGraph graph)
         && Shape.ElementOf(method.ContainingType) is null
         && !method.HasTag("consumes");
 
+    public static bool MayHaveEqualArguments(ITypeSymbol one, ITypeSymbol other) =>
+        Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits);
+
     public IMethodSymbol[] TargetsOf(FlowCall call) =>
         _targets.GetOrCompute(call, _ =>
             [
@@ -43,11 +46,15 @@ internal sealed class Dispatch(FlowGraph graph)
         var (method, receiver) = (call.Method, call.Arguments[0]);
         if (!call.IsVirtual || method.MethodKind == MethodKind.DelegateInvoke)
             return [method];
-        if (receiver is not null && CreatedTypes(receiver) is { } created)
-            return created.SelectMany(type => ImplementationsIn(type, method));
 
         var declared = receiver?.Shape.Kind == ShapeKind.Object ? receiver.Shape.Type : method.ContainingType;
-        if (!graph.Shapes.HasSource(declared) && !IsCallback(method))
+        var isOpen = graph.Shapes.HasSource(declared) || IsCallback(method);
+
+        // The search for creations binds constructors, so it is made only if it can change the answer.
+        var hasChoice = ImplementationsOf(method, declared).Skip(isOpen ? 1 : 0).Any();
+        if (hasChoice && receiver is not null && CreatedTypes(receiver) is { } created)
+            return created.SelectMany(type => ImplementationsIn(type, method));
+        if (!isOpen)
             return [];
         var isInDecorator = IsGenericDecorator(call.Caller.Symbol, method);
         return ImplementationsOf(method, declared)
@@ -106,7 +113,7 @@ internal sealed class Dispatch(FlowGraph graph)
         || other is ITypeParameterSymbol
         || (
             SymbolFacts.Same(one, other) || (one is IArrayTypeSymbol && other is IArrayTypeSymbol)
-                ? Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits)
+                ? MayHaveEqualArguments(one, other)
                 : MayVary(one, other) || MayVary(other, one)
         );
 

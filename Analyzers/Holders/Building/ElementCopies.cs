@@ -14,6 +14,9 @@ internal static class ElementCopies
         var loop = writer.Syntax.Ancestors().FirstOrDefault(StatementOrder.IsLoop);
         if (element is null || (loop is null && !writer.Function.IsLambda))
             return;
+        foreach (var decoded in loop is null ? [] : DecodedInto(destination, element))
+            writer.Link(decoded, destination, kind);
+
         foreach (var read in ReadsFor(element).FindAll(read => read.From != destination))
         {
             // Other loops pick a few values, as a parser does: offsets[slot] = page[2 * slot].
@@ -40,15 +43,34 @@ internal static class ElementCopies
             select read,
         ];
 
+    /// <summary><c>points = new long[data.Length / 8]; … points[i] = ReadInt64(data[(8 * i)..]);</c>: the array grows with the buffer that it decodes.</summary>
+    private static List<Node> DecodedInto(Node destination, Node element)
+    {
+        var decoded =
+            from term in Graphs.Closure([element], OperandsOf)
+            where term.ResultOf?.Call.Method.HasTag("decodes") == true
+            from origin in term.In.SelectMany(read => read.From.Origins())
+            select origin;
+        var measured =
+            from term in LengthTermsOf(destination)
+            where term.ResultOf?.Call.Method.AssociatedSymbol is IPropertySymbol { IsIndexer: false }
+            from length in term.In
+            where length.From.Shape.IsBuffer && length.From != destination
+            select length.From;
+        return [.. measured.Where(decoded.Contains)];
+    }
+
+    private static IEnumerable<Node> LengthTermsOf(Node destination) =>
+        destination
+            .Origins()
+            .Where(array => array.Allocation is Allocation.New or Allocation.Limited)
+            .SelectMany(array => array.LengthTerms());
+
     private static bool HaveSameElements(Node one, Node other) =>
         one.Shape.Parts is [var element] && other.Shape.Parts.Contains(element);
 
     private static bool IsSizedBy(Node destination, Node source) =>
-        destination
-            .Origins()
-            .Where(array => array.Allocation is Allocation.New or Allocation.Limited)
-            .SelectMany(array => array.LengthTerms())
-            .Any(term => term.Shape == source.Shape || HaveSameElements(term, source));
+        LengthTermsOf(destination).Any(term => term.Shape == source.Shape || HaveSameElements(term, source));
 
     /// <summary><c>foreach (var value in samples) if (value > limit) _peaks.Add(value);</c> may keep next to nothing.</summary>
     private static bool MayFilter(SyntaxNode loop) =>
@@ -57,8 +79,9 @@ internal static class ElementCopies
     /// <summary>An element passes arithmetic, formatting, reads of its fields, and calls on numbers such as <c>Math.Clamp(value, 0, 255)</c>.</summary>
     private static IEnumerable<Node> OperandsOf(Node value)
     {
-        var arguments = value.ResultOf?.Call.Arguments.OfType<Node>().ToList();
-        return arguments?.TrueForAll(argument => argument.Shape.Kind == ShapeKind.Number) == true
+        var call = value.ResultOf?.Call ?? value.Construction;
+        var arguments = call?.Arguments.OfType<Node>().Where(argument => argument != value).ToList();
+        return arguments is [_, ..] && arguments.TrueForAll(argument => argument.Shape.Kind == ShapeKind.Number)
             ? arguments
             : value.In.Where(PassesElement).Select(edge => edge.From);
     }

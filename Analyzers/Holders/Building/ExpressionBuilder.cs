@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <summary>Builds the expressions that compute, combine or create values.</summary>
 internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer)
 {
+    private readonly Addresses _addresses = new(member, writer);
+
     /// <summary>The object of the innermost initializer.</summary>
     private Node? _initialized;
 
@@ -38,6 +40,14 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IInstanceReferenceOperation => _initialized,
             IConditionalAccessInstanceOperation => _tested,
             IConditionalAccessOperation access => ConditionalAccess(access),
+            IAddressOfOperation address => _addresses.Of(address.Reference, address.Type),
+            IConversionOperation
+            {
+                Type: IPointerTypeSymbol,
+                Operand.Type.SpecialType: SpecialType.System_IntPtr
+            } cast => _addresses.Of(cast.Operand, cast.Type),
+            IInvocationOperation call when call.TargetMethod.IsLibrary() && call.TargetMethod.HasTag("addresses") =>
+                _addresses.Invoke(call),
             IInvocationOperation call => CompiledOut.Is(call) ? null : member.Calls.Invoke(call),
             IObjectCreationOperation creation => Initialize(member.Calls.Create(creation), creation.Initializer),
             ITypeParameterObjectCreationOperation creation => Initialize(New(creation), creation.Initializer),

@@ -19,7 +19,9 @@ internal static class Extents
                     or "minBufferSize"
                     or "size"
                     or "newSize"
-            };
+                    or "sourceBytesToCopy"
+            }
+        && (argument.Parameter.ContainingSymbol as IMethodSymbol)?.HasTag("drops") != true;
 
     public static Extent OfCall(IMethodSymbol method, IReadOnlyList<IArgumentOperation> arguments)
     {

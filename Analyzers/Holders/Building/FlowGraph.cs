@@ -15,6 +15,7 @@ internal sealed class FlowGraph
     private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<ISymbol> _searchedForWrites = new(SymbolEqualityComparer.Default);
     private readonly HashSet<SyntaxNode> _built = [];
     private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
     private readonly UserSearch _users;
@@ -86,7 +87,10 @@ internal sealed class FlowGraph
     /// <summary>The calls that name a method, or a method that overrides or implements it.</summary>
     public List<FlowCall> CallsOf(IMethodSymbol method)
     {
-        BuildUsers(method.AssociatedSymbol ?? method);
+        BuildUsers(
+            method.AssociatedSymbol ?? method,
+            onlyWrites: method.MethodKind is MethodKind.PropertySet or MethodKind.EventAdd
+        );
         return [.. _callsByName.ListAt(method.Definition())];
     }
 
@@ -105,6 +109,15 @@ internal sealed class FlowGraph
             ];
         });
 
+    /// <summary>What the callers outside of test projects pass for a parameter. Nothing for any other value.</summary>
+    public IEnumerable<Node> ArgumentsFor(Node value) =>
+        value is { InputPort: > 0 and var port, Function.IsLambda: false }
+            ? CallersOf(value.Function.Symbol)
+                .Where(call => !call.Caller.Project.IsTest)
+                .Select(call => call.Arguments[port])
+                .OfType<Node>()
+            : [];
+
     /// <summary>All loads of a field, or all writes. Only constructors write a read-only field.</summary>
     public List<Edge> UsesOf(Slot field, EdgeKind kind)
     {
@@ -114,7 +127,7 @@ internal sealed class FlowGraph
                 .ToList()
                 .ForEach(constructor => FunctionOf(constructor));
         else
-            BuildUsers(field.Field!);
+            BuildUsers(field.Field!, onlyWrites: kind == EdgeKind.Write);
         return _fieldEdges.ListAt(field).FindAll(edge => edge.Kind == kind);
     }
 
@@ -131,9 +144,12 @@ internal sealed class FlowGraph
         ];
     }
 
-    private void BuildUsers(ISymbol member)
+    private void BuildUsers(ISymbol member, bool onlyWrites = false)
     {
-        foreach (var user in _searched.Add(member.OriginalDefinition) ? _users.Of(member.OriginalDefinition) : [])
+        var isNew =
+            !_searched.Contains(member.OriginalDefinition)
+            && (onlyWrites ? _searchedForWrites : _searched).Add(member.OriginalDefinition);
+        foreach (var user in isNew ? _users.Of(member.OriginalDefinition, onlyWrites) : [])
             FunctionOf(user);
     }
 }

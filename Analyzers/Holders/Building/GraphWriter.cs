@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
@@ -22,7 +23,7 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
 
     public Node? Value(ITypeSymbol? type, Allocation allocation = Allocation.None) =>
         type is not null && graph.Shapes.Of(type) is { Kind: not ShapeKind.Empty } shape
-            ? new(shape, Function) { Allocation = allocation }
+            ? new(shape, Function, Syntax) { Allocation = allocation }
             : null;
 
     public Node Untyped(Allocation allocation = Allocation.None) =>
@@ -62,13 +63,12 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         return to;
     }
 
-    /// <summary>A constructor reads back what it has written: <c>_samples = copy; trace.Add(_samples.Length);</c>.</summary>
     public Node? Load(Node? owner, Slot slot, ITypeSymbol? type)
     {
         var value = Link(owner, Value(type), EdgeKind.Load, slot);
 
         // _charge = copy.Length; trace.Add(_charge); the solver follows no size into a field.
-        var readsOwnWrite = owner == This && (Function.IsConstructor || value?.Shape.Kind == ShapeKind.Number);
+        var readsOwnWrite = owner == This && value?.Shape.Kind == ShapeKind.Number;
         return Link(readsOwnWrite ? owner?.In.FindLast(write => write.Slot == slot)?.From : null, value);
     }
 
@@ -78,6 +78,18 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
 
     /// <summary>The object that has a member which is used without a receiver.</summary>
     public Node? OwnerOf(ISymbol field) => field.IsStatic ? Untyped(Allocation.Static) : This;
+
+    /// <summary>Notes the most elements that the current code selects, if a caller decides that. A loop can take all in small pieces.</summary>
+    public void NoteLength(IOperation? length)
+    {
+        if (
+            ExpressionBuilder.WithoutConversions(length)
+                is IParameterReferenceOperation { Parameter: var parameter } read
+            && !Syntax.Ancestors().Any(StatementOrder.IsLoop)
+            && !SliceLength.MayChange(read)
+        )
+            Function.Lengths[Syntax] = parameter;
+    }
 
     public Node Sink(SinkKind kind, string? reason = null, ISymbol? counter = null)
     {

@@ -40,6 +40,8 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
             );
         else if (_method.HasTag("replies"))
             BuildReply();
+        else if (_method.HasTag("links"))
+            BuildLink();
         else if (_method.HasTag("forwards"))
             writer.Link(Self ?? call.Arguments.ElementAtOrDefault(1), call.ValueAt(0));
         else if (!_method.HasTag("consumes") && !_method.HasTag("allocates") && !_method.ContainingType.IsException())
@@ -54,6 +56,14 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
             writer.LinkAll(call.Arguments.Skip(1), reply, EdgeKind.View);
     }
 
+    /// <summary>Only their types tell the inputs of a block from its outputs.</summary>
+    private void BuildLink()
+    {
+        var mayBeInput = Self?.Shape.Parts is [var input, var output] && input == output;
+        var elements = writer.Link(Self, writer.Untyped(), EdgeKind.Collect, isPossible: mayBeInput);
+        writer.Link(elements, call.Arguments[call.Self + 1], EdgeKind.Write);
+    }
+
     private void BuildFlows()
     {
         if (_method.IsGenericMethod || _method.ContainingType.IsGenericType)
@@ -62,7 +72,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         new LibraryCallbacks(call, writer).Build();
 
         // pages.Clone() has the same objects in a new array, and its signature does not say so.
-        if (Self?.Shape.Kind == ShapeKind.Container && _method.HasTag("clones"))
+        if (Self?.Shape.Kind is ShapeKind.Container or ShapeKind.Object && _method.HasTag("clones"))
         {
             writer.Link(Self, call.Results[0], EdgeKind.Collect);
             return;
@@ -113,6 +123,8 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
                 EdgeKind.Flatten,
                 isPossible: argument.Shape.Layers.Any(layer => SerializedTypes.MayOmitData(layer.Type))
             );
+        if (MaySerialize(argument, port))
+            return writer.Link(argument, writer.Untyped(), EdgeKind.Flatten, isPossible: true);
         if (_method.HasTag("formats"))
             return argument.Shape.Holds(ShapeKind.Bytes) && !_method.IsGenericMethod ? null : argument;
 
@@ -129,6 +141,17 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
             && (_method.HasTag("searches") || (port == 1 && _method.HasTag("replaces")));
         return isObject || isOnlyContainer || isSearchKey ? null : argument;
     }
+
+    /// <summary><c>Packer.Pack(entry)</c>: another library gets an object of the project, and returns or writes bytes or text.</summary>
+    private bool MaySerialize(Node argument, int port) =>
+        !_isKnown
+        && port > 0
+        && argument.Shape.Holds(ShapeKind.Object)
+        && !_method.HasTag("searches")
+        && (
+            Shapes.Of(_method.OriginalDefinition.ReturnType).Layers.Any(layer => layer.IsBuffer)
+            || DestinationPort() is not null
+        );
 
     /// <summary>The argument that the member writes to: a writable buffer, a stream or writer, or else its receiver.</summary>
     private int? DestinationPort()

@@ -10,20 +10,20 @@ internal sealed class LibraryCallbacks(FlowCall call, GraphWriter writer)
 
     public void Build()
     {
-        var states = _method.Parameters.Where(IsUntyped).Select(ArgumentFor).ToList();
         foreach (var parameter in _method.Parameters)
         {
             if (
                 ArgumentFor(parameter) is { Shape.Kind: ShapeKind.Delegate } callback
                 && parameter.Type is not ITypeParameterSymbol
             )
-                AddCallback(callback, states);
+                AddCallback(callback);
         }
     }
 
-    private void AddCallback(Node callback, List<Node?> states)
+    private void AddCallback(Node callback)
     {
         // QueueUserWorkItem(callback, state) passes its object to the callback that takes one.
+        var states = _method.Parameters.Where(IsUntyped).Select(ArgumentFor).ToList();
         var signature = (callback.Shape.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
         foreach (var taken in signature?.Parameters.Where(IsUntyped) ?? [])
             states.ForEach(state => writer.Link(state, callback, EdgeKind.Invoke, Slot.At(taken.Ordinal + 1)));

@@ -41,6 +41,10 @@ internal sealed class MemberBuilder
 
     private GraphWriter Writer { get; }
 
+    /// <summary>An <c>async void</c> member behind an interface or a base class. Its callers do not see that it goes on in the background.</summary>
+    public static bool IsHiddenTask(IMethodSymbol method) =>
+        method is { IsAsync: true, ReturnsVoid: true } && method.SelfAndOverridden().Skip(1).Any();
+
     public void Build()
     {
         var method = Writer.Member.Symbol;
@@ -66,6 +70,9 @@ internal sealed class MemberBuilder
             AddDeconstruction(method);
         else if (declaration is not null && !method.IsImplicitlyDeclared)
             Evaluate(Bind(declaration));
+
+        if (IsHiddenTask(method))
+            Writer.LinkAll(Writer.Member.Inputs.Skip(1), Writer.Sink(SinkKind.Task), EdgeKind.Capture);
     }
 
     /// <summary>Adds the edges of a statement or expression, and returns its value.</summary>

@@ -34,6 +34,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 .Results[0];
         if (values?.Shape.IsBuffer != true || writer.Value(access.Type) is not { Shape.IsBuffer: true } range)
             return ElementOf(values, access.Type);
+        writer.NoteLength((access.ChildOperations.Last() as IRangeOperation)?.RightOperand);
         return writer.Link(
             values,
             range,
@@ -179,14 +180,27 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     public Node? Unsubscribe(IEventReferenceOperation handlers) =>
         writer.Link(writer.Value(handlers.Type), OwnerOf(handlers), EdgeKind.Write, Slot.Of(handlers.Event));
 
-    private Node? Read(IMemberReferenceOperation reference, Node? owner) =>
-        reference switch
+    private Node? Read(IMemberReferenceOperation reference, Node? owner)
+    {
+        var slot = SlotOf(reference.Member);
+        if (reference is IPropertyReferenceOperation { Property.GetMethod: { } getter } property)
         {
-            IPropertyReferenceOperation { Property.GetMethod: { } getter } property
-                when SlotOf(reference.Member) is null || writer.Member.Project.IsSource(getter, port: 0) =>
-                member.Calls.Access(getter, property, owner),
-            _ => writer.Load(owner, SlotOf(reference.Member) ?? Slot.Of(reference.Member), reference.Type),
-        };
+            if (slot is null)
+                return member.Calls.Access(getter, property, owner);
+
+            // An automatic property that lends is a call, and also the storage that the cache fills and empties. A write ends there,
+            // as at a static field.
+            if (writer.Member.Project.IsSource(getter, port: 0))
+                return writer.Link(
+                    writer.Untyped(Allocation.Static),
+                    member.Calls.Access(getter, property, owner),
+                    EdgeKind.Load,
+                    slot
+                );
+        }
+
+        return writer.Load(owner, slot ?? Slot.Of(reference.Member), reference.Type);
+    }
 
     private Node? OwnerOf(IMemberReferenceOperation reference) =>
         reference.Instance is null ? writer.OwnerOf(reference.Member) : member.Evaluate(reference.Instance);

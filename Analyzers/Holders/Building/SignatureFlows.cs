@@ -13,7 +13,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 
     public void Build()
     {
-        if (!call.IsConstructor)
+        if (!call.IsConstructor || call.Method.HasTag("processes"))
             AddInput(call.Arguments[0], _open.ContainingType, port: 0);
         foreach (var parameter in _open.Parameters)
         {

@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
+using Term = (Microsoft.CodeAnalysis.IOperation? Number, double Factor);
 
 namespace MemTrace.Analyzers.Holders.Building;
 
@@ -16,48 +17,64 @@ internal sealed class SliceLength(IOperation? buffer)
     /// <summary>Locals that each use the one before twice would double the terms at each step.</summary>
     private const int MaxDepth = 8;
 
+    /// <summary>Each minimum in a sum doubles the sums to try.</summary>
+    private const int MaxMinima = 3;
+
     /// <summary>A missing start or end is that of the buffer.</summary>
-    public Extent Between(IOperation? start, IOperation? end)
+    public Extent Between(IOperation? start, IOperation? end) =>
+        ExtentOf([.. TermsOf(end, 1), .. start is null ? [] : TermsOf(start, -1)], depth: 0);
+
+    /// <summary><c>Math.Min(limit, start + 32) - start</c> is as small as the smallest of its bounds makes it.</summary>
+    private Extent ExtentOf(List<Term> sum, int depth)
     {
-        var sum = TermsOf(end, 1).Concat(start is null ? [] : TermsOf(start, -1)).ToList();
+        var minimum =
+            depth < MaxMinima ? sum.FindIndex(term => term.Factor > 0 && UpperBoundsOf(term.Number).Any()) : -1;
+        var bounded =
+            from bound in minimum < 0 ? [] : UpperBoundsOf(sum[minimum].Number)
+            select ExtentOf(
+                [.. sum.Where((_, index) => index != minimum), .. TermsOf(bound, sum[minimum].Factor)],
+                depth + 1
+            );
+        return bounded.Append(ExtentOf(sum)).Max();
+    }
+
+    private Extent ExtentOf(List<Term> sum)
+    {
         var constant = sum.Sum(term => term.Factor * ConstantOf(term.Number));
-        var open = sum.Where(term => ConstantOf(term.Number) is null)
-            .GroupBy(
-                term => TextOf(term.Number),
-                (text, same) =>
-                    (
-                        Text: text,
-                        same.First().Number,
-                        Factor: same.Sum(term => term.Factor),
-                        Reads: same.Select(term => term.Number)
-                    )
-            )
-            .ToLookup(term => Math.Sign(term.Factor));
+        var bySign = sum.Where(term => ConstantOf(term.Number) is null)
+            .GroupBy(term => TextOf(term.Number))
+            .ToLookup(same => Math.Sign(same.Sum(term => term.Factor)));
+        var (added, cancelled, subtracted) = (bySign[1], bySign[0], bySign[-1]);
 
         // 'var start = at; at += size; data[start..at]' only looks empty, because one text has two values.
-        var looksEmpty = !open[1].Any() && (constant < 0 || (constant == 0 && open[0].Any() && !open[-1].Any()));
+        var looksEmpty = !added.Any() && (constant < 0 || (constant == 0 && cancelled.Any() && !subtracted.Any()));
         if (constant > Constants.MaxSmallLength || looksEmpty)
             return Extent.Whole;
-        if (open[1].All(term => term.Factor == 1 && HasSmallMaximum(term.Number)))
-            return open[0].Any(cancelled => MayDiffer(cancelled.Reads)) ? Extent.Limited : Extent.Small;
+        if (!added.Any())
+            return cancelled.Any(MayDiffer) ? Extent.Limited : Extent.Small;
 
-        // In 'data[Math.Max(0, data.Length - 8)..]', the start is a function of the end.
-        var inStart = open[-1].SelectMany(term => term.Number.Descendants()).Select(TextOf);
-        return open[1].All(term => inStart.Contains(term.Text) || MayBeLimited(term.Number))
+        // In 'data[Math.Max(0, data.Length - 8)..]', the start is a function of the end and of a small constant.
+        var inStart = subtracted
+            .Select(same => same.First().Number.Descendants())
+            .Where(parts => parts.Any(part => IsSmallLimit(ConstantOf(part))))
+            .SelectMany(parts => parts.Select(TextOf));
+        return added.All(same =>
+            inStart.Contains(same.Key) || MayBeLimited(same.First().Number) || IsSizeOfType(same.First().Number)
+        )
             ? Extent.Limited
             : Extent.Whole;
     }
 
     /// <summary>Whether expressions with the same text may have different values.</summary>
-    private static bool MayDiffer(IEnumerable<IOperation?> same)
+    private static bool MayDiffer(IEnumerable<Term> same)
     {
-        var reads = same.OfType<IOperation>().Distinct().ToList();
+        var reads = same.Select(term => term.Number).OfType<IOperation>().Distinct().ToList();
         var areApart = reads.Select(read => StatementOrder.StatementOf(read.Syntax)).Distinct().Count() > 1;
         return reads is [var first, _, ..]
             && first.DescendantsAndSelf().Any(part => part is IInvocationOperation || (areApart && MayChange(part)));
     }
 
-    private static bool MayChange(IOperation part) =>
+    public static bool MayChange(IOperation part) =>
         part is IMemberReferenceOperation
         || (part.Syntax is IdentifierNameSyntax variable && UsesOf(variable).Any(Assignments.MayBeWritten));
 
@@ -65,13 +82,9 @@ internal sealed class SliceLength(IOperation? buffer)
         [.. Locals.NamesIn(StatementOrder.FunctionOf(variable) ?? variable, variable.Identifier.ValueText)];
 
     /// <summary>Null stands for the length of the buffer. A local that is set once stands for its value.</summary>
-    private static IEnumerable<(IOperation? Number, double Factor)> TermsOf(
-        IOperation? number,
-        double factor,
-        int depth = 0
-    )
+    private static IEnumerable<Term> TermsOf(IOperation? number, double factor, int depth = 0)
     {
-        (IOperation? Number, double Factor)[] parts = number switch
+        Term[] parts = number switch
         {
             _ when depth > MaxDepth || ConstantOf(number) is not null => [],
             IConversionOperation conversion => [(conversion.Operand, 1)],
@@ -148,10 +161,17 @@ internal sealed class SliceLength(IOperation? buffer)
     /// <summary>Zero and one only tell an empty buffer from the others.</summary>
     private static bool IsSmallLimit(object? constant) => constant is > 1 and <= Constants.MaxSmallLength;
 
-    private bool HasSmallMaximum(IOperation? number) =>
-        number is IInvocationOperation { TargetMethod: { Name: "Min" or "Clamp" } method } call
+    private static bool IsSizeOfType(IOperation? number) =>
+        number is ISizeOfOperation || (number is IInvocationOperation call && call.TargetMethod.HasTag("sizes"));
+
+    private static IEnumerable<IOperation> UpperBoundsOf(IOperation? number) =>
+        number is IInvocationOperation { TargetMethod: var method } call
         && method.IsLibrary()
-        && call.Arguments.Any(bound => bound.Parameter!.Name != "min" && Between(null, bound.Value) == Extent.Small);
+        && method.HasTag("bounds")
+            ? call
+                .Arguments.Where(bound => bound.Parameter!.Name is not ("min" or "value"))
+                .Select(bound => bound.Value)
+            : [];
 
     private static int? ConstantOf(IOperation? number) => number?.ConstantValue.Value as int?;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
@@ -11,7 +12,12 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <remarks>Binding a body is the main cost of the analysis, and names such as <c>Get</c> are everywhere. So declarations rule out what they can.</remarks>
 internal sealed class UserSearch(FlowGraph graph)
 {
-    public IEnumerable<IMethodSymbol> Of(ISymbol member)
+    /// <summary>Each overload and override of a name leads to the same mentions.</summary>
+    private readonly Dictionary<ExpressionSyntax, ImmutableArray<ISymbol>> _meanings = [];
+
+    /// <param name="member">The field, property, event or method.</param>
+    /// <param name="onlyWrites">Whether methods that only read it may be left out.</param>
+    public IEnumerable<IMethodSymbol> Of(ISymbol member, bool onlyWrites)
     {
         // A local function is built together with all its callers.
         if (member is IMethodSymbol method && method.IsNested())
@@ -21,6 +27,7 @@ internal sealed class UserSearch(FlowGraph graph)
             from tree in FilesThatSee(member, project)
             from word in WordsFor(member)
             from token in Mentions.TokensOf(tree, word)
+            where !onlyWrites || MayWrite(token.Parent!)
             where !graph.IsBuilt(Mentions.MemberAround(token)) && MayUse(token.Parent!, member, project)
             from user in MethodsAround(token.Parent!, graph.ModelOf(project, tree))
             select user;
@@ -55,6 +62,10 @@ internal sealed class UserSearch(FlowGraph graph)
             IPropertySymbol property => [property.GetMethod, property.SetMethod],
             _ => [],
         };
+
+    /// <summary>Anything but a name is the declaration, with its initializer.</summary>
+    private static bool MayWrite(SyntaxNode mention) =>
+        mention is not SimpleNameSyntax name || Assignments.MayBeWritten(name);
 
     private bool MayUse(SyntaxNode mention, ISymbol member, SourceProject project)
     {
@@ -144,6 +155,9 @@ internal sealed class UserSearch(FlowGraph graph)
 
     /// <summary>The symbols that a name may mean. None if that is not known.</summary>
     private ImmutableArray<ISymbol> MeaningsOf(ExpressionSyntax? name, SourceProject project) =>
+        name is null ? [] : _meanings.GetOrCompute(name, _ => LookUp(name, project));
+
+    private ImmutableArray<ISymbol> LookUp(ExpressionSyntax name, SourceProject project) =>
         name switch
         {
             SimpleNameSyntax simple => graph

@@ -14,6 +14,13 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     public AccessPath? OwnField =>
         Rest?.OwnField ?? (Head is { IsOwnField: true, Field.ContainingType.IsValueType: false } ? this : null);
 
+    /// <summary>The first field refers to an object of a derived class, as a stage of a pipeline does to the next stage.</summary>
+    public bool LeadsToPeer =>
+        Slots
+            .Last(slot => slot.Field is not null)
+            .Field!.ContainingType.BaseType?.SelfAndBases()
+            .Any(parent => SymbolFacts.Same(parent, Head.Field!.ContainingType)) == true;
+
     public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
 
     public IEnumerable<AccessPath> Suffixes

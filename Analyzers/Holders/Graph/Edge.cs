@@ -18,6 +18,17 @@ internal sealed record Edge(Node From, Node To, EdgeKind Kind, SyntaxNode Syntax
 
     /// <summary>A write to <see cref="To"/> changes the object of <see cref="From"/>, or an element of it.</summary>
     public bool IsAlias => Kind is EdgeKind.Move or EdgeKind.Await or EdgeKind.View;
+
+    /// <summary>Both ends are one object or collection, as a channel and its reader are. No element is taken out.</summary>
+    public bool KeepsObject =>
+        Kind == EdgeKind.Move
+        && From.Shape.Kind is ShapeKind.Object or ShapeKind.Container
+        && To.Shape.Layers.Length >= From.Shape.Layers.Length;
+
+    /// <summary>An object passes as it is, alone or in a collection, tuple or task.</summary>
+    public bool PassesObject =>
+        Slot?.Field is null
+        && Kind is EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap;
 }
 
 internal enum EdgeKind
@@ -75,9 +86,6 @@ internal enum EdgeKind
 internal enum Extent
 {
     Whole,
-
-    /// <summary>What fits into a buffer whose size does not depend on the payload.</summary>
-    Fixed,
 
     /// <summary>A range whose start and end the code has chosen.</summary>
     Piece,

@@ -19,6 +19,9 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
 
     public Dictionary<Slot, List<Edge>> FieldAccesses { get; } = [];
 
+    /// <summary>The slices, copies and arrays whose length is a parameter.</summary>
+    public Dictionary<SyntaxNode, IParameterSymbol> Lengths { get; } = [];
+
     public List<Node> Sinks { get; } = [];
 
     /// <summary>The delegate that a lambda is created as. No call names a lambda.</summary>
@@ -40,6 +43,11 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
                 .Distinct(),
         ];
 
+    /// <summary>Whether it is that function, or a lambda in it.</summary>
+    public bool IsIn(FlowFunction outer) => this == outer || Delegate?.Function.IsIn(outer) == true;
+
+    public IParameterSymbol? LengthOf(SyntaxNode code) => Lengths.TryGetValue(code, out var length) ? length : null;
+
     public IEnumerable<Node> SinksOf(SinkKind kind) => Sinks.Where(node => node.Sink!.Kind == kind);
 }
 
@@ -57,8 +65,9 @@ internal sealed class FlowCall(IMethodSymbol method, FlowFunction caller, Syntax
 
     public Node?[] Results { get; } = new Node?[method.Parameters.Length + 1];
 
-    /// <summary>The <c>bool</c> parameters that get a constant, by name.</summary>
-    public Dictionary<string, bool>? Flags { get; set; }
+    /// <summary>For each parameter, the constant that it gets, or null.</summary>
+    public object?[] Constants { get; } = new object?[method.Parameters.Length];
+
     public bool IsVirtual { get; init; }
 
     public bool IsConstructor => method.MethodKind == MethodKind.Constructor;

@@ -3,11 +3,14 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Graph;
 
 /// <summary>One value in a function: a parameter, a definition of a variable, or the result of an expression.</summary>
-internal sealed class Node(Shape shape, FlowFunction function)
+internal sealed class Node(Shape shape, FlowFunction function, SyntaxNode syntax)
 {
     public Shape Shape => shape;
 
     public FlowFunction Function => function;
+
+    /// <summary>The code that gives the value. For a parameter, its function.</summary>
+    public SyntaxNode Syntax => syntax;
 
     public List<Edge> Out { get; } = [];
 
@@ -16,6 +19,12 @@ internal sealed class Node(Shape shape, FlowFunction function)
     public List<(FlowCall Call, int Port)> ArgumentOf { get; } = [];
 
     public (FlowCall Call, int Port)? ResultOf { get; set; }
+
+    /// <summary>The port at which its function gets this value. Negative if it is no receiver or parameter.</summary>
+    public int InputPort => Array.IndexOf(function.Inputs, this);
+
+    /// <summary>The constructor call that initializes this object.</summary>
+    public FlowCall? Construction => ArgumentOf.Find(use => use is (Call: { IsConstructor: true }, Port: 0)).Call;
 
     public Allocation Allocation { get; set; }
 
@@ -29,12 +38,16 @@ internal sealed class Node(Shape shape, FlowFunction function)
     public List<Node> Aliases() =>
         Graphs.Closure([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
 
-    /// <summary>The values that are added to this collection: <c>items.Add(value)</c>, <c>items[topic].Add(value)</c>.</summary>
-    public IEnumerable<Node> Insertions() =>
-        from alias in Graphs.Closure([this], node =>
+    /// <summary>Its aliases, and those of the collections in it.</summary>
+    public List<Node> Parts() =>
+        Graphs.Closure([this], node =>
             node.Out.Where(edge => edge.IsAlias || edge is { Kind: EdgeKind.Load, Slot.Field: null })
                 .Select(edge => edge.To)
-        )
+        );
+
+    /// <summary>The values that are added to this collection: <c>items.Add(value)</c>, <c>items[topic].Add(value)</c>.</summary>
+    public IEnumerable<Node> Insertions() =>
+        from alias in Parts()
         from insertion in alias.In
         where insertion is { Kind: EdgeKind.Write, Slot: null }
         select insertion.From;

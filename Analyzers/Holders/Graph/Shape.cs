@@ -15,6 +15,7 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     private (AccessPath?, Shape)[]? _contents;
     private int? _kindsHeld;
     private ShapeKind? _kind;
+    private IMethodSymbol[]? _disposals;
     private Shape[]? _parts;
     private Shape[]? _layers;
     private HashSet<ISymbol>? _bases;
@@ -33,6 +34,24 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
 
     /// <summary>What is written to it stays in memory.</summary>
     public bool Grows => HasTag("grows") || HasTag("accumulates");
+
+    /// <summary>A channel, or one of its ends.</summary>
+    public bool IsChannel => HasTag("channel");
+
+    /// <summary>A collection that is made to be shared by producers and consumers.</summary>
+    public bool IsConcurrent => HasTag("concurrent");
+
+    /// <summary>The <c>Dispose</c> or <c>DisposeAsync</c> method that a <c>using</c> calls.</summary>
+    public IMethodSymbol? Disposal =>
+        (
+            _disposals ??= [
+                .. type.WithoutNullable()
+                    .SelfAndBases()
+                    .SelectMany(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")))
+                    .OfType<IMethodSymbol>()
+                    .Where(method => method.Parameters.IsEmpty),
+            ]
+        ).FirstOrDefault();
 
     public bool KeepsDelegate => IsQuery || HasTag("defers");
 

@@ -51,16 +51,32 @@ internal static class StatementOrder
             && first.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(second)).Any(Avoids);
 
         bool Avoids(SyntaxNode branch) =>
-            (
-                branch is StatementSyntax { Parent: IfStatementSyntax { Else: { } alternative } }
-                && alternative.Contains(second)
-            ) || (branch is BlockSyntax or SwitchSectionSyntax && Skips(branch.ChildNodes().LastOrDefault(), second));
+            AlternativesOf(branch).Any(alternative => alternative.Contains(second))
+            || (
+                branch is BlockSyntax or SwitchSectionSyntax
+                && branch.ChildNodes().LastOrDefault() is not GotoStatementSyntax and var last
+                && Skips(last, second)
+            );
     }
 
     /// <summary>The number of steps from one node of a syntax tree to another.</summary>
     public static int Distance(SyntaxNode one, SyntaxNode other) =>
         one.AncestorsAndSelf().Count(outer => !outer.Contains(other))
         + other.AncestorsAndSelf().Count(outer => !outer.Contains(one));
+
+    /// <summary>A handler does not run once the last statement of its <c>try</c> block has taken effect.</summary>
+    private static IEnumerable<SyntaxNode> AlternativesOf(SyntaxNode branch) =>
+        branch.Parent switch
+        {
+            IfStatementSyntax { Else: { } alternative } test when branch == test.Statement => [alternative],
+            BlockSyntax { Parent: TryStatementSyntax attempt } body
+                when branch == body.Statements.Last()
+                    && branch is ExpressionStatementSyntax { Expression: not AwaitExpressionSyntax } => attempt.Catches,
+            ConditionalExpressionSyntax test when branch == test.WhenTrue => [test.WhenFalse],
+            SwitchExpressionArmSyntax { Parent: SwitchExpressionSyntax choice } arm when branch == arm.Expression =>
+                choice.Arms,
+            _ => [],
+        };
 
     private static bool Skips(SyntaxNode? jump, SyntaxNode code) =>
         jump switch

@@ -9,6 +9,10 @@ internal static class BufferGrowth
 {
     public static Growth Of(Edge load, FlowGraph graph)
     {
+        // A stream class of the project grows in its own fields, so the users of this field need not be bound.
+        if (load.To.Shape.Layers[^1].Kind == ShapeKind.Object && !load.To.Shape.Layers.Any(layer => layer.IsBuffer))
+            return Growth.Never;
+
         var assigned = graph
             .ValuesOf(load.Slot!)
             .SelectMany(value => value.Origins())
@@ -28,9 +32,7 @@ internal static class BufferGrowth
 
     /// <summary><c>new MemoryStream(page)</c></summary>
     private static bool IsOverFixedBytes(Node stream) =>
-        stream.ArgumentOf.Exists(use =>
-            use is (Call: { IsConstructor: true }, Port: 0) && Creations.IsOverFixedBytes(use.Call.Method)
-        );
+        stream.Construction is { } creation && Creations.IsOverFixedBytes(creation.Method);
 
     private static bool IsAddedBlock(Node value) =>
         value is { Allocation: not Allocation.None, Function.IsConstructor: false, Shape.IsOutput: false };

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 
@@ -27,28 +28,45 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
             solver.Add(step, inserted, step.Fact);
         if (node.ResultOf is var (call, output))
             solver.Enter(step, call, callee => callee.Outputs[output]);
-        if (Array.IndexOf(node.Function.Inputs, node) is > 0 and var port)
+        if (node.InputPort is > 0 and var port)
             solver.Leave(step, port);
     }
 
     /// <summary>Whether a write has left a lambda that was called through a field. What that lambda captures lives as long as the field.</summary>
     public static bool HasLeftStoredLambda(Step write) =>
         write
-            .History.SkipWhile(step => step.Node.Lambda is null || step.Node.Function != write.Node.Function)
+            .History.SkipWhile(step => step.Node.Lambda is null || !step.Node.Function.IsIn(write.Node.Function))
             .TakeWhile(step => step.Fact.Write?.Kind == WriteKind.Invoke)
-            .Any(step => step.Edge?.Slot?.Field is not null);
+            .Any(step => step.Edge?.Slot?.Field is not null || IsConsumer(step));
+
+    /// <summary><c>_loop = mailbox.RunAsync(actor.Handle)</c>: a holder's collection calls the delegate after the call that passed it.</summary>
+    private static bool IsConsumer(Step step)
+    {
+        if (step.Previous is not { Fact.CollectionOf: not null, Node: var collection })
+            return false;
+
+        // new ActionBlock<Job>(Run) has no body to enter.
+        if (step.Call is not { } call)
+            return collection.Allocation == Allocation.New;
+        return call.Arguments[0] == collection && (call.IsConstructor || RunsOn(call.Results[0]));
+    }
+
+    /// <summary>A task that its member neither waits for nor returns.</summary>
+    private static bool RunsOn(Node? result) =>
+        result?.Shape.Type.IsTask() == true
+        && !result
+            .Aliases()
+            .Exists(task =>
+                task.ArgumentOf.Exists(use => use.Port == 0)
+                || task.Function.Outputs[0] == task
+                || task.Out.Exists(use => use.To.Sink?.Kind == SinkKind.Await)
+            );
 
     private static bool MayHaveDelegate(Node node) =>
         node.Shape.Contents().Any(content => content.Shape.Kind is ShapeKind.Delegate or ShapeKind.Any);
 
     private IEnumerable<Node> OriginsBy(Edge edge) =>
-        edge switch
-        {
-            { Kind: EdgeKind.Load, Slot: { Field: not null } field } => graph.ValuesOf(field),
-            { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await or EdgeKind.Load or EdgeKind.Wrap } =>
-            [
-                edge.From,
-            ],
-            _ => [],
-        };
+        edge is { Kind: EdgeKind.Load, Slot: { Field: not null } field } ? graph.ValuesOf(field)
+        : edge.PassesObject ? [edge.From]
+        : [];
 }

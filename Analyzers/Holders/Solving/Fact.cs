@@ -21,7 +21,21 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>The value is from a library cache, which has small objects too. An object is an entry there only if it has a buffer.</summary>
     public bool NeedsBuffer { get; init; }
 
+    /// <summary>Set if the value is the very collection that a holder has. Its consumers may have it in other fields.</summary>
+    public HolderScope? CollectionOf { get; init; }
+
+    /// <summary>The value is <c>this</c> in a constructor. The caller decides where that object is kept.</summary>
+    public bool IsUnderConstruction { get; init; }
+
+    /// <summary>Something else answers for this object, so a reference to it is no further store.</summary>
+    public bool IsShared => CollectionOf is not null || IsUnderConstruction;
+
     public Extent Extent { get; init; }
+
+    /// <summary>The parameter of the current function that limits the length of the bytes, as <c>count</c> does in <c>data[..count]</c>.</summary>
+    public IParameterSymbol? MaxLength { get; init; }
+
+    public Backing Backing { get; init; }
 
     /// <summary>The value is a few bytes of a larger copy, which it keeps alive.</summary>
     public bool ViewsLargeCopy { get; init; }
@@ -49,6 +63,9 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     /// <summary>A delegate will return the payload, and does not keep it.</summary>
     public bool IsDeferred => Path?.Slots.Contains(Slot.Returned) == true;
 
+    /// <summary>Any part of such a buffer may have the payload now.</summary>
+    public Fact In(Backing buffer) => this with { Backing = buffer, Extent = Extent.Whole };
+
     public Fact AsEntry(Shape entry) => this with { Content = Content.Entry, Entry = entry };
 }
 
@@ -68,17 +85,34 @@ internal enum Content
     NegatedSize,
 }
 
+/// <summary>The kind of buffer that has the payload.</summary>
+internal enum Backing
+{
+    /// <summary>It exists for the payload.</summary>
+    Own,
+
+    /// <summary>Its size does not depend on the payload.</summary>
+    Fixed,
+
+    /// <summary>A field or a caller had it before. Only a copy out of it takes more memory.</summary>
+    Scratch,
+}
+
 internal sealed record Acquisition(SyntaxNode Syntax, FlowFunction Function);
 
 /// <param name="Kind">How the destination gets the payload.</param>
 /// <param name="Place">The way from the node to the destination. For an invocation, the position of the argument.</param>
 internal sealed record Write(WriteKind Kind, AccessPath? Place)
 {
+    /// <summary>The insertion. The solver keeps one way to each fact, so this keeps two insertions into one collection apart.</summary>
+    public SyntaxNode? Site { get; init; }
+
     /// <inheritdoc cref="AccessPath.OwnField"/>
     public AccessPath? OwnField => Place?.OwnField;
 
     /// <summary>The field that answers for the bytes. A struct or a generic collection leaves that to the field that has it.</summary>
-    public AccessPath? Holder => OwnField ?? Place?.Suffixes.FirstOrDefault(path => path.Head.Field is not null);
+    public AccessPath? Holder =>
+        OwnField ?? Place?.Suffixes.FirstOrDefault(path => path.Head.Field is not null && !path.LeadsToPeer);
 
     /// <summary>It changes the object in the first slot, and does not replace that object.</summary>
     public bool GoesThroughFirstSlot => Place is not null && (Kind != WriteKind.Assign || Place.Rest is not null);

@@ -155,7 +155,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
             { Path: not null } => Array.Exists(node.Layers, layer =>
                 layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || IsAwaitable(layer.Type)
             ),
-            { IsSize: true } => node.Holds(ShapeKind.Number),
+            { IsSize: true } => node.Holds(ShapeKind.Number) || node.Disposal is not null,
             { Entry: { } entry } => node.MayBe(entry.Type),
             _ => node.Holds(fact.Content == Content.Text ? ShapeKind.Text : ShapeKind.Bytes)
                 || node.Holds(ShapeKind.Library),

@@ -1,4 +1,7 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Ir;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
@@ -15,7 +18,13 @@ internal sealed class Transfer(PayloadTypes types)
                 ? [new(Content.Size) { Acquisition = fact.Acquisition, Unit = UnitOf(edge) }]
                 : [];
 
+        // job.Room.Dispose(): a reservation beside the payload stands for its size.
+        if (edge.Kind == EdgeKind.Load && fact.Path is { } path && path.Head != edge.Slot && edge.To.IsReservation())
+            return [new(Content.Size) { Acquisition = fact.Acquisition, Unit = 1 }];
+
         var next = fact with { IsPossible = fact.IsPossible || edge.IsPossible };
+        if (fact.IsShared && !edge.KeepsObject)
+            next = next with { CollectionOf = null, IsUnderConstruction = false };
         var head = fact.Path?.Head;
         return edge.Kind switch
         {
@@ -54,6 +63,19 @@ internal sealed class Transfer(PayloadTypes types)
         };
     }
 
+    /// <summary>What a fact is after a call. In <c>reader.ReadBytes(16)</c>, a constant decides how much the callee takes.</summary>
+    public static Fact OutOf(FlowCall call, Step exit)
+    {
+        var fact = exit.Fact with { MaxLength = null };
+        if (
+            exit.Fact.MaxLength is not { } limit
+            || !SymbolFacts.Same(limit.ContainingSymbol, exit.Node.Function.Symbol)
+        )
+            return fact;
+        var isSmall = call.Constants[limit.Ordinal] is > 0 and <= Constants.MaxSmallLength;
+        return isSmall && fact.Extent < Extent.Small ? fact with { Extent = Extent.Small } : fact;
+    }
+
     private static bool IsMemberOf(Slot slot, Shape entry) =>
         slot.Field is { } field && entry.MayBe(field.ContainingType);
 
@@ -66,6 +88,7 @@ internal sealed class Transfer(PayloadTypes types)
     /// <summary>A number that is stored beside payload, as in <c>item.Size</c>, may be its size.</summary>
     private static bool IsMeasured(Edge edge, Fact fact) =>
         fact.Path?.Head != Slot.Captured
+        && !fact.IsUnderConstruction
         && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
 
     private static byte UnitOf(Edge measure) =>
@@ -77,13 +100,14 @@ internal sealed class Transfer(PayloadTypes types)
     private static Fact OfBuffer(Edge edge, Fact fact)
     {
         var isCopied = edge.Kind != EdgeKind.View;
-        var narrowsCopy = fact is { IsCopy: true, Extent: Extent.Whole } && edge.Extent == Extent.Small;
+        var narrowsCopy =
+            fact is { IsCopy: true, Extent: Extent.Whole, Backing: Backing.Own } && edge.Extent == Extent.Small;
 
-        // What is copied out of a scratch buffer has its own size again.
-        var before = isCopied && fact.Extent == Extent.Fixed ? Extent.Whole : fact.Extent;
         return PayloadTypes.AsBufferIn(edge.To.Shape, fact) with
         {
-            Extent = before > edge.Extent ? before : edge.Extent,
+            Extent = fact.Extent > edge.Extent ? fact.Extent : edge.Extent,
+            MaxLength = fact.MaxLength ?? (isCopied || !fact.IsCopy ? edge.Function.LengthOf(edge.Syntax) : null),
+            Backing = isCopied ? Backing.Own : fact.Backing,
             ViewsLargeCopy = !isCopied && (fact.ViewsLargeCopy || narrowsCopy),
             IsCopy = fact.IsCopy || isCopied,
             IsTracked = fact.IsTracked && !isCopied,

@@ -16,9 +16,17 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
     /// <summary>An object that is reached through more fields than this is presumed to outlive the call.</summary>
     private const int MaxOwners = 2;
 
+    private readonly BufferFills _fills = new(solver, graph);
+
     public void Continue(Step step)
     {
         var (node, write) = (step.Node, step.Fact.Write!);
+        if (BufferFills.IsGenericCopy(step))
+        {
+            solver.Add(step, node, step.Fact with { IsCopy = true, Write = new(WriteKind.Fill, null) });
+            return;
+        }
+
         var owners = write
             .Place?.Suffixes.TakeWhile(path => path != write.OwnField)
             .Count(path => path.Head.Field is not null);
@@ -43,7 +51,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         var isFollowed = FollowEdges(step, write) | FollowResult(step);
         if (node.Allocation != Allocation.None)
             Carry(step, write);
-        else if (Array.IndexOf(node.Function.Inputs, node) is >= 0 and var port)
+        else if (node.InputPort is >= 0 and var port)
             LeaveOrKeep(step, write, port);
         else if (!isFollowed && write.Holder is not null && node.ResultOf is not null)
             Keep(step); // An object from a library, such as a service from a container.
@@ -65,7 +73,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
                 {
                     IsPossible = step.Fact.IsPossible || edge.IsPossible,
                 },
-                EdgeKind.Load when edge.Slot != Slot.Captured => IntoSlot(step.Fact, edge),
+                EdgeKind.Load when edge.Slot != Slot.Captured => IntoSlot(step, edge),
                 EdgeKind.Write or EdgeKind.Wrap when write.GoesThroughFirstSlot && write.Place!.Head == edge.Slot =>
                     step.Fact with
                     {
@@ -88,13 +96,8 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         && graph
             .ValuesOf(field)
             .SelectMany(value => value.Origins())
-            .SelectMany(ArgumentsFor)
-            .Any(value => value?.Allocation == Allocation.New);
-
-    private IEnumerable<Node?> ArgumentsFor(Node value) =>
-        value.Function.IsConstructor && Array.IndexOf(value.Function.Inputs, value) is > 0 and var port
-            ? graph.CallersOf(value.Function.Symbol).Select(call => call.Arguments[port])
-            : [value];
+            .SelectMany(value => value.Function.IsConstructor ? graph.ArgumentsFor(value).Append(value) : [value])
+            .Any(value => value.Allocation == Allocation.New);
 
     private static bool CanBeChanged(Node node, Write write) =>
         write.Place?.Head.Field is not { } field
@@ -103,60 +106,48 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
 
     private bool FollowResult(Step step) =>
         step.Node.ResultOf is var (call, port)
-        && !call.Caller.Project.IsSource(call.Method, port)
+        && !step.Node.IsFromSource()
         && solver.Enter(step, call, callee => callee.Outputs[port]);
 
-    private Fact IntoSlot(Fact fact, Edge load)
+    private Fact IntoSlot(Step step, Edge load)
     {
-        var write = fact.Write! with { Place = AccessPath.Prepend(load.Slot!, fact.Write!.Place) };
-        if (write.Kind != WriteKind.Fill || load.Slot!.Field is null || fact.Write.Holder is not null)
-            return fact with { Write = write };
-
-        var stored = PayloadTypes.AsBufferIn(load.To.Shape, fact) with
-        {
-            Path = null,
-            Write = write with { Kind = WriteKind.Insert },
-        };
-        return BufferGrowth.Of(load, graph) switch
-        {
-            Growth.Never => fact with { Write = write },
-            Growth.ByBlocks when !fact.IsMinor => stored with { Extent = Extent.Fixed },
-            _ => stored,
-        };
+        var inner = step.Fact.Write!;
+        var write = inner with { Place = AccessPath.Prepend(load.Slot!, inner.Place) };
+        var fillsField = inner is { Kind: WriteKind.Fill, Holder: null } && load.Slot!.Field is not null;
+        return fillsField ? _fills.IntoField(step, load, write) : step.Fact with { Write = write };
     }
+
+    /// <summary>What the node has after the write.</summary>
+    private static Fact Written(Fact fact) =>
+        fact with
+        {
+            Write = null,
+            Path = AccessPath.Concat(fact.Write!.Place, fact.Path),
+        };
 
     private void Carry(Step step, Write write)
     {
-        var (node, fact) = (step.Node, step.Fact with { Write = null });
-        var isMemory = node.Shape.Grows || !(node.Shape.IsOutput || node.In.Exists(edge => edge.IsAlias));
-        if (write.Kind != WriteKind.Fill)
-        {
-            solver.Add(step, node, fact with { Path = AccessPath.Concat(write.Place, fact.Path) });
-        }
-        else if (write.Place is null && node.Shape.Layers.Any(layer => layer.IsBuffer) && isMemory)
-        {
-            var room = node.Allocation switch
-            {
-                Allocation.Small => Extent.Small,
-                Allocation.Limited when !fact.IsMinor => Extent.Limited,
-                Allocation.Fixed or Allocation.Removed when !fact.IsMinor && !node.Shape.Grows => Extent.Fixed,
-                _ => fact.Extent,
-            };
-            solver.Add(step, node, PayloadTypes.AsBufferIn(node.Shape, fact) with { Extent = room });
-        }
+        var node = step.Node;
+        if (write.Kind == WriteKind.Fill)
+            _fills.IntoNewObject(step);
+        else
+            solver.Add(step, node, Written(step.Fact));
 
         // new Appender(_queue).Add(copy): the constructor says which object is in the slot.
-        foreach (
-            var (call, _) in node.ArgumentOf.Where(use =>
-                write.GoesThroughFirstSlot && use is (Call: { IsConstructor: true }, Port: 0)
-            )
-        )
+        if (write.GoesThroughFirstSlot && node.Construction is { } call)
             solver.Enter(step, call, constructor => constructor.Inputs[0]);
     }
 
     private void LeaveOrKeep(Step step, Write write, int port)
     {
         var method = step.Node.Function.Symbol;
+
+        // Raw = bytes; ParseRecords(); a constructor reads back what it has written. Any other member is entered again for that.
+        var isWriteOfConstructor = port == 0 && step.Node.Function.IsConstructor && step.First != step.Node;
+        if (write.Kind == WriteKind.Fill)
+            _fills.ReadBack(step, [step.Node]);
+        else if (isWriteOfConstructor)
+            solver.Add(step, step.Node, Written(step.Fact) with { IsUnderConstruction = true });
 
         // sink.Accept(copy) changes a service, which callers out of sight may keep. context.Body = copy only fills the caller's data.
         var isPrivateState = write.OwnField?.Head.Field!.DeclaredAccessibility == Accessibility.Private;
@@ -170,6 +161,12 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
 
     private void Keep(Step step)
     {
+        // app.MapPost("/", (Channel<Job> jobs) => jobs.Writer.TryWrite(job)): no field has that queue.
+        var isInjectedQueue =
+            step.Node.Function.IsLambda && (step.Node.Shape.IsChannel || step.Node.Shape.IsConcurrent);
+        if (isInjectedQueue && step.Fact is { Write.Holder: null, IsMinor: false })
+            solver.Arrivals.Add(new(step, HolderKind.Unchecked, "a queue that a library passes in keeps them"));
+
         if (
             step.Fact.Write
                 is not { Kind: not WriteKind.Fill, Holder.Head.Field: { ContainingType.IsRefLikeType: false } field }

@@ -17,13 +17,13 @@ internal sealed class Caches(
     IReadOnlyCollection<Shape> entries
 )
 {
+    private readonly Dictionary<Node, bool> _isOnlyLent = [];
+
     /// <summary>Each collection in which a cache has its entries, with a member that lends them.</summary>
     public IEnumerable<(Slot Storage, IMethodSymbol Lender)> Lenders =>
         from stored in Storage
-        where IsInCache(stored.Key) && graph.Shapes.Of(stored.Key.Type!).Kind == ShapeKind.Container
-        from source in stored
-            .Where(one => graph.Shapes.ProjectOf(one.Method)?.ContractOf(one.Method).At(one.Port).Lends == true)
-            .Take(1)
+        where IsInCache(stored.Key) && IsCollection(stored.Key)
+        from source in stored.Where(Lends).Take(1)
         select (stored.Key, source.Method);
 
     /// <summary>The fields that the sources return from, each with those sources.</summary>
@@ -42,13 +42,26 @@ internal sealed class Caches(
     /// <summary>The cache itself declares the field. An object of a nested class may be kept anywhere.</summary>
     public bool IsStorage(Slot slot) => Storage.Contains(slot) && Classes.Contains(slot.Field!.ContainingType);
 
-    /// <summary>For an insertion into a .NET collection of a cache that is not its storage, that storage. Otherwise null.</summary>
-    public Slot? StorageBeside(Arrival arrival) =>
-        arrival is { Step.Fact.Write.Kind: WriteKind.Insert, Field: { Type: INamedTypeSymbol type } list }
-        && IsSystem(type)
-        && !Storage.Contains(list)
-            ? Lenders.Select(one => one.Storage).FirstOrDefault(list.IsBeside)
-            : null;
+    /// <summary>For an insertion into a .NET collection of a cache that is not its storage, the collections that the cache lends from.</summary>
+    public List<Slot> StorageBeside(Arrival arrival)
+    {
+        var list = arrival.Field!;
+        var isInsertion =
+            arrival.Step.Fact.Write!.Kind == WriteKind.Insert && list.Type is INamedTypeSymbol type && IsSystem(type);
+        if (!isInsertion || !IsInCache(list) || Storage.Contains(list))
+            return [];
+        var lenders = Storage
+            .Where(stored => list.IsBeside(stored.Key))
+            .SelectMany(stored => stored)
+            .Where(Lends)
+            .ToList();
+        return
+        [
+            .. Storage
+                .Where(stored => IsCollection(stored.Key) && stored.Any(lenders.Contains))
+                .Select(stored => stored.Key),
+        ];
+    }
 
     /// <summary>Whether the bytes become an entry, or stay one.</summary>
     public bool Stores(Arrival arrival)
@@ -82,6 +95,11 @@ internal sealed class Caches(
     public bool IsInCache(Slot slot) =>
         slot.Field?.ContainingType is { } owner && (Classes.Contains(owner) || Classes.Contains(owner.ContainingType));
 
+    private bool IsCollection(Slot slot) => graph.Shapes.Of(slot.Type!).Kind == ShapeKind.Container;
+
+    private bool Lends((IMethodSymbol Method, int Port) source) =>
+        graph.Shapes.ProjectOf(source.Method)?.ContractOf(source.Method).At(source.Port).Lends == true;
+
     private bool IsInEntry(Slot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
 
     /// <summary><c>entry.Value = other.Value</c> replaces the entry's payload. <c>entry.Packed = Pack(entry.Value)</c> adds to it.</summary>
@@ -91,8 +109,9 @@ internal sealed class Caches(
         && (!arrival.Step.Fact.IsCopy || WasReadFrom(arrival.Field, arrival.Step));
 
     /// <summary><c>_newest = entry</c>, in a class that uses the links from one entry to the next.</summary>
-    private static bool IsEndOfList(Slot field) =>
-        field
+    private bool IsEndOfList(Slot field) =>
+        (IsEntry(field.Type!) || Storage.Any(stored => SymbolFacts.Same(stored.Key.Field!.ContainingType, field.Type)))
+        && field
             .Type!.GetMembers()
             .Any(link =>
                 !link.IsStatic
@@ -125,6 +144,30 @@ internal sealed class Caches(
             select edge.Slot!;
     }
 
+    /// <summary>In <c>_table.Find(cache, key)</c>, the table is no storage if it returns only what the cache lends to it.</summary>
+    private List<Node?> OriginsBehind(FlowCall call, int port)
+    {
+        var results = graph
+            .Dispatch.TargetsOf(call)
+            .Select(target => graph.FunctionOf(target).Outputs[port])
+            .OfType<Node>()
+            .ToList();
+        return [.. results, results is not [] && results.TrueForAll(IsOnlyLent) ? null : call.Arguments[0]];
+    }
+
+    private bool IsOnlyLent(Node result)
+    {
+        if (_isOnlyLent.TryGetValue(result, out var known))
+            return known;
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+
+        // A recursive call searches a tree, whose links are storage too.
+        _isOnlyLent[result] = false;
+        var origins = Graphs.Closure([result], OriginsOf);
+        return _isOnlyLent[result] =
+            origins.Exists(origin => origin.IsFromSource()) && !origins.Contains(result.Function.Inputs[0]!);
+    }
+
     /// <summary>A source that only forwards another has no storage.</summary>
     private IEnumerable<Node> OriginsOf(Node node)
     {
@@ -133,18 +176,10 @@ internal sealed class Caches(
                 edge.IsAlias || edge.Kind is EdgeKind.Load or EdgeKind.Wrap or EdgeKind.Collect or EdgeKind.Copy
             )
             .Select(edge => edge.From);
-        var wrapped = node
-            .ArgumentOf.Where(use => use is (Call: { IsConstructor: true }, Port: 0))
-            .SelectMany(use => use.Call.Arguments);
+        var wrapped = node.Construction?.Arguments ?? [];
         IEnumerable<Node?> called =
-            node.ResultOf is var (call, port)
-            && graph.Shapes.HasSource(call.Method)
-            && !call.Caller.Project.IsSource(call.Method, port)
-                ?
-                [
-                    call.Arguments[0],
-                    .. graph.Dispatch.TargetsOf(call).Select(target => graph.FunctionOf(target).Outputs[port]),
-                ]
+            node.ResultOf is var (call, port) && graph.Shapes.HasSource(call.Method) && !node.IsFromSource()
+                ? OriginsBehind(call, port)
                 : [];
         return direct
             .Concat(wrapped)

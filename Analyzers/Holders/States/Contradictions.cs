@@ -19,8 +19,8 @@ internal static class Contradictions
         {
             var local = earlier.ListAt(link.Function);
             var reason =
-                ReadsBeforeWrite(link, local) ? "they may be written only after their carrier is copied"
-                : ReadsAfterClearing(link, local) ? "their carrier may have been emptied before it is used"
+                ReadsBeforeWrite(link, local) ? "they may be written only after their buffer or struct is copied"
+                : ReadsAfterClearing(link, local) ? "the object that had them may have been emptied before it is used"
                 : IsSwitchedOff(link, calls) ? "a constant argument may turn off the code that passes them on"
                 : null;
             if (reason is not null)
@@ -55,6 +55,10 @@ internal static class Contradictions
     {
         if (read.Step is not { Edge.From: { Shape.IsView: false } carrier, Previous.Fact.Path: var path })
             return false;
+
+        // An initializer gives a field its first value, and empties nothing.
+        if (carrier is { Function.IsConstructor: true, InputPort: 0 })
+            return false;
         var clearings = carrier.ArgumentOf.Where(use =>
             use.Port == 0 && use.Call.Method.IsLibrary() && use.Call.Method.HasTag("empties")
         );
@@ -73,10 +77,13 @@ internal static class Contradictions
 
     /// <summary><c>Build(page, withBody: false)</c>, where the payload moves only under <c>if (withBody)</c>.</summary>
     private static bool IsSwitchedOff(Link link, List<FlowCall> calls) =>
-        calls.FindLast(entry => SymbolFacts.Same(entry.Method, link.Function.Symbol)) is { Flags: { } flags }
-        && new Branches(test =>
-            test is IdentifierNameSyntax name && flags.TryGetValue(name.Identifier.ValueText, out var value)
-                ? value
-                : null
-        ).Skip(link.Syntax);
+        calls.FindLast(entry => SymbolFacts.Same(entry.Method, link.Function.Symbol)) is { } call
+        && call.Constants.OfType<bool>().Any()
+        && new Branches(test => FlagOf(call, test)).Skip(link.Syntax);
+
+    private static bool? FlagOf(FlowCall call, ExpressionSyntax test) =>
+        test is IdentifierNameSyntax name
+        && call.Method.Parameters.FirstOrDefault(one => one.Name == name.Identifier.ValueText) is { } flag
+            ? call.Constants[flag.Ordinal] as bool?
+            : null;
 }

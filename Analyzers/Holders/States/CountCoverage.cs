@@ -6,7 +6,7 @@ using MemTrace.Analyzers.Paths.Lowering;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Decides whether a count lasts as long as a holder keeps the bytes.</summary>
-internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Removals removals)
+internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Removals removals, CountBypasses bypasses)
 {
     /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
     public Count? CountOf(Chain chain)
@@ -27,12 +27,13 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             if (chain.Arrival.Kind == HolderKind.Await)
                 return count.IsEnd
                     ? CountTiming.UnpinsAfterAwait(count, chain)
-                    : !CountTiming.MissesAwait(count, chain);
+                    : !CountTiming.MissesAwait(count, chain) && !bypasses.IsForEarlierBytes(count, chain);
             return CountTiming.IsInsideTask(count, chain)
                 || (
                     count.Kind == CountKind.Lasting
                     && !along.Exists(inner => IsCallOf(count, inner))
                     && OwnerOf(count, chain) is null
+                    && !bypasses.IsBypassed(count, chain)
                 );
         }
     }
@@ -47,8 +48,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     public Count? ReleaseOf(Chain chain, Slot field)
     {
         var pins =
-            from sibling in counts.HasReleases ? stores.SiblingsOf(chain) : []
-            let other = sibling.Arrival.Field!
+            from other in counts.HasReleases
+                ? stores.SiblingsOf(chain).Select(sibling => sibling.Arrival.Field!).Distinct()
+                : []
             where other.IsBeside(field)
             where IsSpanOrMemory(field.Type!) || IsEmptiedWith(field, other)
             select other;
@@ -68,9 +70,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
         var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
         // An index loses the bytes together with their field. Two lists may also pass them back and forth.
-        var staysCounted =
-            (IsEmptiedWith(field, origin) || stores.Moves(field, origin))
-            && !counts.Along(chain).Exists(count => count.IsEnd);
+        var staysCounted = (IsEmptiedWith(field, origin) || stores.Moves(field, origin)) && !MayEnd(chain);
         return origin == field || IsSubtracted(field) || isNeverSubtracted || staysCounted;
     }
 
@@ -109,11 +109,20 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         var field = chain.Arrival.Field;
         return stores
             .Beside(field, count.Bytes)
+            .Where(other => !SharesInsertion(other))
             .FirstOrDefault(other =>
                 CountTiming.IsOnOtherBranch(count, chain)
                 || IsMadeByCallee(other)
                 || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
             );
+
+        // Two fields can refer to one object that counts what it inserts.
+        bool SharesInsertion(Chain other) =>
+            count.Bytes.Acquisition is null
+            && chain.Writes.FirstOrDefault(write => write.Slot is null && write.Function == count.Function)
+                is { } insertion
+            && chain.Store.Function != count.Function
+            && other.Writes.Contains(insertion);
 
         // if (urgent) { Add(size); _urgent.Enqueue(copy); } else { Add(size); _outbox.Enqueue(copy); }
         bool HaveOwnCounts(Chain other) => NearestCount(chain, count) == count && NearestCount(other, count) != count;
@@ -121,11 +130,8 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
         // _outbox.Add(copy); _log.Append(copy); the callee counts what it keeps, and no further copy.
         bool IsMadeByCallee(Chain other) =>
             (stores.IsCached(other) || !chain.SameBytes.Contains(count.Bytes))
-            && EntersCountingCall(other)
-            && !EntersCountingCall(chain);
-
-        bool EntersCountingCall(Chain one) =>
-            one.Links.Any(link => link.Role == LinkRole.Call && link.Syntax == count.Syntax);
+            && other.Enters(count.Syntax)
+            && !chain.Enters(count.Syntax);
 
         bool IsSubtractedAlone(Slot other) =>
             IsSubtracted(other)
@@ -150,10 +156,12 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             return waits && chain.Arrival.Kind == HolderKind.Task;
 
         // _current = _queue.Peek(); the bytes stay counted where they are.
-        var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !along.Exists(count => count.IsEnd);
+        var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !MayEnd(chain);
         var reached = along.Where(count =>
             !CountTiming.IsOnOtherBranch(count, chain)
             && OriginalOf(count, chain) is null
+            && !bypasses.IsForEarlierBytes(count, chain)
+            && !bypasses.IsBypassed(count, chain)
             && !along.Exists(inner => IsCallOf(count, inner))
         );
         var staysCounted = isPeeked || reached.Any(count => count.Kind == CountKind.Lasting);
@@ -162,6 +170,9 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             || (staysCounted && IsEmptiedAtSubtraction(field))
             || (waits && removals.Of(field).Except(chain.Functions).Any());
     }
+
+    private bool MayEnd(Chain chain) =>
+        counts.Along(chain).Exists(count => count.IsEnd && !CountTiming.IsOnOtherBranch(count, chain));
 
     /// <summary>Of the lasting counts of the same bytes, the one that is nearest to the chain.</summary>
     private Count NearestCount(Chain chain, Count like)

@@ -14,6 +14,13 @@ internal static class CountTiming
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c>. The paths decide this for a tracked copy.</summary>
     public static bool MissesAwait(Count count, Chain wait)
     {
+        // In a loop, a branch that also makes the copy may have counted it in an earlier iteration.
+        if (
+            IsOnOtherBranch(count, wait)
+            && !StatementOrder.AreExclusive(wait.Fact.Acquisition!.Syntax, wait.Store.Syntax)
+        )
+            return true;
+
         // A variable is often read after the wait only for its length.
         var isArgument =
             wait.Arrival.Step.Edge is { } held
@@ -47,7 +54,8 @@ internal static class CountTiming
         {
             HolderKind.Await => !count.IsEnd
                 && count.Function == chain.Store.Function
-                && StatementOrder.IsBefore(chain.Store.Syntax, count.Syntax),
+                && StatementOrder.IsBefore(chain.Store.Syntax, count.Syntax)
+                && !IsOnOtherBranch(count, chain),
             HolderKind.Task => count.IsDelayed && IsInsideTask(count, chain),
             _ => false,
         };

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -49,7 +50,11 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
             arrival.Kind,
             arrival.Field?.Field ?? MemberAround(place.Function.Symbol),
             arrival.Field?.Field!.Locations.FirstOrDefault(declared => declared.IsInSource)
-                ?? place.Syntax.GetLocation(),
+                ?? (
+                    place.Syntax is MethodDeclarationSyntax method
+                        ? method.Identifier.GetLocation()
+                        : place.Syntax.GetLocation()
+                ),
             [.. distinct.Select(store => StoreOf(store.Chain, store.Verdict))]
         );
     }

@@ -20,7 +20,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
                 Undecided,
                 "the type of the cached value is not known"
             ),
-            { Extent: Extent.Fixed } => new(
+            { Backing: Backing.Fixed } => new(
                 Undecided,
                 "they are copied into a buffer whose size does not depend on them"
             ),
@@ -59,7 +59,8 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             && removals.IsEverEmptied(list)
         )
             return new(Undecided, "the cache may keep them only to use their buffer again");
-        if (chain is { Arrival.Kind: HolderKind.Await, Start: HolderScope { Holder.IsInEnumerator: false } })
+        var isTakenFromField = chain is { Fact.IsCopy: false, Start: HolderScope { Holder.IsInEnumerator: false } };
+        if (isTakenFromField && chain.Arrival.Kind == HolderKind.Await)
             return new(Undecided, "their counter may be meant to cover only the field that they have left");
         if (counts.Along(chain).Find(count => MayCoverBothCopies(count, chain)) is { } shared)
             return new(Undecided, "an amount that may be their size is counted", shared.Syntax);

@@ -8,23 +8,22 @@ internal sealed class StoreIndex
 {
     private readonly Lazy<ILookup<Identity, Chain>> _byBytes;
     private readonly HashSet<(Slot? Field, Scope Start, Edge? Write)> _lastWrites;
+    private readonly Lazy<ILookup<(Identity, CallPath?), Chain>> _byOrigin;
     private readonly HashSet<Chain> _cached;
     private readonly HashSet<(Slot? From, Slot? To)> _moves;
 
     public StoreIndex(IEnumerable<Chain> chains, Caches caches)
     {
         var stores = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
-        _byBytes = new(() =>
-            stores
-                .SelectMany(chain => chain.Identities, (chain, bytes) => (chain, bytes))
-                .ToLookup(pair => pair.bytes, pair => pair.chain)
-        );
+        _byBytes = Index(stores, chain => chain.Identities);
+        _byOrigin = Index(stores, chain => chain.Origins);
         _moves = [.. stores.Select(chain => ((chain.Start as HolderScope)?.Holder, chain.Arrival.Field))];
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
         // What a cache inserts into its storage also goes into its other lists.
+        HashSet<(Identity, CallPath?)> entries = [.. _cached.SelectMany(chain => chain.Origins)];
         _cached.UnionWith(
-            stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && SiblingsOf(chain).Any(_cached.Contains))
+            stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && chain.Origins.Any(entries.Contains))
         );
         _lastWrites =
         [
@@ -46,11 +45,9 @@ internal sealed class StoreIndex
 
     /// <summary>The stores of the very same bytes into other fields.</summary>
     public IEnumerable<Chain> SiblingsOf(Chain chain) =>
-        from bytes in chain.SameBytes
-        where bytes.Acquisition is not null
-        from other in Beside(chain.Arrival.Field, bytes)
-        where other.SameBytes.Contains(bytes)
-        select other;
+        chain
+            .Origins.SelectMany(origin => _byOrigin.Value[origin])
+            .Where(other => other.Arrival.Field != chain.Arrival.Field && !other.HasOtherCaller(chain));
 
     /// <summary>Whether the chain stores an object whose own field is the holder for the same write.</summary>
     public bool CarriesHolder(Chain chain) =>
@@ -58,5 +55,10 @@ internal sealed class StoreIndex
             slot.IsOwnField
             && slot != chain.Arrival.Field
             && chain.Writes.Any(write => _lastWrites.Contains((slot, chain.Start, write)))
+        );
+
+    private static Lazy<ILookup<TKey, Chain>> Index<TKey>(List<Chain> stores, Func<Chain, IEnumerable<TKey>> keysOf) =>
+        new(() =>
+            stores.SelectMany(keysOf, (chain, key) => (chain, key)).ToLookup(pair => pair.key, pair => pair.chain)
         );
 }

@@ -50,12 +50,11 @@ internal sealed class PlainCopyCheck : Check
             call.Sizes is not [] && call.Callee.Has(CalleeTraits.Virtual) && !call.Callee.IsLibrary
                 ? call.Callee.Implementations
                 : [];
-        if (
-            targets.Any(target =>
-                target.Body is { } body
-                && CallTree.Contains(body, step => step.Op == OpCode.Report, inner => inner.IsFollowable)
-            )
-        )
+        var mayCount = targets.Any(target =>
+            target.Body is { } body
+            && CallTree.Contains(body, step => step.Op == OpCode.Report, inner => inner.IsFollowable)
+        );
+        if (mayCount)
             call.Sizes.ForEach(size => path.State.Flag(size.Copy!, AmountFlags.MayBeCounted));
         for (var i = 0; i < call.Arguments.Length && call.Copies.Count > 0; i++)
         {

@@ -15,7 +15,8 @@ internal sealed class ModelTable
             + "copies writes parses grows holds resizes wraps reads encodes feeds reserves expands edits "
             + "text binary empty window output accumulates appends fills allocates inserts removes searches keeps "
             + "forwards opens formats extracts consumes starts completed defers replies retrieves clones races advances "
-            + "omits filters weak empties replaces selects auxiliary serializes splits roots schedules"
+            + "omits filters weak empties replaces selects auxiliary serializes splits roots schedules "
+            + "channel concurrent bounds processes links decodes addresses sizes drops"
     );
 
     private static readonly Lazy<ModelTable> s_shipped = new(() => new(ReadResources()));

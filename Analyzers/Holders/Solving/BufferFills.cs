@@ -1,0 +1,86 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>What becomes of bytes that are copied into a buffer, once <see cref="WriteFlow"/> has found where that buffer comes from.</summary>
+internal sealed class BufferFills(Solver solver, FlowGraph graph)
+{
+    /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
+    public static bool IsGenericCopy(Step step) =>
+        step
+            is {
+                Fact.Write: { Kind: WriteKind.Insert, Place: null },
+                Node.Shape.IsBuffer: true,
+                CalleeExit.Node.Shape.Kind: ShapeKind.Container
+            };
+
+    /// <summary>The buffer is in a field. That field keeps the bytes only if it grows for them.</summary>
+    /// <param name="step">The fill, at the value of the load.</param>
+    /// <param name="load">The load of the field.</param>
+    /// <param name="write">The same fill, as the field's owner has it.</param>
+    public Fact IntoField(Step step, Edge load, Write write)
+    {
+        var growth = BufferGrowth.Of(load, graph);
+        if (growth == Growth.Never)
+        {
+            ReadBack(step, IsSmall(load) ? [] : LaterReads(load));
+            return step.Fact with { Write = write };
+        }
+
+        var stored = PayloadTypes.AsBufferIn(load.To.Shape, step.Fact) with
+        {
+            Path = null,
+            Write = write with { Kind = WriteKind.Insert },
+        };
+        return growth == Growth.ByBlocks && !stored.IsMinor ? stored.In(Backing.Fixed) : stored;
+    }
+
+    /// <summary>The buffer is created here, or is the array of a new object: <c>var image = new Frame(); page.CopyTo(image.Data);</c>.</summary>
+    public void IntoNewObject(Step step)
+    {
+        var (node, place, fact) = (step.Node, step.Fact.Write!.Place, step.Fact with { Write = null });
+        var isMemory = node.Shape.Grows || !(node.Shape.IsOutput || node.In.Exists(edge => edge.IsAlias));
+        var hasArray = node.Allocation == Allocation.New && place is { Head.Type: IArrayTypeSymbol, Rest: null };
+        if (place is null && isMemory && node.Shape.Layers.Any(layer => layer.IsBuffer))
+            solver.Add(step, node, InNewBuffer(node, PayloadTypes.AsBufferIn(node.Shape, fact)));
+        else if (hasArray && !fact.IsMinor)
+            solver.Add(step, node, fact.In(Backing.Fixed) with { Path = place });
+    }
+
+    /// <summary><c>cache.Read(id, buffer); _log.Add(buffer.ToArray());</c>: a scratch buffer is no holder, but it passes the bytes on.</summary>
+    public void ReadBack(Step step, IEnumerable<Node> reads)
+    {
+        if (step.Fact is not { Write.Place: null, IsMinor: false, Acquisition: not null })
+            return;
+        var content = step.Fact.In(Backing.Scratch) with { Write = null };
+        foreach (var buffer in reads.Where(read => read.Shape is { IsBuffer: true, IsOutput: false }))
+            solver.Add(step, buffer, PayloadTypes.AsBufferIn(buffer.Shape, content));
+    }
+
+    private static Fact InNewBuffer(Node buffer, Fact fact) =>
+        buffer.Allocation switch
+        {
+            Allocation.Small => fact with { Extent = Extent.Small },
+            Allocation.Limited when !fact.IsMinor => fact with { Extent = Extent.Limited },
+            Allocation.Fixed or Allocation.Removed when !fact.IsMinor && !buffer.Shape.Grows => fact.In(Backing.Fixed),
+            _ when !buffer.Shape.Grows => fact with
+            {
+                MaxLength = fact.MaxLength ?? buffer.Function.LengthOf(buffer.Syntax),
+            },
+            _ => fact,
+        };
+
+    private bool IsSmall(Edge load) =>
+        load.To.Shape.IsBuffer
+        && graph.ValuesOf(load.Slot!).ToList() is [_, ..] values
+        && values.TrueForAll(value => value.Allocation == Allocation.Small);
+
+    /// <summary>The value of a load, and those of the later loads of that field from the same object.</summary>
+    private static IEnumerable<Node> LaterReads(Edge load) =>
+        from read in load.Function.FieldAccesses[load.Slot!]
+        where read.Kind == EdgeKind.Load && read.Syntax.SpanStart >= load.Syntax.SpanStart
+        where read.From == load.From || read.From.Allocation == Allocation.Static
+        select read.To;
+}

@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Finds, for each arrival, the shortest chain from each call at which a flow goes down to it.</summary>
+internal sealed class ChainSearch
+{
+    /// <summary>In a recursive interpreter, each of thousands of arrivals at one field can have thousands of callers.</summary>
+    public const int MaxChainsOfHolder = 1000;
+
+    /// <summary>A later search finds most chains again. The key is the last step of the chain, and the way out of its first scope.</summary>
+    private readonly Dictionary<(Step, Step, FlowCall?), Chain> _known = [];
+
+    public List<Chain> To(List<Arrival> arrivals)
+    {
+        var (chains, limits) = (new List<Chain>(), arrivals.FindAll(arrival => arrival.IsLimit));
+        var holders = arrivals
+            .Where(arrival =>
+                arrival is { IsLimit: false, Step.Fact.Backing: not Backing.Scratch }
+                && ExistsInTime(arrival)
+                && !AwaitsEndedTask(arrival.Step)
+            )
+            .GroupBy(arrival => (object?)arrival.Field ?? arrival.Step.Node);
+        foreach (var holder in holders)
+        {
+            var room = MaxChainsOfHolder;
+            foreach (var arrival in holder)
+            {
+                var stacks = room < 0 ? [] : CallStacks(arrival.Step, visited: []).ToList();
+                chains.AddRange(stacks.Take(room).Select(stack => ChainOf(arrival, stack)));
+                room -= stacks.Count;
+                if (room < 0)
+                    limits.Add(new(arrival.Step, HolderKind.Unchecked, "they reach one holder in too many ways"));
+            }
+        }
+
+        return [.. chains, .. ToLimits(limits)];
+    }
+
+    private Chain ChainOf(Arrival arrival, ImmutableStack<(FlowCall? Call, Step Last)> stack) =>
+        _known.GetOrCompute((arrival.Step, stack.Peek().Last, stack.Peek().Call), _ => new(arrival, stack));
+
+    /// <summary>One limit is enough for each start of a flow.</summary>
+    private static IEnumerable<Chain> ToLimits(List<Arrival> limits)
+    {
+        var (scopes, starts) = (new HashSet<Scope>(), new HashSet<Node>());
+        return from limit in limits
+            from stack in CallStacks(limit.Step, scopes)
+            where starts.Add(stack.Peek().Last.First)
+            select new Chain(limit, stack);
+    }
+
+    private static IEnumerable<ImmutableStack<(FlowCall? Call, Step Last)>> CallStacks(
+        Step last,
+        HashSet<Scope> visited
+    )
+    {
+        var pending = new Queue<ImmutableStack<(FlowCall? Call, Step Last)>>();
+        pending.Enqueue([(null, last)]);
+        while (pending.Count > 0)
+        {
+            var stack = pending.Dequeue();
+            if (stack.Peek().Last.Scope is not CalleeScope callee)
+                yield return stack;
+            else if (visited.Add(callee))
+                callee.Callers.ForEach(caller => pending.Enqueue(stack.Push(caller)));
+        }
+    }
+
+    /// <summary>
+    /// The graph has no order, so a buffer seems full from its creation on. It is not at an <c>await</c> that fills it, nor at an earlier
+    /// one.
+    /// </summary>
+    private static bool ExistsInTime(Arrival arrival)
+    {
+        if (
+            arrival
+            is not {
+                Kind: HolderKind.Await,
+                Step: { Node.Sink.Syntax: var wait, Fact.Acquisition.Syntax: var acquisition }
+            }
+        )
+            return true;
+        var isArgument = acquisition
+            .Ancestors()
+            .TakeWhile(outer => outer != wait)
+            .Any(outer => outer is ArgumentSyntax);
+        return wait.Contains(acquisition) ? isArgument : StatementOrder.IsBefore(acquisition, wait);
+    }
+
+    /// <summary>A task keeps nothing at its second <c>await</c>.</summary>
+    private static bool AwaitsEndedTask(Step step) =>
+        step is { Node.Sink: { Kind: SinkKind.Await } wait, Edge: { Kind: EdgeKind.Load, From: var task } }
+        && task.Aliases()
+            .SelectMany(alias => alias.Out)
+            .Any(use =>
+                use is { Kind: EdgeKind.Load, To.Sink.Kind: SinkKind.Await }
+                && StatementOrder.AlwaysPrecedes(use.Syntax, wait.Syntax)
+            );
+}

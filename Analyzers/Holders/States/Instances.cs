@@ -1,0 +1,49 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Tells the objects of a queue class apart. A holder is a field, so all of them seem to have the payload.</summary>
+internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph)
+{
+    private readonly Dictionary<Slot, HashSet<FlowCall>> _callsThatFill = [];
+
+    /// <summary>
+    /// <c>_replies.Put(copy); _requests.Put(received); Keep(_requests.Take());</c>: the chain reads an object that is filled in the
+    /// same way, but never with payload.
+    /// </summary>
+    public StoreVerdict? DoubtAbout(Chain chain)
+    {
+        if (
+            chain.Start is not HolderScope { Holder: var holder }
+            || CallsOn(holder, chain).FirstOrDefault() is not { } read
+        )
+            return null;
+
+        var fills = _callsThatFill.GetOrCompute(holder, _ =>
+            [.. chains.Where(store => store.Arrival.Field == holder).SelectMany(store => CallsOn(holder, store))]
+        );
+        var ownFills = graph
+            .UsesOf(ReceiverOf(read)!, EdgeKind.Load)
+            .SelectMany(load => load.To.ArgumentOf, (_, use) => use.Call)
+            .Where(call => fills.Any(fill => SymbolFacts.Same(fill.Method, call.Method)))
+            .ToList();
+        return ownFills is [] || ownFills.Exists(fills.Contains)
+            ? null
+            : new(HolderState.Undecided, "they may be in another object of the same class", read.Syntax);
+    }
+
+    /// <summary>The calls of a chain whose receiver is a field with an object of the holder's class.</summary>
+    private static IEnumerable<FlowCall> CallsOn(Slot holder, Chain chain) =>
+        chain
+            .Links.Select(link => link.Call)
+            .OfType<FlowCall>()
+            .Where(call =>
+                ReceiverOf(call) is not null && call.Arguments[0]!.Shape.MayBe(holder.Field!.ContainingType)
+            );
+
+    private static Slot? ReceiverOf(FlowCall call) =>
+        call.Arguments[0]?.In is [{ Kind: EdgeKind.Load, Slot: { Field: not null } field }, ..] ? field : null;
+}
