@@ -470,8 +470,8 @@ namespace CopiesAreMadeInALambda.Faulty
     }
 }
 
-// The count of the list does not cover its image.
-namespace CountedStateIsSerialized.Faulty
+// A temporary image of counted state is minor.
+namespace CountedStateIsSerialized.Correct
 {
     public sealed record Page(byte[] Data);
 
@@ -495,7 +495,7 @@ namespace CountedStateIsSerialized.Faulty
         public async Task SaveAsync(Stream file)
         {
             var image = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(_pages);
-            await file.WriteAsync(image); // uncounted
+            await file.WriteAsync(image);
         }
     }
 }

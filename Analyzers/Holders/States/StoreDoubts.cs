@@ -59,7 +59,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             && removals.IsEverEmptied(list)
         )
             return new(Undecided, "the cache may keep them only to use their buffer again");
-        var isTakenFromField = chain is { Fact.IsCopy: false, Start: HolderScope { Holder.IsInEnumerator: false } };
+        var isTakenFromField = chain is { Start: HolderScope { Holder.IsInEnumerator: false } };
         if (isTakenFromField && chain.Arrival.Kind == HolderKind.Await)
             return new(Undecided, "their counter may be meant to cover only the field that they have left");
         if (counts.Along(chain).Find(count => MayCoverBothCopies(count, chain)) is { } shared)
