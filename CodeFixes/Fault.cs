@@ -128,7 +128,7 @@ internal sealed class Fault
             : null;
     }
 
-    /// <summary>Whether a diagnostic is an MT1010, or the MT5001 of a holder.</summary>
+    /// <summary>Whether a diagnostic is an MT1010 or MT1011, or the MT5001 of a holder.</summary>
     public static bool IsHolderFinding(Diagnostic diagnostic) =>
         diagnostic.Id != Descriptors.MT1007BorrowKept.Id && diagnostic.Properties.ContainsKey(FindingProperties.Holder);
 

@@ -117,6 +117,9 @@ internal sealed class MemoryContracts
         return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated, annotations.ChecksPools);
     }
 
+    /// <summary>The contracts of a project in which nothing is annotated.</summary>
+    public static MemoryContracts Empty(Compilation compilation) => new(compilation, AnnotationTable.Of([]), SourceMarks.None, [], [], checksPools: false);
+
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>
     public MemberContract For(ISymbol? member)
     {

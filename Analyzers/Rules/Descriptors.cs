@@ -62,6 +62,11 @@ internal static class Descriptors
         "{0} keeps {1}, and {2}. {3}. To accept a deliberate holder, suppress MT1010 here.",
         "A field, task or await keeps cached bytes, or a copy of them, after the cache can drop them. The trace then shows less memory than the process uses.");
 
+    public static readonly DiagnosticDescriptor MT1011UncountedCollection = Create(
+        "MT1011", RuleCategory.Reporting, "Collection of buffers is not counted",
+        "'{0}' ({1}) can grow, and nothing counts its bytes. Add their size to a [CountsMemory] counter or a trace at each insertion, and subtract it at each removal. To accept a deliberate collection, suppress MT1011 here.",
+        "A collection of buffers uses memory that no trace shows, wherever its bytes come from. This rule runs only with MemTraceBufferCollections.");
+
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
         "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
         "{0} not released{1}. {2}.",

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -35,8 +36,8 @@ internal sealed record Finding(
     /// <summary>The copy is stored in the keeper, not passed to it. A parameter of a primary constructor can be either.</summary>
     public bool IsStoredInKeeper { get; init; }
 
-    /// <summary>The store, task or <c>await</c> that keeps the bytes. Null if they are only returned.</summary>
-    public Location? KeptAt { get; init; }
+    /// <summary>Null if the bytes are not kept, or only returned.</summary>
+    public KeptPlace? Kept { get; init; }
 
     public SubjectKind SubjectKind { get; init; }
 
@@ -55,6 +56,12 @@ internal sealed record Finding(
     /// <summary>The subject is a field that owns its content without <c>[OwnsMemory]</c>.</summary>
     public bool IsInferredOwner { get; init; }
 }
+
+/// <summary>Where the paths show that bytes are kept.</summary>
+/// <param name="Kind">A field, a task or an <c>await</c>.</param>
+/// <param name="Location">The store, the start of the task, or the <c>await</c>.</param>
+/// <param name="Field">The field, property or captured parameter, if it is known.</param>
+internal sealed record KeptPlace(HolderKind Kind, Location Location, ISymbol? Field);
 
 /// <summary>Decides the words of a message.</summary>
 internal enum SubjectKind

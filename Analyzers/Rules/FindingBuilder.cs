@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
@@ -24,7 +25,7 @@ internal static class FindingBuilder
             : verdict.Report is null ? verdict.Variable
             : site.Tree.GetText().ToString(site.Span);
         var portion = (MemoryPortion)(example?.Portion ?? Portion.All);
-        var keeper = KeeperOf(verdict);
+        var keeper = AsDeclared(verdict.Keeper);
         var location = FindingLocation.Of(verdict, method);
         var finding = new Finding(
             verdict.Kind,
@@ -39,7 +40,7 @@ internal static class FindingBuilder
         {
             Keeper = keeper,
             Remedy = verdict.Doubt?.Cause.Remedy ?? default,
-            KeptAt = example?.Copy.Kept is { By: not RetainedBy.Caller, Site: SourceSite kept } ? kept.Location : null,
+            Kept = PlaceOf(example?.Copy.Kept),
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),
             IsPlain = example?.Copy.Layout is CopyLayout { IsPlain: true },
@@ -160,11 +161,24 @@ internal static class FindingBuilder
             _ => false,
         };
 
-    /// <summary>The keeper as the source declares it. A field that the compiler made stands for its property or parameter.</summary>
-    private static ISymbol? KeeperOf(Verdict verdict) =>
-        verdict.Keeper is IFieldSymbol field
+    private static KeptPlace? PlaceOf(Retention? kept) =>
+        (kept?.By, kept?.Site) switch
+        {
+            (RetainedBy.Object, SourceSite site) => new(
+                HolderKind.Field,
+                site.Location,
+                AsDeclared(kept!.Field?.Member)
+            ),
+            (RetainedBy.Task, SourceSite site) => new(HolderKind.Task, site.Location, null),
+            (not RetainedBy.Caller, SourceSite site) => new(HolderKind.Await, site.Location, null),
+            _ => null,
+        };
+
+    /// <summary>A field that the compiler made stands for its property or parameter.</summary>
+    private static ISymbol? AsDeclared(object? keeper) =>
+        keeper is IFieldSymbol field
             ? field.AssociatedSymbol ?? (ISymbol?)CapturedParameters.In(field) ?? field
-            : verdict.Keeper as ISymbol;
+            : keeper as ISymbol;
 
     /// <summary>The facts that the code fixes read from the diagnostic.</summary>
     private static ImmutableDictionary<string, string?> PropertiesOf(

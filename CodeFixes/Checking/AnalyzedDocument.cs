@@ -57,7 +57,7 @@ internal sealed class AnalyzedDocument
 
     public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
 
-    /// <summary>Opens a document; null where nothing is marked, or where it is no C#.</summary>
+    /// <summary>Opens a document; null where it is no C#.</summary>
     public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, null, cancellationToken);
 
     /// <summary>This document in a changed solution. It can be checked even if the edit removed the last attribute.</summary>
@@ -144,7 +144,7 @@ internal sealed class AnalyzedDocument
         if (root is null || model is null)
             return null;
         var contracts = SharedAnalysis.Of(model.Compilation, document.Project.AnalyzerOptions).Contracts(cancellationToken) ?? fallback;
-        return contracts is null ? null : new AnalyzedDocument(document, text, root, model, contracts);
+        return new AnalyzedDocument(document, text, root, model, contracts ?? MemoryContracts.Empty(model.Compilation));
     }
 
     private static async Task<ImmutableArray<Diagnostic>> FindingsAsync(SemanticModel model, AnalyzerOptions options, CancellationToken cancellationToken)

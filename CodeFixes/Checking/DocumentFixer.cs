@@ -194,7 +194,7 @@ internal sealed class DocumentFixer(
         || added.Id == Descriptors.MT2002NotReleasedOnException.Id
         || added.Properties.ContainsKey(FindingProperties.IdleCounter);
 
-    /// <summary>A flow ends at its first uncounted holder, and a warning hides the holders of its bytes. So a good fix can reveal one.</summary>
+    /// <summary>Behind an uncounted field, only holders that can grow are shown. So a good fix can reveal another.</summary>
     private static bool IsOtherHolder(List<FixSite> batch, Diagnostic added) =>
         Fault.IsHolderFinding(added) && !batch.Exists(site => site.IsAboutSameHolder(added));
 

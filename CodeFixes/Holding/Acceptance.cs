@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.CodeFixes.Holding;
 
-/// <summary>Suppresses MT1010 at the holder that a finding names. Only a person can give the reason, so Fix All never does this.</summary>
+/// <summary>Suppresses MT1010 or MT1011 at the holder that a finding names. Only a person can give the reason, so Fix All never does this.</summary>
 /// <remarks><see cref="DocumentFixer"/> does not check this edit, because it changes no behavior.</remarks>
 internal static class Acceptance
 {
@@ -17,12 +17,6 @@ internal static class Acceptance
 
     private const string Namespace = "System.Diagnostics.CodeAnalysis";
     private const string Name = "SuppressMessage";
-
-    private static DiagnosticDescriptor Rule => Descriptors.MT1010UncountedHolder;
-
-    /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
-    private static string Attribute =>
-        $"""{Name}("{Rule.Category}", "{Rule.Id}:{Rule.Title}", Justification = "<Pending>")""";
 
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
@@ -49,9 +43,19 @@ internal static class Acceptance
         {
             // Top-level code takes no attribute, and one on a type would accept all of its holders.
             null or GlobalStatementSyntax or BaseTypeDeclarationSyntax => null,
-            BaseFieldDeclarationSyntax fields => AddToOneField(edit, fields, holder),
-            var declaration => edit.AddFrom(Namespace, declaration, Attribute),
+            BaseFieldDeclarationSyntax fields => AddToOneField(edit, fields, holder, AttributeFor(fault)),
+            var declaration => edit.AddFrom(Namespace, declaration, AttributeFor(fault)),
         };
+    }
+
+    /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
+    private static string AttributeFor(Fault fault)
+    {
+        var rule =
+            fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
+                ? Descriptors.MT1011UncountedCollection
+                : Descriptors.MT1010UncountedHolder;
+        return $"""{Name}("{rule.Category}", "{rule.Id}:{rule.Title}", Justification = "<Pending>")""";
     }
 
     private static SyntaxNode? HolderOf(Fault fault) =>
@@ -60,7 +64,12 @@ internal static class Acceptance
             : fault.Holder?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken);
 
     /// <summary>An attribute applies to each field of <c>T a, b;</c>. So the declaration is split around the holder, in its order.</summary>
-    private static SourceEdit AddToOneField(SourceEdit edit, BaseFieldDeclarationSyntax fields, SyntaxNode holder)
+    private static SourceEdit AddToOneField(
+        SourceEdit edit,
+        BaseFieldDeclarationSyntax fields,
+        SyntaxNode holder,
+        string attribute
+    )
     {
         var (source, variables) = (edit.Source, fields.Declaration.Variables);
         var index = variables.IndexOf(variable => variable.Contains(holder));
@@ -69,8 +78,8 @@ internal static class Acceptance
         if (index + 1 < variables.Count)
             SplitBefore(index + 1, head);
         return index == 0
-            ? edit.AddFrom(Namespace, fields, Attribute)
-            : SplitBefore(index, $"[{Attribute}]{newLine}{head}").Import(source, fields.SpanStart, Name, Namespace);
+            ? edit.AddFrom(Namespace, fields, attribute)
+            : SplitBefore(index, $"[{attribute}]{newLine}{head}").Import(source, fields.SpanStart, Name, Namespace);
 
         SourceEdit SplitBefore(int next, string start)
         {

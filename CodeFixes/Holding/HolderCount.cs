@@ -21,7 +21,14 @@ internal static class HolderCount
     private static IEnumerable<FixProposal> InField(Fault fault, ISymbol holder)
     {
         var insertions = fault.ChangesOf(holder).Where(change => change.Inserts).ToList();
-        var store = fault.IsAtHolder ? fault.NodeAt(fault.Path[^1].Location) : fault.Node;
+        var store = fault switch
+        {
+            { IsAtHolder: false } => fault.Node,
+            { Path: [.., var last] } => fault.NodeAt(last.Location),
+
+            // A listed collection has no chain. The fix counts all its insertions, whichever it starts at.
+            _ => insertions.FirstOrDefault()?.Node,
+        };
         if (
             store is null
             || insertions.Find(change => change.Node.Span.OverlapsWith(store.Span)) is not { } insertion

@@ -8,6 +8,7 @@ internal static class BuildProperties
     public const string Pools = "build_property.MemTracePools";
     public const string FollowReferences = "build_property.MemTraceFollowReferences";
     public const string LibraryCaches = "build_property.MemTraceLibraryCaches";
+    public const string BufferCollections = "build_property.MemTraceBufferCollections";
     private const string TestProject = "build_property.IsTestProject";
     private const string Fixes = "build_property.MemTraceFixes";
 
@@ -19,6 +20,8 @@ internal static class BuildProperties
     public static bool FollowsReferences(AnalyzerOptions options) => IsOn(options, FollowReferences);
 
     public static bool ChecksLibraryCaches(AnalyzerOptions options) => IsOn(options, LibraryCaches);
+
+    public static bool ChecksBufferCollections(AnalyzerOptions options) => IsOn(options, BufferCollections);
 
     /// <summary>Null if the project does not say.</summary>
     public static bool? IsTestProject(AnalyzerOptions options) =>

@@ -42,6 +42,16 @@ internal sealed class FlowGraph
 
     public int FunctionCount => _functions.Count;
 
+    /// <summary>Whether anything is annotated that counts bytes, or that releases a pinned page.</summary>
+    public bool CanCount =>
+        Projects.Projects.Any(project =>
+            project.Contracts is { } contracts
+            && (
+                contracts.HasReports
+                || contracts.Members.Any(member => contracts.For(member).Releases && Shapes.HasSource(member))
+            )
+        );
+
     public SemanticModel ModelOf(SourceProject project, SyntaxTree tree) =>
         _models.GetOrCompute(tree, _ => _bind(project.Compilation, tree));
 

@@ -14,6 +14,7 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
     private readonly Dictionary<ITypeSymbol, bool> _related = new(SymbolEqualityComparer.Default);
     private (AccessPath?, Shape)[]? _contents;
     private int? _kindsHeld;
+    private bool? _hasCollection;
     private ShapeKind? _kind;
     private IMethodSymbol[]? _disposals;
     private Shape[]? _parts;
@@ -34,6 +35,14 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
 
     /// <summary>What is written to it stays in memory.</summary>
     public bool Grows => HasTag("grows") || HasTag("accumulates");
+
+    /// <summary>It is or contains a collection, array or channel of anything but plain values.</summary>
+    public bool HasCollection =>
+        _hasCollection ??= Contents()
+            .Select(content => content.Shape)
+            .Any(part =>
+                !part.IsBuffer && (part.Type is IArrayTypeSymbol || part.HasTag("collects") || part.HasTag("lists"))
+            );
 
     /// <summary>A channel, or one of its ends.</summary>
     public bool IsChannel => HasTag("channel");

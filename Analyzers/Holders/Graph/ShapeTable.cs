@@ -55,6 +55,15 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
                 )
         );
 
+    /// <summary>The type of a member, and the classes outside of tests that an interface or abstract type in it stands for.</summary>
+    public IEnumerable<Shape> FormsOf(Shape member) =>
+        member
+            .Contents()
+            .Where(content => content.Shape.Type.IsAbstract)
+            .SelectMany(content => content.Shape.SelfAndSubtypes.Skip(1))
+            .Where(form => !ProjectOf(form.Type)!.IsTest)
+            .Prepend(member);
+
     /// <summary>The types of the data in an object. Where its fields are out of sight, its getters and readers stand for them.</summary>
     private IEnumerable<Shape> MembersOf(Shape shape) =>
         from part in shape.Kind is ShapeKind.Object or ShapeKind.Library ? shape.Type.SelfAndBases() : []
@@ -63,7 +72,9 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
         where !member.IsStatic
         let type = member is IMethodSymbol method ? ReadBy(method) : Slot.TypeOf(member)
         where type is not null
-        select Of(type);
+        // A method that returns the object's own base type makes another object, as the clone method of a record does.
+        from form in member is IMethodSymbol && shape.DerivesFrom(type) ? [Of(type)] : FormsOf(Of(type))
+        select form;
 
     private ITypeSymbol? ReadBy(IMethodSymbol method) =>
         method is { Parameters.IsEmpty: true, IsOverride: false }

@@ -158,7 +158,7 @@ internal sealed class LinkedProjects
                 )),
         ];
 
-    private Compilation? OwnerOf(SyntaxTree? tree) =>
+    public Compilation? OwnerOf(SyntaxTree? tree) =>
         tree is null
             ? null
             : Projects.LastOrDefault(project => project.Compilation.ContainsSyntaxTree(tree))?.Compilation;

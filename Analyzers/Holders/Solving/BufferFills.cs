@@ -46,7 +46,14 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
         if (place is null && isMemory && node.Shape.Layers.Any(layer => layer.IsBuffer))
             solver.Add(step, node, InNewBuffer(node, PayloadTypes.AsBufferIn(node.Shape, fact)));
         else if (hasArray && !fact.IsMinor)
-            solver.Add(step, node, fact.In(Backing.Fixed) with { Path = place });
+            solver.Add(
+                step,
+                node,
+                fact.In(IsAlways(place!.Head, Allocation.Fixed) ? Backing.NewFixed : Backing.Fixed) with
+                {
+                    Path = place,
+                }
+            );
     }
 
     /// <summary><c>cache.Read(id, buffer); _log.Add(buffer.ToArray());</c>: a scratch buffer is no holder, but it passes the bytes on.</summary>
@@ -64,7 +71,8 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
         {
             Allocation.Small => fact with { Extent = Extent.Small },
             Allocation.Limited when !fact.IsMinor => fact with { Extent = Extent.Limited },
-            Allocation.Fixed or Allocation.Removed when !fact.IsMinor && !buffer.Shape.Grows => fact.In(Backing.Fixed),
+            Allocation.Fixed when !fact.IsMinor && !buffer.Shape.Grows => fact.In(Backing.NewFixed),
+            Allocation.Removed when !fact.IsMinor && !buffer.Shape.Grows => fact.In(Backing.Fixed),
             _ when !buffer.Shape.Grows => fact with
             {
                 MaxLength = fact.MaxLength ?? buffer.Function.LengthOf(buffer.Syntax),
@@ -72,10 +80,10 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
             _ => fact,
         };
 
-    private bool IsSmall(Edge load) =>
-        load.To.Shape.IsBuffer
-        && graph.ValuesOf(load.Slot!).ToList() is [_, ..] values
-        && values.TrueForAll(value => value.Allocation == Allocation.Small);
+    private bool IsSmall(Edge load) => load.To.Shape.IsBuffer && IsAlways(load.Slot!, Allocation.Small);
+
+    private bool IsAlways(Slot field, Allocation allocation) =>
+        graph.ValuesOf(field).ToList() is [_, ..] values && values.TrueForAll(value => value.Allocation == allocation);
 
     /// <summary>The value of a load, and those of the later loads of that field from the same object.</summary>
     private static IEnumerable<Node> LaterReads(Edge load) =>

@@ -37,6 +37,8 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
 
     public Backing Backing { get; init; }
 
+    public bool IsInFixedBuffer => Backing is Backing.Fixed or Backing.NewFixed;
+
     /// <summary>The value is a few bytes of a larger copy, which it keeps alive.</summary>
     public bool ViewsLargeCopy { get; init; }
 
@@ -93,6 +95,9 @@ internal enum Backing
 
     /// <summary>Its size does not depend on the payload.</summary>
     Fixed,
+
+    /// <summary>The same, and it is allocated on the way: <c>new byte[4096]</c>.</summary>
+    NewFixed,
 
     /// <summary>A field or a caller had it before. Only a copy out of it takes more memory.</summary>
     Scratch,

@@ -25,7 +25,9 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         var hasOwnBuffer = shapes.Has(entry.Entry!, kind, depth: 1);
 
         // A tag or a document of a library can return bytes, and may have none.
-        return Find(member, entry, kind, part => shapes.Has(part, kind, depth: hasOwnBuffer ? 1 : 2))
+        return Find(member, entry, kind, part =>
+                shapes.FormsOf(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
+            )
             .Select(part =>
                 hasOwnBuffer && entry.Entry!.Kind == ShapeKind.Object && part.Entry?.Kind == ShapeKind.Library
                     ? part with

@@ -14,16 +14,22 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
     /// <summary>The types of the entry objects that are lent.</summary>
     public HashSet<Shape> Entries { get; } = [];
 
-    public void StartAtCalls()
+    /// <summary>An interface comes before its implementations, so that a call through it is named after it.</summary>
+    public static List<Source> In(FlowGraph graph)
     {
         var sources =
             from project in graph.Projects.Projects
             from method in CandidatesIn(project)
             from port in project.SourcePorts(method)
             let contract = project.ContractOf(method).At(port)
-            select (Method: method, Port: port, contract.Lends, Tracks: contract.Tracks is not null);
+            select new Source(method, port, contract.Lends, Tracks: contract.Tracks is not null);
+        return [.. sources.Distinct().OrderBy(source => !source.Method.IsAbstract)];
+    }
+
+    public void StartAtCalls()
+    {
         var started = new HashSet<Node>();
-        foreach (var (method, port, lends, tracks) in sources.Distinct().OrderBy(source => !source.Method.IsAbstract))
+        foreach (var (method, port, lends, tracks) in In(graph))
         {
             Members.Add((method, port));
             var scope = new SourceScope(method) { IsAnnotated = lends || tracks };

@@ -17,7 +17,7 @@ internal sealed class Caches(
     IReadOnlyCollection<Shape> entries
 )
 {
-    private readonly Dictionary<Node, bool> _isOnlyLent = [];
+    private readonly StorageSearch _search = new(graph);
 
     /// <summary>Each collection in which a cache has its entries, with a member that lends them.</summary>
     public IEnumerable<(Slot Storage, IMethodSymbol Lender)> Lenders =>
@@ -29,18 +29,44 @@ internal sealed class Caches(
     /// <summary>The fields that the sources return from, each with those sources.</summary>
     private ILookup<Slot, (IMethodSymbol Method, int Port)> Storage =>
         field ??= sources
-            .SelectMany(source => StorageOf(source.Method, source.Port), (source, slot) => (source, slot))
+            .SelectMany(source => _search.FieldsBehind(source.Method, source.Port), (source, slot) => (source, slot))
             .ToLookup(pair => pair.slot, pair => pair.source);
 
-    /// <summary>The classes that have a source and its storage. A class that only forwards a source is no cache.</summary>
+    /// <summary>The classes that have a source and its storage. One that forwards another source is a cache only with data of its own.</summary>
     private HashSet<ISymbol> Classes =>
         field ??= new(
-            Storage.Select(stored => stored.Key.Field!.ContainingType).Where(DeclaresSource),
+            from stored in Storage
+            let owner = stored.Key.Field!.ContainingType
+            where DeclaresSource(owner)
+            where
+                !stored.All(source => _search.Forwards(source.Method, source.Port))
+                || (HasData(stored.Key) && !IsInjected(stored.Key))
+            select owner,
             SymbolEqualityComparer.Default
         );
 
     /// <summary>The cache itself declares the field. An object of a nested class may be kept anywhere.</summary>
     public bool IsStorage(Slot slot) => Storage.Contains(slot) && Classes.Contains(slot.Field!.ContainingType);
+
+    /// <summary>Whether a source returns from the field, or an entry has it.</summary>
+    public bool Declares(Slot slot) => Storage.Contains(slot) || IsInEntry(slot);
+
+    /// <summary>The classes whose storage has the same entry objects as a collection. Plain buffers could be any bytes.</summary>
+    public IEnumerable<INamedTypeSymbol> WithEntriesOf(Slot collection) =>
+        from stored in Storage
+        where RecordsIn(stored.Key).Intersect(RecordsIn(collection)).Any()
+        select stored.Key.Field!.ContainingType;
+
+    /// <summary>The field of a cache through which the bytes go into an injected service. Null if they stay in the cache's own objects.</summary>
+    public Slot? ServiceOf(Arrival arrival) =>
+        Storage.Contains(arrival.Field!) || IsInEntry(arrival.Field!)
+            ? null
+            : arrival.Step.Fact.Write!.Place!.Slots.FirstOrDefault(slot =>
+                slot.Field is { } field
+                && Classes.Contains(field.ContainingType)
+                && !(Storage.Contains(slot) && HasData(slot))
+                && IsInjected(slot)
+            );
 
     /// <summary>For an insertion into a .NET collection of a cache that is not its storage, the collections that the cache lends from.</summary>
     public List<Slot> StorageBeside(Arrival arrival)
@@ -95,7 +121,39 @@ internal sealed class Caches(
     public bool IsInCache(Slot slot) =>
         slot.Field?.ContainingType is { } owner && (Classes.Contains(owner) || Classes.Contains(owner.ContainingType));
 
+    private IEnumerable<Shape> RecordsIn(Slot slot) =>
+        Graphs
+            .Closure([graph.Shapes.Of(slot.Type!)], outer => outer.Parts)
+            .Where(part =>
+                (part.Kind is ShapeKind.Object or ShapeKind.Library || part.Type.IsTupleType)
+                && graph.Shapes.Has(part, ShapeKind.Bytes)
+            );
+
     private bool IsCollection(Slot slot) => graph.Shapes.Of(slot.Type!).Kind == ShapeKind.Container;
+
+    /// <summary>Whether a field that a source returns from can have entries. A loader, or a class that reads a file, only makes them.</summary>
+    private bool HasData(Slot stored) =>
+        Graphs
+            .Closure([stored], outer =>
+                Storage
+                    .Select(inner => inner.Key)
+                    .Where(inner => graph.Shapes.Of(outer.Type!).MayBe(inner.Field!.ContainingType))
+            )
+            .Select(slot => graph.Shapes.Of(slot.Type!))
+            .Any(held =>
+                held.HasCollection
+                || IsEntry(held.Type)
+                || held is { Kind: ShapeKind.Library } or { Kind: ShapeKind.Bytes, IsOutput: false }
+            );
+
+    /// <summary>Whether the field has only objects of the project that its class gets from outside, alone or in a collection.</summary>
+    private bool IsInjected(Slot slot) =>
+        graph.Shapes.Of(slot.Type!).Layers[^1] is { Kind: ShapeKind.Object } held
+        && !IsEntry(held.Type)
+        && graph.ValuesOf(slot).ToList() is [_, ..] values
+        && values.TrueForAll(value =>
+            value.Function.IsConstructor && value.Origins().Exists(origin => origin.InputPort > 0)
+        );
 
     private bool Lends((IMethodSymbol Method, int Port) source) =>
         graph.Shapes.ProjectOf(source.Method)?.ContractOf(source.Method).At(source.Port).Lends == true;
@@ -134,57 +192,4 @@ internal sealed class Caches(
                     source.Method.IsExtensionMethod ? source.Method.Parameters[0].Type : source.Method.ContainingType
                 )
         );
-
-    private IEnumerable<Slot> StorageOf(IMethodSymbol source, int port)
-    {
-        var bodies = graph.Dispatch.ImplementationsOf(source, source.ContainingType).Select(graph.FunctionOf);
-        return from node in Graphs.Closure(bodies.Select(body => body.Outputs[port]).OfType<Node>(), OriginsOf)
-            from edge in node.In
-            where edge is { Kind: EdgeKind.Load, Slot.Field: not null }
-            select edge.Slot!;
-    }
-
-    /// <summary>In <c>_table.Find(cache, key)</c>, the table is no storage if it returns only what the cache lends to it.</summary>
-    private List<Node?> OriginsBehind(FlowCall call, int port)
-    {
-        var results = graph
-            .Dispatch.TargetsOf(call)
-            .Select(target => graph.FunctionOf(target).Outputs[port])
-            .OfType<Node>()
-            .ToList();
-        return [.. results, results is not [] && results.TrueForAll(IsOnlyLent) ? null : call.Arguments[0]];
-    }
-
-    private bool IsOnlyLent(Node result)
-    {
-        if (_isOnlyLent.TryGetValue(result, out var known))
-            return known;
-        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
-
-        // A recursive call searches a tree, whose links are storage too.
-        _isOnlyLent[result] = false;
-        var origins = Graphs.Closure([result], OriginsOf);
-        return _isOnlyLent[result] =
-            origins.Exists(origin => origin.IsFromSource()) && !origins.Contains(result.Function.Inputs[0]!);
-    }
-
-    /// <summary>A source that only forwards another has no storage.</summary>
-    private IEnumerable<Node> OriginsOf(Node node)
-    {
-        var direct = node
-            .In.Where(edge =>
-                edge.IsAlias || edge.Kind is EdgeKind.Load or EdgeKind.Wrap or EdgeKind.Collect or EdgeKind.Copy
-            )
-            .Select(edge => edge.From);
-        var wrapped = node.Construction?.Arguments ?? [];
-        IEnumerable<Node?> called =
-            node.ResultOf is var (call, port) && graph.Shapes.HasSource(call.Method) && !node.IsFromSource()
-                ? OriginsBehind(call, port)
-                : [];
-        return direct
-            .Concat(wrapped)
-            .Concat(called)
-            .OfType<Node>()
-            .Where(origin => origin.Shape.Kind != ShapeKind.Number);
-    }
 }

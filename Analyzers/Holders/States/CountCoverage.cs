@@ -6,7 +6,13 @@ using MemTrace.Analyzers.Paths.Lowering;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Decides whether a count lasts as long as a holder keeps the bytes.</summary>
-internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Removals removals, CountBypasses bypasses)
+internal sealed class CountCoverage(
+    CountTable counts,
+    StoreIndex stores,
+    Removals removals,
+    CountBypasses bypasses,
+    PassedFields passed
+)
 {
     /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
     public Count? CountOf(Chain chain)
@@ -62,7 +68,7 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
     /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
     public bool BringsItsCount(Chain chain, Slot field)
     {
-        if (chain.Start is not HolderScope { Holder: var origin } || origin.IsInEnumerator)
+        if (chain.Start is not HolderScope { Holder: var origin } || passed.CountAtStart(chain) == FieldCount.None)
             return false;
 
         // Array.Resize(ref _buffer, size): the copy replaces the bytes that are counted.
@@ -156,7 +162,11 @@ internal sealed class CountCoverage(CountTable counts, StoreIndex stores, Remova
             return waits && chain.Arrival.Kind == HolderKind.Task;
 
         // _current = _queue.Peek(); the bytes stay counted where they are.
-        var isPeeked = chain.Start is HolderScope && !chain.Fact.IsCopy && !MayEnd(chain);
+        var isPeeked =
+            chain.Start is HolderScope
+            && passed.ProvenanceOf(chain) == Provenance.Direct
+            && !chain.Fact.IsCopy
+            && !MayEnd(chain);
         var reached = along.Where(count =>
             !CountTiming.IsOnOtherBranch(count, chain)
             && OriginalOf(count, chain) is null

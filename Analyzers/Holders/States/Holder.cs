@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
 
@@ -12,6 +13,20 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location, ImmutableArray<Store> Stores)
 {
     public HolderState State => Stores[0].Verdict.State;
+
+    /// <summary>It stands for all flows from one lender in one project that a limit has cut off. Each store starts at one of its calls.</summary>
+    public bool IsLimit { get; init; }
+
+    /// <summary>The name of the source of its worst store.</summary>
+    public string Lender => MemberWords.Of(Stores[0].Source);
+
+    /// <summary>Whether a run over other projects gives the same finding. Its limits can start at another call.</summary>
+    public bool IsSameAs(Holder other) =>
+        IsLimit
+            ? other.IsLimit
+                && Lender == other.Lender
+                && SymbolFacts.Same(Symbol.ContainingAssembly, other.Symbol.ContainingAssembly)
+            : Location == other.Location && State == other.State;
 }
 
 /// <param name="Verdict">Whether the bytes are counted.</param>
@@ -22,6 +37,12 @@ internal sealed record Store(StoreVerdict Verdict, IMethodSymbol Source, Immutab
 {
     /// <summary>The statements that the bytes pass since their source, or since their last holder.</summary>
     public required ImmutableHashSet<SyntaxNode> Statements { get; init; }
+
+    /// <summary>Those since their last copy. They have the very bytes that the holder gets.</summary>
+    public required ImmutableHashSet<SyntaxNode> StatementsOfCopy { get; init; }
+
+    /// <summary>The declarations of the fields that lead to the stored bytes, the holder among them.</summary>
+    public required ImmutableArray<Location> Fields { get; init; }
 
     /// <summary>All files that an analysis must read to find the store.</summary>
     public required ImmutableArray<SyntaxTree> Files { get; init; }
@@ -42,8 +63,17 @@ internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode
     /// <summary>The store is no fault for a reason that the paths do not know: a cache's storage, a pin, a hook, or the size of an entry's payload.</summary>
     public bool OverrulesPaths { get; init; }
 
-    /// <summary>The holder has the bytes, and gets no warning for them. So a flow must go on through it.</summary>
-    public bool MayBeCounted { get; init; } = State == HolderState.Counted;
+    /// <summary>The provenance of what is read from the field. Null if the flow ends here.</summary>
+    public Provenance? Onward { get; init; } =
+        State switch
+        {
+            HolderState.Minor or HolderState.Cache => null,
+            HolderState.Uncounted => Provenance.Uncounted,
+            HolderState.Undecided => Provenance.Undecided,
+            _ => Provenance.Direct,
+        };
+
+    public FieldCount Count { get; init; } = State == HolderState.Counted ? FieldCount.Known : FieldCount.None;
 }
 
 /// <summary>A later state is worse.</summary>

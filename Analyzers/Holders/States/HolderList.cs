@@ -8,13 +8,13 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Groups the stores by their holder, and puts their chains into words.</summary>
-/// <param name="passed">For each field that flows go on through, a chain by which it gets its payload.</param>
-internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
+internal sealed class HolderList(PassedFields passed)
 {
     public ImmutableArray<Holder> Of(IEnumerable<(Chain Chain, StoreVerdict Verdict)> stores) =>
         [
             .. stores
                 .OrderByDescending(store => store.Verdict.State)
+                .ThenBy(store => passed.ProvenanceOf(store.Chain))
                 .ThenBy(store => store.Chain.Links.Count)
                 .ThenBy(store => store.Chain.Store.Syntax.SpanStart)
                 .GroupBy(store => KeyOf(store.Chain), (_, same) => HolderOf([.. same]))
@@ -22,19 +22,23 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
                 .ThenBy(holder => holder.Location.SourceSpan.Start),
         ];
 
-    /// <summary>A copy that lives through several awaits is one holder. A limit is shown once, where the flow starts.</summary>
-    private static (HolderKind, object) KeyOf(Chain chain) =>
+    /// <summary>A copy that lives through several awaits is one holder. So are the limits of one lender in one project.</summary>
+    private (HolderKind, object) KeyOf(Chain chain) =>
         (
             chain.Arrival.Kind,
             chain.Arrival switch
             {
                 { Field: { } field } => field,
                 { Kind: HolderKind.Await } => chain.Fact.Acquisition!,
-                _ => PlaceOf(chain).Syntax,
+                { IsLimit: true } => (MemberWords.Of(SourceOf(chain)), PlaceOf(chain).Function.Project),
+                _ => chain.Store.Syntax,
             }
         );
 
-    private static Link PlaceOf(Chain chain) => chain.Arrival.IsLimit ? chain.Links[0] : chain.Store;
+    /// <summary>A limit is shown at the call of its lender.</summary>
+    private Link PlaceOf(Chain chain) => chain.Arrival.IsLimit ? passed.HistoryOf(chain)[0].Links[0] : chain.Store;
+
+    private IMethodSymbol SourceOf(Chain chain) => ((SourceScope)passed.HistoryOf(chain)[0].Start).Source;
 
     private static ISymbol MemberAround(IMethodSymbol function) =>
         function.IsNested() && function.ContainingSymbol is IMethodSymbol outer ? MemberAround(outer) : function;
@@ -56,30 +60,32 @@ internal sealed class HolderList(IReadOnlyDictionary<Slot, Chain> passed)
                         : place.Syntax.GetLocation()
                 ),
             [.. distinct.Select(store => StoreOf(store.Chain, store.Verdict))]
-        );
+        )
+        {
+            IsLimit = arrival.IsLimit,
+        };
     }
 
     private Store StoreOf(Chain chain, StoreVerdict verdict)
     {
-        var history = HistoryOf(chain).ToList();
-        var code = chain
-            .Links.Where(link => link.Role != LinkRole.Origin && !link.IsGenerated)
-            .Append(chain.Store)
-            .Select(link => link.Syntax);
-        return new(
-            verdict,
-            ((SourceScope)history[0].Start).Source,
-            [.. history.SelectMany(StepsOf)],
-            history.Exists(part => part.Fact.IsCopy)
-        )
+        var history = passed.HistoryOf(chain);
+        var fields = AccessPath.Concat(chain.Fact.Write?.Place, chain.Fact.Path)?.Slots ?? [];
+        return new(verdict, SourceOf(chain), [.. history.SelectMany(StepsOf)], history.Exists(part => part.Fact.IsCopy))
         {
-            Statements = [.. code.Select(StatementOrder.StatementOf)],
+            Statements = StatementsOf(chain, chain.Links),
+            StatementsOfCopy = StatementsOf(chain, chain.LinksOfCopy),
+            Fields = [.. fields.SelectMany(slot => slot.Field?.Locations ?? [])],
             Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };
     }
 
-    private IEnumerable<Chain> HistoryOf(Chain chain) =>
-        chain.Start is HolderScope read ? HistoryOf(passed[read.Holder]).Append(chain) : [chain];
+    private static ImmutableHashSet<SyntaxNode> StatementsOf(Chain chain, IEnumerable<Link> links) =>
+        [
+            .. links
+                .Where(link => link.Role != LinkRole.Origin && !link.IsGenerated)
+                .Append(chain.Store)
+                .Select(link => StatementOrder.StatementOf(link.Syntax)),
+        ];
 
     private static IEnumerable<ChainStep> StepsOf(Chain chain)
     {

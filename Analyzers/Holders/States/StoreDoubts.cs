@@ -6,7 +6,13 @@ using static MemTrace.Analyzers.Holders.States.HolderState;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>The reasons why a store that no count covers is still no proved fault.</summary>
-internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals removals, CountCoverage coverage)
+internal sealed class StoreDoubts(
+    CountTable counts,
+    Caches caches,
+    Removals removals,
+    CountCoverage coverage,
+    PassedFields passed
+)
 {
     public static StoreVerdict? AboutFlow(Chain chain) =>
         chain.Fact switch
@@ -20,10 +26,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
                 Undecided,
                 "the type of the cached value is not known"
             ),
-            { Backing: Backing.Fixed } => new(
-                Undecided,
-                "they are copied into a buffer whose size does not depend on them"
-            ),
+
             { Extent: Extent.Limited, IsCopy: true } => new(
                 Undecided,
                 "the length of the copy is computed, and may be only a few bytes"
@@ -31,6 +34,15 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             { ViewsLargeCopy: true } => new(Undecided, "it is a short view, which may keep the whole copy alive"),
             _ => Contradictions.In(chain),
         };
+
+    public StoreVerdict? AboutEarlierField(Chain chain) =>
+        passed.ProvenanceOf(chain) == Provenance.Undecided && passed.FirstInDoubt(chain) is var earlier
+            ? new(
+                Undecided,
+                $"they come through '{earlier.Arrival.Field!.Field!.Name}', which may not get them",
+                earlier.Store.Syntax
+            )
+            : null;
 
     /// <summary><c>if (!trace.TryReserve(size, out var room)) await SpillAsync(copy);</c></summary>
     public StoreVerdict? AboutRefusal(Chain chain) =>
@@ -45,11 +57,16 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             ? new(Undecided, "an amount that may be their size is counted", addition)
             {
                 OverrulesPaths = true,
-                MayBeCounted = true,
+                Onward = Provenance.Direct,
+                Count = FieldCount.Possible,
             }
             : null;
 
-    public StoreVerdict? AboutCount(Chain chain)
+    /// <summary>The holder gets the bytes, but they may be counted there, or may leave it in time.</summary>
+    public StoreVerdict? AboutHolder(Chain chain) =>
+        AboutCount(chain) is { } doubt ? doubt with { Count = FieldCount.Possible } : AboutRemoval(chain);
+
+    private StoreVerdict? AboutCount(Chain chain)
     {
         if (chain.Functions.Select(counts.UnexplainedAddition).OfType<SyntaxNode>().FirstOrDefault() is { } addition)
             return new(Undecided, "an amount that may be their size is counted", addition);
@@ -59,7 +76,7 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             && removals.IsEverEmptied(list)
         )
             return new(Undecided, "the cache may keep them only to use their buffer again");
-        var isTakenFromField = chain is { Start: HolderScope { Holder.IsInEnumerator: false } };
+        var isTakenFromField = passed.CountAtStart(chain) != FieldCount.None;
         if (isTakenFromField && chain.Arrival.Kind == HolderKind.Await)
             return new(Undecided, "their counter may be meant to cover only the field that they have left");
         if (counts.Along(chain).Find(count => MayCoverBothCopies(count, chain)) is { } shared)
@@ -70,9 +87,16 @@ internal sealed class StoreDoubts(CountTable counts, Caches caches, Removals rem
             return new(Undecided, "that work may be over before the call ends", end);
         if (removals.FromCarrier(chain) is { } emptying)
             return new(Undecided, "they may be removed from the object that is kept", emptying);
+        return null;
+    }
+
+    private StoreVerdict? AboutRemoval(Chain chain)
+    {
         if (chain.Arrival.Field is not null && removals.After(chain) is { } removal)
             return new(Undecided, "they may be removed before the call ends", removal);
-        return coverage.MayEndDuringCount(chain) ? new(Undecided, "they may be removed before their count ends") : null;
+        return coverage.MayEndDuringCount(chain)
+            ? new(Undecided, "they may be removed before their count ends") { Count = FieldCount.Possible }
+            : null;
     }
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -10,6 +11,7 @@ internal sealed class StoreIndex
     private readonly HashSet<(Slot? Field, Scope Start, Edge? Write)> _lastWrites;
     private readonly Lazy<ILookup<(Identity, CallPath?), Chain>> _byOrigin;
     private readonly HashSet<Chain> _cached;
+    private readonly HashSet<SyntaxNode> _ofReusedBuffers;
     private readonly HashSet<(Slot? From, Slot? To)> _moves;
 
     public StoreIndex(IEnumerable<Chain> chains, Caches caches)
@@ -18,6 +20,10 @@ internal sealed class StoreIndex
         _byBytes = Index(stores, chain => chain.Identities);
         _byOrigin = Index(stores, chain => chain.Origins);
         _moves = [.. stores.Select(chain => ((chain.Start as HolderScope)?.Holder, chain.Arrival.Field))];
+        _ofReusedBuffers =
+        [
+            .. stores.Where(chain => chain.Fact.Backing == Backing.Fixed).Select(chain => chain.Store.Syntax),
+        ];
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
         // What a cache inserts into its storage also goes into its other lists.
@@ -32,6 +38,9 @@ internal sealed class StoreIndex
     }
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);
+
+    /// <summary><c>var page = _free.TryPop(out var old) ? old : new byte[4096];</c>: the same store can get a buffer that is not new.</summary>
+    public bool MayReuseBuffer(Chain chain) => _ofReusedBuffers.Contains(chain.Store.Syntax);
 
     /// <summary>Whether some code takes bytes from one field, and stores them in the other.</summary>
     public bool Moves(Slot from, Slot to) => _moves.Contains((from, to));

@@ -269,7 +269,10 @@ internal sealed class BorrowCheck : Check
             path,
             path.State[lender].Obligation!,
             "stored in " + (field?.Words ?? "a collection that outlives the call")
-        );
+        ) with
+        {
+            Field = field,
+        };
 
     private static Retention KeptHere(PathRun path, Obligation lender, string how) =>
         path.InCallee(lender) is { } inner ? new(path.SiteFor(lender), how) { InCallee = inner } : new(path.Site, how);

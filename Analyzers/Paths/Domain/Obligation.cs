@@ -151,6 +151,9 @@ internal sealed record Retention(Site Site, string How, RetainedBy By = Retained
 {
     /// <summary>The site is a call of another type's code, and this is the place in that code.</summary>
     public Site? InCallee { get; init; }
+
+    /// <summary>The field that it is stored in, if that is known.</summary>
+    public Field? Field { get; init; }
 }
 
 internal enum RetainedBy

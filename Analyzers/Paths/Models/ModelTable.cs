@@ -13,7 +13,7 @@ internal sealed class ModelTable
     private static readonly string[] s_tags = Words(
         "pure safe borrows volatile unknown waits throws stores closes readonly fails misuse moves counts views "
             + "copies writes parses grows holds resizes wraps reads encodes feeds reserves expands edits "
-            + "text binary empty window output accumulates appends fills allocates inserts removes searches keeps "
+            + "text binary empty window output accumulates collects lists closed buffers builds appends fills allocates inserts removes searches keeps "
             + "forwards opens formats extracts consumes starts completed defers replies retrieves clones races advances "
             + "omits filters weak empties replaces selects auxiliary serializes splits roots schedules "
             + "channel concurrent bounds processes links decodes addresses sizes drops"

@@ -35,6 +35,12 @@ internal static class HolderDiagnostic
         object[] arguments = (store.Verdict.State, holder.Kind) switch
         {
             (HolderState.Uncounted, _) => [NameOf(holder), bytes + place, reason, HowToCount(holder.Kind)],
+            _ when holder.IsLimit =>
+            [
+                $"The distant holders of bytes from '{holder.Lender}'",
+                ": " + string.Join(", or ", holder.Stores.Select(cutOff => cutOff.Verdict.Reason).Distinct()),
+                "Set MemTraceBufferCollections to check the collections that no flow reaches, and suppress this finding",
+            ],
             (_, HolderKind.Unchecked) =>
             [
                 $"The holders of {bytes}",
@@ -61,24 +67,32 @@ internal static class HolderDiagnostic
         );
     }
 
-    public static Diagnostic Failure(SyntaxTree file, string reason) =>
+    public static SyntaxTree? FileForFailure(Compilation project) =>
+        project.SyntaxTrees.FirstOrDefault(tree => !GeneratedCode.Is(tree));
+
+    public static Diagnostic Failure(SyntaxTree file, string subject, string reason) =>
         Diagnostic.Create(
             Descriptors.MT5001CouldNotBeChecked,
             file.GetRoot().GetFirstToken().GetLocation(),
-            "The holders of cached bytes",
+            subject,
             ": " + reason,
             Remedies.For(Failures.ReasonFor(reason).Remedy)
         );
 
-    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder) =>
-        ImmutableDictionary<string, string?>
-            .Empty.Add(FindingProperties.HolderKind, holder.Kind.ToString())
-            .Add(
-                FindingProperties.Holder,
-                (
-                    holder.Symbol is IParameterSymbol captured ? captured.ContainingSymbol : holder.Symbol
-                ).GetDocumentationCommentId()
-            );
+    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder)
+    {
+        var properties = PropertiesOf(holder.Kind, holder.Symbol);
+        return holder.IsLimit ? properties.Add(FindingProperties.LimitOf, holder.Lender) : properties;
+    }
+
+    public static ImmutableDictionary<string, string?> PropertiesOf(HolderKind kind, ISymbol symbol)
+    {
+        var declared = symbol is IParameterSymbol captured ? captured.ContainingSymbol : symbol;
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add(FindingProperties.HolderKind, kind.ToString())
+            .Add(FindingProperties.Holder, declared.GetDocumentationCommentId());
+        return MemberPart.OfHolder(kind, symbol)?.AddTo(properties) ?? properties;
+    }
 
     public static string NameOf(Holder holder) =>
         holder.Kind switch

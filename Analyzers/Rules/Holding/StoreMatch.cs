@@ -1,34 +1,76 @@
+using System.Collections.Immutable;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Rules.Holding;
 
-/// <summary>Tells whether a finding of the path engine is about a store. The two analyses share only source locations.</summary>
-internal static class StoreMatch
+/// <summary>Tells whether a finding of the path engine is about a store. The two analyses share only source locations. Thread-safe.</summary>
+internal sealed class StoreMatch(ImmutableArray<Holder> holders)
 {
-    public static bool IsAbout(Finding finding, Store store) =>
+    private readonly ILookup<SyntaxNode?, (Holder Holder, Store Store)> _byStatement = (
+        from holder in holders
+        from store in holder.Stores
+        from statement in store.Statements
+        select (Statement: statement, Place: (holder, store))
+    ).ToLookup(SyntaxNode? (use) => use.Statement, use => use.Place);
+
+    public bool IsAbout(Finding finding, Store store) =>
         finding.Kind switch
         {
-            FindingKind.BorrowKept => finding.KeptAt is { } kept && IsOnChain(kept, store),
+            FindingKind.BorrowKept => StoresOf(finding).Exists(match => ReferenceEquals(match.Store, store)),
 
-            // The count of these bytes is missing or wrong, and its correction counts the store.
+            // The count of these bytes is missing or wrong, and its correction counts the store. It does not count a further copy.
             FindingKind.NeverReported
             or FindingKind.NotReportedOnEveryPath
             or FindingKind.PartlyReported
             or FindingKind.WrongAmount
             or FindingKind.CounterMismatch
-            or FindingKind.UsedAfterRelease => IsAboutTheBytes(finding, store),
-            FindingKind.Undecided => store.Verdict.State == HolderState.Undecided && IsAboutTheBytes(finding, store),
+            or FindingKind.UsedAfterRelease => IsAboutBytesIn(store.StatementsOfCopy, finding),
+            FindingKind.Undecided => store.Verdict.State != HolderState.Uncounted
+                && IsAboutBytesIn(store.Statements, finding),
             _ => false,
         };
 
-    public static bool IsOnChain(Location location, Store store) =>
-        location.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code
-        && store.Statements.Contains(StatementOrder.StatementOf(code));
+    /// <summary>The stores that an MT1007 is about. One call can lead to several holders, and the finding names only one.</summary>
+    public List<(Holder Holder, Store Store)> StoresOf(Finding kept)
+    {
+        var isInField = kept.Kept?.Kind == HolderKind.Field;
+        var ofSameKind = StoresThrough(kept)
+            .Where(match => match.Holder.Kind == HolderKind.Field == isInField)
+            .ToList();
+        var ofSameField = ofSameKind.FindAll(match =>
+            kept.Kept!.Field?.Locations.Any(match.Store.Fields.Contains) == true
+        );
 
-    private static bool IsAboutTheBytes(Finding finding, Store store) =>
-        IsOnChain(finding.Location, store)
-        || finding.Path.Any(step => step.Kind == PathStepKind.Acquisition && IsOnChain(step.Location, store));
+        // The analyses can name different fields for one store, as for a property with a body.
+        return ofSameField is [] ? ofSameKind : ofSameField;
+    }
+
+    /// <summary>All stores whose bytes pass the statement at which an MT1007 says that they are kept.</summary>
+    public IEnumerable<(Holder Holder, Store Store)> StoresThrough(Finding kept) =>
+        _byStatement[StatementAt(kept.Kept?.Location)];
+
+    /// <summary>The paths show one MT1007 for a copy, however often its class keeps it. A suppression there is for each of those stores.</summary>
+    public static bool SharesLocation(Finding kept, Store store) =>
+        kept is { Kind: FindingKind.BorrowKept, Kept: not null }
+        && StatementAt(kept.Location) is { } statement
+        && store.Statements.Contains(statement)
+        && statement.FirstAncestorOrSelf<TypeDeclarationSyntax>()
+            == store.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();
+
+    private static SyntaxNode? StatementAt(Location? location) =>
+        location?.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code
+            ? StatementOrder.StatementOf(code)
+            : null;
+
+    private static bool IsAboutBytesIn(ImmutableHashSet<SyntaxNode> statements, Finding finding) =>
+        finding
+            .Path.Where(step => step.Kind == PathStepKind.Acquisition)
+            .Select(step => step.Location)
+            .Prepend(finding.Location)
+            .Any(location => StatementAt(location) is { } statement && statements.Contains(statement));
 }

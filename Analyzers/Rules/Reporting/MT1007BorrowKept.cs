@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -14,11 +13,5 @@ public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, 
         Finding finding,
         SharedAnalysis analysis,
         CancellationToken cancellationToken
-    )
-    {
-        var holders = analysis.Holders(cancellationToken);
-        return holders.HolderOf(finding) is not { } holder ? finding
-            : holders.IsAccepted(holder) || holders.Refutes(finding) ? null
-            : finding with { Properties = finding.Properties.SetItems(HolderDiagnostic.PropertiesOf(holder)) };
-    }
+    ) => analysis.Holders(cancellationToken).Complete(finding);
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
@@ -13,5 +14,20 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
     {
         base.Register(context);
         HolderReporting.Register(context, Descriptor);
+        if (BuildProperties.ChecksBufferCollections(context.Start.Options))
+            RegisterFailureOfCollections(context);
+    }
+
+    private static void RegisterFailureOfCollections(RuleContext context)
+    {
+        var (analysis, first) = (context.Analysis, HolderDiagnostic.FileForFailure(context.Compilation));
+        context.Start.RegisterSemanticModelAction(file =>
+        {
+            if (
+                file.SemanticModel.SyntaxTree == first
+                && analysis.Collections(file.CancellationToken).Failure is { } reason
+            )
+                file.ReportDiagnostic(HolderDiagnostic.Failure(first, "The collections of buffers", reason));
+        });
     }
 }

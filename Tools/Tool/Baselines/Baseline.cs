@@ -57,9 +57,9 @@ internal static class Baseline
             let builds = finding.FoundThrough.Append((project.Path, target.Framework))
             let named = TargetOf(finding, old)
             select new BaselineEntry(
-                named.Rule.Id,
+                named.CheckId,
                 named.Member,
-                BaselineFile.AttributeFor(named.Rule, named.Member),
+                BaselineFile.AttributeFor(named.Rule, named.Member, named.CheckId),
                 [
                     .. builds.Select(build => new Build(
                         Path.GetRelativePath(folder, build.Path).Replace('\\', '/'),
@@ -105,11 +105,32 @@ internal static class Baseline
                 : File.Exists(Path.Combine(folder, build.Project));
     }
 
-    /// <summary>An entry for a field accepts that holder alone. An older entry for the member stays, with its justification.</summary>
-    private static (DiagnosticDescriptor Rule, string Member) TargetOf(Finding finding, List<BaselineEntry> old) =>
-        finding.Holder is { } field && !old.Exists(entry => KeyOf(entry) == (finding.Rule.Id, finding.Member))
-            ? (Descriptors.MT1010UncountedHolder, field)
-            : (finding.Rule, finding.Member!);
+    /// <summary>A new entry accepts one field, or one part of a member. An older and wider entry stays, with its justification.</summary>
+    private static (DiagnosticDescriptor Rule, string CheckId, string Member) TargetOf(
+        Finding finding,
+        List<BaselineEntry> old
+    )
+    {
+        var accepting =
+            finding.Rule.Id == Descriptors.MT1011UncountedCollection.Id
+                ? finding.Rule
+                : Descriptors.MT1010UncountedHolder;
+        var ofMember = (finding.Rule, finding.Rule.Id, finding.Member!);
+        return finding switch
+        {
+            _ when IsInOld(finding.Rule, finding.Member!) => ofMember,
+            { Holder: { } field } when finding.Part is null || IsInOld(accepting, field) => (
+                accepting,
+                accepting.Id,
+                field
+            ),
+            { Part: { } part } => (accepting, part.CheckId(accepting), part.Member),
+            _ => ofMember,
+        };
+
+        bool IsInOld(DiagnosticDescriptor rule, string member) =>
+            old.Exists(entry => KeyOf(entry) == (rule.Id, member));
+    }
 
     private static bool IsCheckedInFull(ProjectResult project) => project is { Problems: [], OmitsFrameworks: false };
 

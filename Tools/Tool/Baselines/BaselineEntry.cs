@@ -1,7 +1,7 @@
 namespace MemTrace.Tool.Baselines;
 
 /// <summary>One <c>SuppressMessage</c> attribute of a baseline.</summary>
-/// <param name="Rule">The rule's id.</param>
+/// <param name="Rule">The rule's id, or a check id for a part of the member, such as <c>MT1010/await</c>.</param>
 /// <param name="Member">The documentation ID of its target.</param>
 /// <param name="Attribute">Its source text, which keeps a justification that the user has written.</param>
 /// <param name="Builds">Where the warning was found. Empty if the file does not say.</param>

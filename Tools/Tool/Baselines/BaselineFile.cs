@@ -19,9 +19,9 @@ internal static partial class BaselineFile
 
     public static string PathFor(string project) => Path.Combine(Path.GetDirectoryName(project)!, Name);
 
-    public static string AttributeFor(DiagnosticDescriptor rule, string member) =>
+    public static string AttributeFor(DiagnosticDescriptor rule, string member, string? checkId = null) =>
         "[assembly: global::System.Diagnostics.CodeAnalysis.SuppressMessage("
-        + $"{Quote(rule.Category)}, {Quote(rule.Id)}, Scope = {Quote(member.StartsWith("T:", StringComparison.Ordinal) ? "type" : "member")}, "
+        + $"{Quote(rule.Category)}, {Quote(checkId ?? rule.Id)}, Scope = {Quote(member.StartsWith("T:", StringComparison.Ordinal) ? "type" : "member")}, "
         + $"Target = {Quote("~" + member)}, Justification = \"Baseline\")]";
 
     /// <summary>Empty if there is no such file.</summary>

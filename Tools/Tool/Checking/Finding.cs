@@ -1,4 +1,6 @@
 using System.Globalization;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 
@@ -25,6 +27,12 @@ internal sealed record Finding(
 
     /// <summary>The documentation ID at which a suppression of MT1010 accepts the field that keeps the bytes. Null if no field does.</summary>
     public string? Holder { get; init; }
+
+    /// <summary>What a baseline accepts for it, if a suppression would accept other holders too.</summary>
+    public MemberPart? Part { get; init; }
+
+    /// <summary>The lender whose limits it stands for. Null for any other finding.</summary>
+    public string? LimitOf { get; init; }
 
     /// <summary>The other projects that the bytes pass. A check without them does not find it.</summary>
     public IReadOnlyList<(string Path, string Framework)> FoundThrough { get; init; } = [];
@@ -64,6 +72,8 @@ internal sealed record Finding(
         {
             IsSuppressed = diagnostic.IsSuppressed,
             Holder = EnclosingMember.IdOfHolder(diagnostic, compilation),
+            Part = MemberPart.From(diagnostic),
+            LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
         };
 
     /// <summary>Each finding once, the most severe first. It stays suppressed only if it is suppressed everywhere.</summary>

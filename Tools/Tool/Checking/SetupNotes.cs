@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Tool.Checking;
 
@@ -61,10 +62,15 @@ internal sealed class SetupNotes(string solutionFolder)
 
     private string Checked()
     {
-        var pools = _projects.Exists(project => BuildProperties.ChecksPools(project.Options));
-        var libraries = _projects.Exists(project => BuildProperties.ChecksLibraryCaches(project.Options));
-        return pools && libraries ? "pooled buffers and library caches"
-            : pools ? "pooled buffers"
-            : "library caches";
+        (string Name, Func<AnalyzerOptions, bool> IsOn)[] checks =
+        [
+            ("pooled buffers", BuildProperties.ChecksPools),
+            ("library caches", BuildProperties.ChecksLibraryCaches),
+            ("collections of buffers", BuildProperties.ChecksBufferCollections),
+        ];
+        return string.Join(
+            " and ",
+            checks.Where(check => _projects.Exists(project => check.IsOn(project.Options))).Select(check => check.Name)
+        );
     }
 }

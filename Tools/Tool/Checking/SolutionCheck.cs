@@ -47,6 +47,7 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
             OnChecked(projects[^1]);
         }
 
+        _notes.AddRange(holders.Notes);
         _notes.AddRange(setup.For(projects, isOnlyForPools: IsForTests));
         return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
     }

@@ -18,18 +18,30 @@ internal sealed class SolutionHolders
     public SolutionHolders(IEnumerable<LoadedProject> targets)
     {
         _projects = [.. targets.DistinctBy(project => project.Path)];
-        _linked = Link(_projects);
+        var found = Analyze(_projects);
+        _linked = found.Projects;
+        Notes = [.. LenderNotes.Of(found)];
 
-        // The check of a single project finds its holders itself.
-        var found =
-            _linked.Projects.Length > 1
-                ? new HolderFindings(_linked, (owner, file) => owner.GetSemanticModel(file), PathFindings, default).In(
-                    _ => true,
-                    default
-                )
-                : [];
-        _findings = found.SelectMany(Describe).ToLookup(pair => pair.Project, pair => pair.Finding);
+        // The check of a single project shows its holders itself.
+        var shown = _linked.Projects.Length > 1 ? found.In(_ => true, default) : [];
+        _findings = shown.SelectMany(Describe).ToLookup(pair => pair.Project, pair => pair.Finding);
     }
+
+    /// <inheritdoc cref="LenderNotes"/>
+    public IReadOnlyList<string> Notes { get; }
+
+    public static HolderFindings Analyze(IReadOnlyList<LoadedProject> projects, bool listsMinor = false) =>
+        new(
+            Link(projects),
+            (owner, file) => owner.GetSemanticModel(file),
+            (file, cancellation) =>
+                projects
+                    .FirstOrDefault(project => project.Compilation.ContainsSyntaxTree(file))
+                    ?.PathFindings(file, cancellation)
+                ?? [],
+            default,
+            listsMinor
+        );
 
     public static LinkedProjects Link(IEnumerable<LoadedProject> targets) =>
         LinkedProjects.OfSolution(
@@ -40,13 +52,18 @@ internal sealed class SolutionHolders
     /// <summary>Adds the holders of a project to the result of its own check.</summary>
     public TargetResult AddTo(TargetResult own, LoadedProject project)
     {
-        var added = _findings[project].ToList();
+        // A build of the project alone shows its own finding about a lender's limits, so a baseline must have that one.
+        var limited = own.Findings.Select(finding => finding.LimitOf).OfType<string>().ToHashSet();
+        var added = _findings[project]
+            .Where(finding => finding.LimitOf is null || !limited.Contains(finding.LimitOf))
+            .ToList();
         var warned = added
             .Where(finding => finding.Rule.Id == Descriptors.MT1010UncountedHolder.Id)
             .Select(finding => finding.Place)
             .ToHashSet();
-        var undecidedAlone = own.Findings.Where(finding =>
-            finding.Rule.Id == Descriptors.MT5001CouldNotBeChecked.Id && warned.Contains(finding.Place)
+        string[] weakerRules = [Descriptors.MT5001CouldNotBeChecked.Id, Descriptors.MT1011UncountedCollection.Id];
+        var replaced = own.Findings.Where(finding =>
+            weakerRules.Contains(finding.Rule.Id) && warned.Contains(finding.Place)
         );
         var seesAnnotations = _linked.Projects.Any(linked =>
             (linked.Contracts is not null || linked.ChecksLibraryCaches)
@@ -55,15 +72,12 @@ internal sealed class SolutionHolders
         return own with
         {
             IsAnnotated = own.IsAnnotated || seesAnnotations || added.Count > 0,
-            Findings = Finding.Merge([.. own.Findings.Except(undecidedAlone), .. added]),
+            Findings = Finding.Merge([.. own.Findings.Except(replaced), .. added]),
         };
     }
 
     private LoadedProject? OwnerOf(Location place) =>
         _projects.Find(project => project.Compilation.ContainsSyntaxTree(place.SourceTree!));
-
-    private IEnumerable<Analyzers.Rules.Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
-        OwnerOf(file.GetLocation(default))?.PathFindings(file, cancellation) ?? [];
 
     /// <summary>A holder in a project that is not checked is shown with a checked project on its chain. No baseline there can name it.</summary>
     private IEnumerable<(LoadedProject? Project, Finding Finding)> Describe(Diagnostic holder)

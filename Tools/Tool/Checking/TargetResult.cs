@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using MemTrace.Analyzers.Common;
 using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
@@ -67,7 +68,7 @@ internal sealed record TargetResult(
             problems.Add(new("the analyzer has failed", [.. crashes.Distinct()]));
         return new(
             project.Framework,
-            coverage is not null,
+            coverage is not null || BuildProperties.ChecksBufferCollections(project.Options),
             Finding.Merge(findings),
             [.. places.Select(place => Copy.Of(place, compilation, coverage!.Counters.Contains(place))).OfType<Copy>()],
             problems

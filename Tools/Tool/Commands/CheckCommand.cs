@@ -31,7 +31,10 @@ internal sealed class CheckCommand : Command
         : base("check", "Prints the findings of a solution, and how many copies are clean, faulty and undecided.")
     {
         _terminal = terminal;
-        Array.ForEach<Option>([.. _settings.All, _undecided, _format, _output, _failOn, _writeBaseline], Add);
+        Array.ForEach<Option>(
+            [.. _settings.All, _settings.BufferCollections, _undecided, _format, _output, _failOn, _writeBaseline],
+            Add
+        );
         Add(_sourceRoot);
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));

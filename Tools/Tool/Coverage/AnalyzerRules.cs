@@ -29,7 +29,7 @@ internal static class AnalyzerRules
 
     /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
     public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
-    [.. s_all.Where(rule => rule is not (FlowRule or MT1010UncountedHolder))];
+    [.. s_all.Where(rule => rule is not (FlowRule or MT1010UncountedHolder or MT1011UncountedCollection))];
 
     public static bool IsFault(Diagnostic finding) => finding.Id != Undecided.Id;
 

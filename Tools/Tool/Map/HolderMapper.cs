@@ -1,18 +1,15 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Checking;
-using MemTrace.Tool.Projects;
-using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Map;
 
 /// <summary>Describes a holder for the map. Its state also reflects suppressions, and the findings of the rules about paths.</summary>
-internal sealed class HolderMapper(LinkedProjects linked, IReadOnlyList<LoadedProject> projects)
+internal sealed class HolderMapper(HolderFindings findings)
 {
     public MapHolder Describe(Holder holder, IEnumerable<Store> stores) =>
         new(
@@ -58,37 +55,25 @@ internal sealed class HolderMapper(LinkedProjects linked, IReadOnlyList<LoadedPr
     }
 
     private bool IsAccepted(Holder holder, Store store) =>
-        IsSuppressed(Descriptors.MT1010UncountedHolder, holder.Location) || IsBorrowAccepted(store);
+        findings.Acceptances.Cover(holder)
+        || (MayHaveAcceptedBorrow(store) && findings.IsBorrowAccepted(store, default));
 
-    /// <summary>Where no field keeps the bytes, a baseline may name the member with MT1007. The paths are slow, so they run last.</summary>
-    private bool IsBorrowAccepted(Store store)
-    {
-        return store.Steps.Any(step => HidesWarning(step.Syntax.GetLocation()))
-            && FindingsAbout(store)
-                .Any(finding => finding.Kind == FindingKind.BorrowKept && HidesWarning(finding.Location));
-
-        bool HidesWarning(Location place) => IsSuppressed(Descriptors.MT1007BorrowKept, place);
-    }
-
-    private bool IsSuppressed(DiagnosticDescriptor rule, Location place) =>
-        linked.IsSuppressed(Diagnostic.Create(rule, place));
+    /// <summary>The paths are slow, so they run only if something can accept their MT1007.</summary>
+    private bool MayHaveAcceptedBorrow(Store store) =>
+        store
+            .Steps.Select(step => step.Syntax.GetLocation())
+            .Any(place =>
+                findings.Acceptances.HasEntriesForParts(place)
+                || findings.Acceptances.IsSuppressed(Descriptors.MT1007BorrowKept, place)
+            );
 
     private StoreVerdict VerdictOfPaths(Store store)
     {
-        // A doubt of the paths matches only a store that is undecided itself.
-        var found = FindingsAbout(store with { Verdict = store.Verdict with { State = HolderState.Undecided } })
-            .ToList();
+        var found = findings.About(store, default).ToList();
         if (found.Exists(finding => finding.Kind != FindingKind.Undecided))
             return new(HolderState.Uncounted, "'memtrace check' finds their count missing or wrong");
         return found.Count > 0
             ? new(HolderState.Undecided, "'memtrace check --undecided' says why they are not followed")
             : store.Verdict;
     }
-
-    private IEnumerable<Analyzers.Rules.Finding> FindingsAbout(Store store) =>
-        from file in store.Files
-        from project in projects.Where(project => project.Compilation.ContainsSyntaxTree(file))
-        from finding in project.PathFindings(file, default)
-        where StoreMatch.IsAbout(finding, store)
-        select finding;
 }

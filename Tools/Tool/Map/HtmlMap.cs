@@ -14,6 +14,7 @@ internal sealed class HtmlMap(MemoryMap map)
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)));
         var states = map
             .Caches.SelectMany(cache => cache.Holders)
+            .Concat(map.Collections)
             .Select(holder => holder.State)
             .Distinct()
             .OrderBy(state => state.Rank);
@@ -33,6 +34,7 @@ internal sealed class HtmlMap(MemoryMap map)
                 Filter
             )}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
               {map.Caches.Select(Cache)}
+              {(map.Collections.Count > 0 ? Collections() : null)}
               <p id="no-match" hidden>No holder matches.</p>
               {(map.Counters.Count > 0 ? Counters() : null)}
             </main>
@@ -64,6 +66,14 @@ internal sealed class HtmlMap(MemoryMap map)
               <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch).DefaultIfEmpty(
                 Html.Of($"<p>{MapCache.NoHolders}</p>")
             )}</div>
+            </section>
+            """;
+
+    private Html Collections() =>
+        $"""
+            <section>
+              <header><h2>{MemoryMap.CollectionsTitle}</h2><small>{MemoryMap.CollectionsRemark}</small></header>
+              <div>{map.Collections.GroupBy(place => place.State).Select(Branch)}</div>
             </section>
             """;
 

@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
@@ -18,29 +17,60 @@ internal static class MapBuilder
     public static MemoryMap Build(CompiledSolution solution, string name, string folder)
     {
         var input = MapInput.Of(solution.Targets);
-        var linked = SolutionHolders.Link(input.Projects);
-        ImmutableArray<Holder> holders = [];
-        var failure = Failures.Catch(() =>
-            holders = HolderAnalysis.Run(
-                new(linked, (owner, file) => owner.GetSemanticModel(file), default),
-                listsMinor: true
-            )
-        );
-        var caches = CachesOf(linked, holders, new(linked, input.Projects))
+        var found = SolutionHolders.Analyze(input.Projects, listsMinor: true);
+        var (linked, failure) = (found.Projects, found.Failure);
+        var collections = new CollectionFindings(found, linked.Projects, default);
+        var caches = CachesOf(linked, found.Holders, new(found))
             .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))
             .ThenByDescending(cache => cache.Holders.Count)
             .ThenBy(cache => cache.Name, StringComparer.Ordinal)
             .ToList();
 
-        List<string> notes = [.. solution.Notes, .. input.Notes];
+        List<string> notes = [.. solution.Notes, .. input.Notes, .. LenderNotes.Of(found).Distinct()];
+        if (collections.Failure is { } reason)
+            notes.Add($"The map has no collections of buffers: {reason}.");
         if (failure is not null)
             notes.Add($"The map has no holders: {failure}.");
         else if (caches.Count == 0)
             notes.Add(
                 $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"
             );
-        return new(name, folder, caches, [.. CountersOf(linked)], notes, solution.IsComplete && failure is null);
+        return new(
+            name,
+            folder,
+            caches,
+            [.. CountersOf(linked)],
+            notes,
+            solution.IsComplete && (failure ?? collections.Failure) is null
+        )
+        {
+            Collections = [.. CollectionsOf(collections)],
+        };
     }
+
+    private static IEnumerable<MapHolder> CollectionsOf(CollectionFindings found) =>
+        from place in found.Collections
+        let state = place.Verdict.State switch
+        {
+            HolderState.Counted => MapState.Counted,
+            HolderState.Cache => MapState.Cache,
+            _ => found.IsAccepted(place) ? MapState.Accepted : MapState.Uncounted,
+        }
+        let declaration = SourceRange.Of(place.Location)
+        let name = MemberWords.Of(place.Symbol)
+        orderby state.Rank, name
+        select new MapHolder(
+            name,
+            declaration,
+            [
+                new(
+                    state,
+                    $"{place.TypeName}: {HolderDiagnostic.ReasonOf(place.Verdict)}.",
+                    place.Verdict.Counter is { } counter ? MemberWords.Of(counter) : null,
+                    declaration is null ? [] : [new(declaration, "it is declared here")]
+                ),
+            ]
+        );
 
     /// <summary>An <c>await</c> is one holder for each value that it holds. The map shows it once.</summary>
     private static IEnumerable<MapCache> CachesOf(

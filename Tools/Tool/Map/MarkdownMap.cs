@@ -13,6 +13,7 @@ internal sealed class MarkdownMap(MemoryMap map)
                 map.Summary,
                 .. map.Notes.Select(Escape),
                 .. map.Caches.SelectMany(Cache),
+                .. Collections(),
                 .. Counters(),
             ]
         ) + "\n";
@@ -42,6 +43,20 @@ internal sealed class MarkdownMap(MemoryMap map)
             .Stores[0]
             .Steps.Select((step, index) => $"  {index + 1}. {Escape($"{map.PositionOf(step.Place)}: {step.Text}")}")
             .Prepend($"- **{Escape(holder.Name)}**. {Escape(holder.Stores[0].Reason)}");
+
+    private IEnumerable<string> Collections()
+    {
+        if (map.Collections.Count == 0)
+            yield break;
+        yield return $"## {MemoryMap.CollectionsTitle}";
+        yield return $"{MemoryMap.CollectionsRemark}.";
+        yield return Table(
+            ["State", "Collection", "Type and reason", "Place"],
+            map.Collections.Select(place =>
+                new[] { place.State.Name, place.Name, place.Stores[0].Reason, map.PositionOf(place.Place) }
+            )
+        );
+    }
 
     private IEnumerable<string> Counters() =>
         map.Counters.Count > 0

@@ -19,6 +19,12 @@ internal sealed record MemoryMap(
     bool IsComplete
 )
 {
+    public const string CollectionsTitle = "Collections of buffers";
+    public const string CollectionsRemark = "Listed by their types, wherever their bytes come from";
+
+    /// <summary>The worst first. Each has one store, whose only step is the declaration.</summary>
+    public IReadOnlyList<MapHolder> Collections { get; init; } = [];
+
     /// <summary>A holder of bytes from several caches counts once, with its worst state.</summary>
     public IEnumerable<KeyValuePair<MapState, int>> Totals =>
         Caches
@@ -30,9 +36,17 @@ internal sealed record MemoryMap(
     /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c></summary>
     public string Summary =>
         $"{Words.Count(Caches.Count, "cache")}, {Words.Count(Totals.Sum(total => total.Value), "holder")}"
-        + (Totals.Any() ? $": {string.Join(", ", Totals.Select(total => $"{total.Value} {total.Key.Name}"))}." : ".");
+        + Breakdown(Totals)
+        + (
+            Collections.Count > 0
+                ? $" {Words.Count(Collections.Count, "collection")} of buffers{Breakdown(Collections.CountBy(place => place.State))}"
+                : ""
+        );
 
     public string PositionOf(SourceRange? place) => place?.PositionFrom(Folder) ?? "in a library";
+
+    private static string Breakdown(IEnumerable<KeyValuePair<MapState, int>> totals) =>
+        totals.Any() ? $": {string.Join(", ", totals.Select(total => $"{total.Value} {total.Key.Name}"))}." : ".";
 }
 
 /// <param name="Name">The class or interface.</param>

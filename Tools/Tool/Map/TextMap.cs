@@ -12,6 +12,7 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
             '\n',
             [
                 .. map.Caches.SelectMany(Cache),
+                .. Collections(),
                 .. Counters(),
                 Paint(Bold, map.Summary),
                 .. map.Notes.Select(Words.Printable),
@@ -24,6 +25,11 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
             $"{Paint(Bold, cache.Name)} {At($"({string.Join(", ", cache.Members)})", cache.Place)}",
             [.. cache.Holders.Select(Holder).DefaultIfEmpty([MapCache.NoHolders])]
         );
+
+    private IEnumerable<string> Collections() =>
+        map.Collections.Count > 0
+            ? Tree(Paint(Bold, MemoryMap.CollectionsTitle), [.. map.Collections.Select(Holder)])
+            : [];
 
     private IEnumerable<string> Counters() =>
         map.Counters.Count > 0
@@ -42,7 +48,8 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
             yield break;
 
         yield return $"  {Words.Printable(holder.Stores[0].Reason)}";
-        yield return $"  {Paint(Faint, string.Join(" > ", ShortChain(holder.Stores[0])))}";
+        if (holder.Stores[0].Steps.Count > 1)
+            yield return $"  {Paint(Faint, string.Join(" > ", ShortChain(holder.Stores[0])))}";
     }
 
     /// <summary>The lines that the bytes pass. A long chain keeps its two ends, so that it fits on a line.</summary>

@@ -13,7 +13,8 @@ namespace MemTrace.Tool.Projects;
 internal sealed class AddedSettings(
     bool checksPools,
     IEnumerable<string> annotationFiles,
-    bool checksLibraryCaches = false
+    bool checksLibraryCaches = false,
+    bool checksBufferCollections = false
 )
 {
     private readonly ImmutableArray<AdditionalText> _annotations = [.. annotationFiles.Select(Read)];
@@ -29,7 +30,9 @@ internal sealed class AddedSettings(
     private string? ValueOf(string key)
     {
         var isTurnedOn =
-            (checksPools && Is(BuildProperties.Pools)) || (checksLibraryCaches && Is(BuildProperties.LibraryCaches));
+            (checksPools && Is(BuildProperties.Pools))
+            || (checksLibraryCaches && Is(BuildProperties.LibraryCaches))
+            || (checksBufferCollections && Is(BuildProperties.BufferCollections));
         return isTurnedOn ? bool.TrueString
             : Is(BuildProperties.FollowReferences) ? bool.FalseString
             : null;

@@ -19,6 +19,13 @@ internal sealed class SettingsOptions
             Arity = ArgumentArity.Zero,
         };
 
+    public Option<bool> BufferCollections { get; } =
+        new("--buffer-collections")
+        {
+            Description = "Warn of each collection of buffers that nothing counts, as MemTraceBufferCollections does.",
+            Arity = ArgumentArity.Zero,
+        };
+
     public Option<string[]> Annotations { get; } =
         new("--annotations")
         {
@@ -30,5 +37,10 @@ internal sealed class SettingsOptions
 
     /// <exception cref="BadInputException">An annotation file cannot be used.</exception>
     public AddedSettings Read(ParseResult parsed) =>
-        new(parsed.GetValue(Pools), parsed.GetValue(Annotations) ?? [], parsed.GetValue(LibraryCaches));
+        new(
+            parsed.GetValue(Pools),
+            parsed.GetValue(Annotations) ?? [],
+            parsed.GetValue(LibraryCaches),
+            parsed.GetValue(BufferCollections)
+        );
 }

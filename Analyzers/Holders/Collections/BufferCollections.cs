@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Collections;
+
+/// <summary>Lists the declared collections of buffers, and says which of them are counted or belong to a cache.</summary>
+/// <remarks>
+/// The list comes from declarations alone, so no way of filling a collection escapes it. Code is read only to excuse a listed place,
+/// and none is read where nothing is annotated.
+/// </remarks>
+internal sealed class BufferCollections
+{
+    private readonly FlowGraph _graph;
+    private readonly Caches _caches;
+    private readonly Removals _removals;
+    private readonly CollectionCounts _counts;
+
+    private BufferCollections(FlowGraph graph, List<Slot> places)
+    {
+        var sources = Sources.In(graph);
+        var entries = sources
+            .Where(source => source.Lends)
+            .SelectMany(source => source.PayloadIn(graph.Shapes))
+            .Select(payload => payload.Entry);
+        _caches = new(graph, [.. sources.Select(source => (source.Method, source.Port))], [.. entries.OfType<Shape>()]);
+        (_graph, _removals, _counts) = (graph, new(graph, stores: []), new(graph, places));
+    }
+
+    /// <param name="graph">The code that may count them.</param>
+    /// <param name="projects">Those whose declarations are listed.</param>
+    public static ImmutableArray<BufferCollection> In(FlowGraph graph, IEnumerable<SourceProject> projects) =>
+        projects.Where(project => !project.IsTest).SelectMany(PlacesIn).ToList() is [_, ..] places
+            ? [.. places.Select(new BufferCollections(graph, places).Judge)]
+            : [];
+
+    private static IEnumerable<Slot> PlacesIn(SourceProject project)
+    {
+        var types = new CollectionTypes(project.Compilation.Assembly);
+        return from type in ShapeTable.TypesIn(project.Compilation.Assembly.GlobalNamespace)
+            from field in type.GetMembers().OfType<IFieldSymbol>()
+            where types.IsListed(field.Type)
+            let place = Slot.Of((ISymbol?)CapturedParameters.In(field) ?? field)
+            where place.Field!.Locations is [{ SourceTree: { } file }, ..] && !GeneratedCode.Is(file)
+            select place;
+    }
+
+    private BufferCollection Judge(Slot place) => new(place.Field!, VerdictOf(place));
+
+    private StoreVerdict VerdictOf(Slot place)
+    {
+        if (_graph.Shapes.ProjectOf(place.Field!)!.ContractOf(place.Field!).Owns is not null)
+            return new(HolderState.Counted, "it has [OwnsMemory]");
+        if (_caches.Declares(place) || _caches.WithEntriesOf(place).Any(cache => LosesEntriesWith(cache, place)))
+            return new(HolderState.Cache, "it is a part of the cache");
+        return _counts.Of(place) is { } count
+            ? new(HolderState.Counted, "the size of its content is counted", count.Syntax) { Counter = count.Counter }
+            : new(HolderState.Uncounted, "nothing counts its bytes");
+    }
+
+    /// <summary>A collection of entries only links them if their cache can take one out. Otherwise it keeps them after their eviction.</summary>
+    private bool LosesEntriesWith(INamedTypeSymbol cache, Slot place) =>
+        SymbolFacts.Same(cache, place.Field!.ContainingType)
+            ? _removals.MayBeEmptied(place)
+            : _removals.IsEmptiedBy(place, cache);
+}
+
+/// <param name="Symbol">The field, automatic property or captured parameter.</param>
+/// <param name="Verdict">Whether its bytes are counted.</param>
+internal sealed record BufferCollection(ISymbol Symbol, StoreVerdict Verdict)
+{
+    public Location Location => Symbol.Locations[0];
+
+    public string TypeName => Slot.TypeOf(Symbol)!.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+}

@@ -1,0 +1,81 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+
+namespace MemTrace.Analyzers.Holders.Collections;
+
+/// <summary>Finds the count that measures a collection: of what is read from it, or of what is inserted into it.</summary>
+/// <remarks>The elements need not come from a cache, so their flows start at the collection. Other rules check the amounts.</remarks>
+internal sealed class CollectionCounts
+{
+    /// <summary>A count is near the code that uses its collection. A longer search would read much of the project.</summary>
+    private const int MaxCalls = 4;
+
+    private readonly FlowGraph _graph;
+    private readonly List<Slot> _places;
+    private readonly CountTable _ofContent;
+    private readonly CountTable _ofInserted;
+
+    public CollectionCounts(FlowGraph graph, List<Slot> places)
+    {
+        var canCount = graph.CanCount || graph.Projects.Projects.Any(project => project.Contracts?.ChecksPools == true);
+        (_graph, _places) = (graph, canCount ? places : []);
+        _ofContent = Follow(ReadsOf);
+        _ofInserted = Follow(place => Graphs.Closure(InsertionsInto(place), Ingredients));
+    }
+
+    public Count? Of(Slot place) =>
+        SubtractionOf(place) ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place));
+
+    private Count? SubtractionOf(Slot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
+
+    private IEnumerable<Count> AdditionsOf(Slot place) =>
+        _ofInserted
+            .OfContent(place)
+            .Concat(_ofContent.OfContent(place))
+            .Where(count => count.Kind == CountKind.Lasting);
+
+    /// <summary>
+    /// <c>_bytes += frame.Length; _queue.Enqueue(frame); _history.Add(frame);</c>: the count ends when the frame leaves the queue. It covers
+    /// another collection only if that loses the frame there too, as an index does.
+    /// </summary>
+    private bool IsForAnother(Count addition, Slot place) =>
+        _places.Exists(other =>
+            SubtractionOf(other) is not null && AdditionsOf(other).Any(shared => shared.Syntax == addition.Syntax)
+        ) && !new Removals(_graph, stores: []).Of(place).Any(_ofContent.Subtracts);
+
+    private CountTable Follow(Func<Slot, IEnumerable<Node>> startsOf)
+    {
+        var solver = new Solver(_graph) { FollowsSizes = true };
+        var starts =
+            from scope in _places.Select(place => new HolderScope(place))
+            from node in startsOf(scope.Holder)
+            from fact in solver.Types.In(node.Shape, new() { Acquisition = new(node.Syntax, node.Function) })
+            select (scope, node, fact);
+        foreach (var (scope, node, fact) in starts)
+            solver.Start(scope, node, fact, calls: WorkList.MaxCalls - MaxCalls);
+        solver.Run();
+        return new(solver, _graph);
+    }
+
+    private IEnumerable<Node> ReadsOf(Slot place) => _graph.UsesOf(place, EdgeKind.Load).Select(read => read.To);
+
+    private IEnumerable<Node> InsertionsInto(Slot place)
+    {
+        var appended =
+            from part in ReadsOf(place).SelectMany(read => read.Parts())
+            from edge in part.In
+            where edge.Kind == EdgeKind.Fill
+            select edge.From;
+        return appended.Concat(_graph.ValuesOf(place));
+    }
+
+    /// <summary>The values of the same function that an element is made of: <c>new Frame(body.ToArray())</c> leads to <c>body</c>.</summary>
+    private static IEnumerable<Node> Ingredients(Node element) =>
+        element
+            .In.Where(edge => edge.Kind != EdgeKind.Load || edge.From.InputPort != 0)
+            .Select(edge => edge.From)
+            .Concat(element.Construction?.Arguments.OfType<Node>() ?? [])
+            .Where(ingredient => ingredient.Shape.Kind != ShapeKind.Number);
+}

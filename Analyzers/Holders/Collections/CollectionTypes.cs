@@ -1,0 +1,77 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Collections;
+
+/// <summary>Tells from a type alone whether it is a collection that can grow and has buffers.</summary>
+/// <remarks>It looks one member deep and at no subclass. Beyond that, nearly every object leads to some buffer.</remarks>
+/// <param name="project">The project that declares the fields.</param>
+internal sealed class CollectionTypes(IAssemblySymbol project)
+{
+    private readonly Dictionary<ITypeSymbol, bool> _isListed = new(SymbolEqualityComparer.Default);
+
+    /// <summary><c>Queue&lt;byte[]&gt;</c>, <c>MemoryStream</c>, and arrays or generic types around one.</summary>
+    public bool IsListed(ITypeSymbol type) =>
+        type.SpecialType == SpecialType.None
+        && _isListed.GetOrCompute(type, _ =>
+            IsByteBuilder(type) || ElementsOf(type).Any(HasBuffer) || PartsOf(type).Any(IsListed)
+        );
+
+    /// <summary>Nothing for a type that cannot grow.</summary>
+    private static IEnumerable<ITypeSymbol> ElementsOf(ITypeSymbol type) =>
+        type is INamedTypeSymbol && Is(type, "collects") && !Is(type, "closed")
+            ? type.SelfAndBases().Where(IsSystem).SelectMany(Shape.ArgumentsOf)
+            : [];
+
+    /// <summary>A delegate, a comparer and a weak reference keep no value of their type argument.</summary>
+    private static IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol type)
+    {
+        var onlyTakesValues = type is INamedTypeSymbol { TypeParameters: [{ Variance: VarianceKind.In }] };
+        var keepsNothing =
+            type.TypeKind is TypeKind.Delegate or TypeKind.Pointer
+            || onlyTakesValues
+            || ModelTable.Shipped.HasTag("empty", type.Name, "*");
+        return keepsNothing ? [] : Shape.ArgumentsOf(type);
+    }
+
+    private static bool IsByteBuilder(ITypeSymbol type) =>
+        type is INamedTypeSymbol
+        && type.SelfAndBases().Any(part => HasTag(part, "builds") && Shape.ArgumentsOf(part).All(IsByte));
+
+    private bool HasBuffer(ITypeSymbol element) =>
+        ContentsOf(element)
+            .Exists(part =>
+                IsBuffer(part, unit => unit.IsUnmanagedType)
+                || MembersOf(part).SelectMany(ContentsOf).Any(member => IsBuffer(member, IsByte))
+            );
+
+    /// <summary>The type, and those in its tuples, tasks and collections.</summary>
+    private static List<ITypeSymbol> ContentsOf(ITypeSymbol type) =>
+        Graphs.Closure([type], outer => IsSystem(outer) || Shape.ElementOf(outer) is not null ? PartsOf(outer) : []);
+
+    private static bool IsBuffer(ITypeSymbol type, Func<ITypeSymbol, bool> isUnit) =>
+        IsByteBuilder(type)
+        || ((type is IArrayTypeSymbol || HasTag(type, "buffers")) && Shape.ArgumentsOf(type).All(isUnit));
+
+    private IEnumerable<ITypeSymbol> MembersOf(ITypeSymbol element) =>
+        from part in element.SelfAndBases()
+        where !IsSystem(part) && (part.TypeKind != TypeKind.Interface || element.TypeKind == TypeKind.Interface)
+        from member in part.GetMembers()
+        where member is (IFieldSymbol or IPropertySymbol { IsIndexer: false }) and { IsStatic: false } && IsData(member)
+        select Slot.TypeOf(member)!;
+
+    /// <summary>A build sees no private field of another project, and no body. An editor and the tool must list the same places.</summary>
+    private bool IsData(ISymbol member) =>
+        SymbolFacts.Same(member.ContainingAssembly, project)
+            ? member is IFieldSymbol or { IsAbstract: true }
+            : member.DeclaredAccessibility == Accessibility.Public;
+
+    private static bool IsByte(ITypeSymbol type) => type.SpecialType == SpecialType.System_Byte;
+
+    private static bool Is(ITypeSymbol type, string tag) => type.SelfAndBases().Any(part => HasTag(part, tag));
+
+    private static bool HasTag(ITypeSymbol type, string tag) =>
+        ModelTable.Shipped.HasTag(tag, type.Name, "*") && IsSystem(type);
+}

@@ -1,0 +1,13 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>A member that returns cached bytes at a port. One of a library cache neither lends nor tracks.</summary>
+internal sealed record Source(IMethodSymbol Method, int Port, bool Lends, bool Tracks)
+{
+    public ITypeSymbol Result => Port == 0 ? Method.ReturnType : Method.Parameters[Port - 1].Type;
+
+    /// <summary>The payload that the declared type of its result shows.</summary>
+    public IEnumerable<Fact> PayloadIn(ShapeTable shapes) => new PayloadTypes(shapes).In(shapes.Of(Result), new());
+}

@@ -1,0 +1,85 @@
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>The fields that flows go on through. No holder hides another, so that is every field that keeps payload outside a cache.</summary>
+/// <remarks>
+/// Each field has one store, the one with the best provenance. Only a strictly better store replaces it, and a chain is never better than
+/// the field that it starts at. So these stores form a forest, whose roots start at the sources.
+/// </remarks>
+internal sealed class PassedFields
+{
+    private readonly Dictionary<Slot, Passage> _passages = [];
+    private readonly Dictionary<Slot, FieldCount> _counts = [];
+
+    /// <summary>Notes a judged store. Returns whether that changes what is known of its field.</summary>
+    public bool Add(Chain store, StoreVerdict verdict)
+    {
+        if (store.Arrival.Field is not { } field || verdict.Onward is not { } onward)
+            return false;
+        var provenance = onward > ProvenanceOf(store) ? onward : ProvenanceOf(store);
+        var isBetter = !_passages.TryGetValue(field, out var known) || provenance < known.Provenance;
+        if (isBetter)
+            _passages[field] = new(store, verdict.State, provenance);
+        var hasBetterCount = verdict.Count > CountOf(field);
+        if (hasBetterCount)
+            _counts[field] = verdict.Count;
+        return isBetter || hasBetterCount;
+    }
+
+    /// <summary>Whether the chain starts at a source, or at a field that is known to get payload.</summary>
+    public bool Reach(Chain chain) => chain.Start is not HolderScope read || _passages.ContainsKey(read.Holder);
+
+    public Provenance ProvenanceOf(Chain chain) =>
+        chain.Start is HolderScope read ? _passages[read.Holder].Provenance : Provenance.Direct;
+
+    /// <summary>Whether the bytes are counted in the field that the chain takes them from.</summary>
+    public FieldCount CountAtStart(Chain chain) =>
+        chain.Start is HolderScope { Holder.IsInEnumerator: false } read ? CountOf(read.Holder) : FieldCount.None;
+
+    /// <summary>The chains from a source to this one, which is the last.</summary>
+    public List<Chain> HistoryOf(Chain chain) => [.. Before(chain).Select(passage => passage.Store).Reverse(), chain];
+
+    /// <summary><c>_retry.Enqueue(_retry.Dequeue())</c>: the bytes go back into a field that has a finding for them.</summary>
+    public bool ReturnsToOpenHolder(Chain chain) =>
+        Before(chain)
+            .Any(passage =>
+                passage.State >= HolderState.LeftToPaths && passage.Store.Arrival.Field == chain.Arrival.Field
+            );
+
+    /// <summary>The first store on the way to an undecided chain that may not get the bytes.</summary>
+    public Chain FirstInDoubt(Chain chain) =>
+        Before(chain).Last(passage => passage.Provenance == Provenance.Undecided).Store;
+
+    private FieldCount CountOf(Slot field) => _counts.TryGetValue(field, out var count) ? count : FieldCount.None;
+
+    private IEnumerable<Passage> Before(Chain chain)
+    {
+        for (var part = chain; part.Start is HolderScope read; part = _passages[read.Holder].Store)
+            yield return _passages[read.Holder];
+    }
+
+    private sealed record Passage(Chain Store, HolderState State, Provenance Provenance);
+}
+
+/// <summary>What lies between a source and the start of a chain. A later member is worse.</summary>
+internal enum Provenance
+{
+    /// <summary>No field, or only fields without a warning. Each holder is reported.</summary>
+    Direct,
+
+    /// <summary>An uncounted field, accepted or not. Only holders that can grow are reported.</summary>
+    Uncounted,
+
+    /// <summary>A field that may not get the bytes at all. Holders that can grow are undecided.</summary>
+    Undecided,
+}
+
+/// <summary>Whether a field has a count that its bytes can take along. A later member is better.</summary>
+internal enum FieldCount
+{
+    None,
+    Possible,
+    Known,
+}

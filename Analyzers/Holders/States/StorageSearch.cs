@@ -1,0 +1,79 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Goes back from the result of a source to the fields that it returns from. The search ends at the result of another source.</summary>
+internal sealed class StorageSearch(FlowGraph graph)
+{
+    /// <summary>For the result of each helper, the ports of the inputs that it comes from.</summary>
+    private readonly Dictionary<Node, List<int>> _inputs = [];
+    private readonly Dictionary<(IMethodSymbol, int), List<Node>> _origins = [];
+
+    public IEnumerable<Slot> FieldsBehind(IMethodSymbol source, int port) =>
+        from node in OriginsOf(source, port)
+        from edge in node.In
+        where edge is { Kind: EdgeKind.Load, Slot.Field: not null }
+        select edge.Slot!;
+
+    /// <summary>Whether a source can return what another source has returned.</summary>
+    public bool Forwards(IMethodSymbol source, int port) =>
+        OriginsOf(source, port).Exists(origin => origin.IsFromSource());
+
+    private List<Node> OriginsOf(IMethodSymbol source, int port) =>
+        _origins.GetOrCompute((source, port), _ =>
+            Graphs.Closure(ResultsOf(graph.Dispatch.ImplementationsOf(source, source.ContainingType), port), Before)
+        );
+
+    private List<Node> ResultsOf(IEnumerable<IMethodSymbol> methods, int port) =>
+        [.. methods.Select(method => graph.FunctionOf(method).Outputs[port]).OfType<Node>()];
+
+    private IEnumerable<Node> Before(Node node)
+    {
+        var direct = node
+            .In.Where(edge =>
+                edge.IsAlias || edge.Kind is EdgeKind.Load or EdgeKind.Wrap or EdgeKind.Collect or EdgeKind.Copy
+            )
+            .Select(edge => edge.From);
+        var wrapped = node.Construction?.Arguments ?? [];
+        var called =
+            node.ResultOf is var (call, port) && graph.Shapes.HasSource(call.Method) && !node.IsFromSource()
+                ? Behind(call, port)
+                : [];
+        return direct
+            .Concat(wrapped)
+            .Concat(called)
+            .OfType<Node>()
+            .Where(origin => origin.Shape.Kind != ShapeKind.Number);
+    }
+
+    /// <summary>A call without a body in sight is presumed to return from its receiver.</summary>
+    private List<Node?> Behind(FlowCall call, int port) =>
+        ResultsOf(graph.Dispatch.TargetsOf(call), port) is [_, ..] results
+            ? [.. results, .. results.SelectMany(InputsOf).Select(input => call.Arguments[input])]
+            : [call.Arguments[0]];
+
+    /// <summary>
+    /// In <c>Find(_pages, key)</c>, the collection is storage. In <c>_table.Find(cache, key)</c>, the table is none if it returns only
+    /// what the cache lends to it.
+    /// </summary>
+    private List<int> InputsOf(Node result)
+    {
+        if (_inputs.TryGetValue(result, out var known))
+            return known;
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+
+        // A recursive call searches a tree, whose links are storage too.
+        _inputs[result] = [0];
+        var origins = Graphs.Closure([result], Before);
+        var inputs =
+            from origin in origins
+            where origin.Function == result.Function
+            where
+                origin.InputPort == 0
+                || (origin.InputPort > 0 && origin.Shape.Kind is ShapeKind.Container or ShapeKind.Object)
+            select origin.InputPort;
+        return _inputs[result] = [.. origins.Exists(origin => origin.IsFromSource()) ? inputs : inputs.Append(0)];
+    }
+}

@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Collections;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Paths.Members;
+using MemTrace.Analyzers.Paths.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Rules.Holding;
+
+/// <summary>Decides which collections of buffers get MT1011, beside the findings about holders. Thread-safe.</summary>
+internal sealed class CollectionFindings
+{
+    private readonly HolderFindings _holders;
+    private readonly ILookup<Location, Holder> _holdersAt;
+
+    /// <param name="holders">What the flows from the caches have shown.</param>
+    /// <param name="projects">Those whose declarations are listed.</param>
+    /// <param name="cancellation">Ends the analysis.</param>
+    public CollectionFindings(
+        HolderFindings holders,
+        IEnumerable<SourceProject> projects,
+        CancellationToken cancellation
+    )
+    {
+        (_holders, _holdersAt) = (holders, holders.Holders.ToLookup(holder => holder.Location));
+        ImmutableArray<BufferCollection> listed = [];
+        Failure = Failures.Catch(() => listed = BufferCollections.In(holders.NewGraph(cancellation), projects));
+        Collections = [.. listed.Select(WithVerdictOfFlows)];
+    }
+
+    public ImmutableArray<BufferCollection> Collections { get; }
+
+    /// <summary>Why nothing is listed. Null if the analysis has not failed.</summary>
+    public string? Failure { get; }
+
+    private static DiagnosticDescriptor Rule => Descriptors.MT1011UncountedCollection;
+
+    public IEnumerable<Diagnostic> In(SyntaxTree file, CancellationToken cancellation) =>
+        from place in Collections
+        where place.Location.SourceTree == file && place.Verdict.State == HolderState.Uncounted
+        where
+            !IsAcceptedHolder(place)
+            && !_holders.Acceptances.HasEntry(Rule, place.Location, MemberPart.OfField(place.Symbol))
+        where !HasOtherWarning(place, cancellation)
+        select Diagnostic.Create(
+            Rule,
+            place.Location,
+            HolderDiagnostic.PropertiesOf(HolderKind.Field, place.Symbol),
+            MemberWords.Of(place.Symbol),
+            place.TypeName
+        );
+
+    public bool IsAccepted(BufferCollection place) =>
+        IsAcceptedHolder(place) || _holders.Acceptances.Cover(Rule, place.Location, MemberPart.OfField(place.Symbol));
+
+    /// <summary>Only a project above this one may see the flow to the holder, so its acceptance is enough.</summary>
+    private bool IsAcceptedHolder(BufferCollection place) =>
+        _holders.Acceptances.Cover(Descriptors.MT1010UncountedHolder, place.Location, MemberPart.OfField(place.Symbol));
+
+    /// <summary>A flow can show a count that is far from the collection.</summary>
+    private BufferCollection WithVerdictOfFlows(BufferCollection place) =>
+        place.Verdict.State == HolderState.Uncounted
+        && _holdersAt[place.Location].FirstOrDefault() is { State: HolderState.Counted or HolderState.Cache } holder
+            ? place with
+            {
+                Verdict = holder.Stores[0].Verdict,
+            }
+            : place;
+
+    /// <summary>An uncounted holder has MT1010, or a warning of the paths in its place.</summary>
+    private bool HasOtherWarning(BufferCollection place, CancellationToken cancellation)
+    {
+        var stores = _holdersAt[place.Location].SelectMany(holder => holder.Stores).ToList();
+        var files = stores.SelectMany(store => store.Files).Append(place.Location.SourceTree!).Distinct();
+        return stores.Exists(store => store.Verdict.State == HolderState.Uncounted)
+            || _holders
+                .PathFindingsIn(files, cancellation)
+                .Any(finding =>
+                    finding is { Kind: FindingKind.BorrowKept, Kept.Field: { } field }
+                    && field.Locations.Contains(place.Location)
+                );
+    }
+}

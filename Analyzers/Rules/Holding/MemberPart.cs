@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Rules.Holding;
+
+/// <summary>What a baseline entry accepts where no declaration stands for the holder alone.</summary>
+/// <remarks>
+/// A suppression of a rule covers a whole member or type, and so would accept each new holder in it. The entry for a part has a check id
+/// such as <c>MT1010/await</c>. The compiler applies it to nothing, and <see cref="Acceptances"/> reads it.
+/// </remarks>
+/// <param name="Member">The documentation ID of the member or type.</param>
+/// <param name="Name"><c>await</c>, <c>task</c>, <c>return</c>, <c>store FIELD</c> or <c>#PARAMETER</c>.</param>
+internal sealed record MemberPart(string Member, string Name)
+{
+    private const string MemberKey = "partOf";
+    private const string NameKey = "part";
+
+    /// <summary>Null for a field or a property with its own declaration.</summary>
+    public static MemberPart? OfField(ISymbol field) =>
+        field.DeclaringSyntaxReferences is [var declaration, ..] && declaration.GetSyntax() is ParameterSyntax
+            ? In(field.ContainingType, "#" + field.Name)
+            : null;
+
+    /// <summary>Null for such a field too, and for code that is not checked.</summary>
+    public static MemberPart? OfHolder(HolderKind kind, ISymbol symbol) =>
+        kind switch
+        {
+            HolderKind.Field => OfField(symbol),
+            HolderKind.Await => In(symbol, "await"),
+            HolderKind.Task => In(symbol, "task"),
+            _ => null,
+        };
+
+    /// <summary>The part of its member that an MT1007 is about.</summary>
+    public static MemberPart? OfFinding(Finding kept, SemanticModel model)
+    {
+        var member = model.GetEnclosingSymbol(kept.Location.SourceSpan.Start);
+        while (member is IMethodSymbol function && function.IsNested())
+            member = member.ContainingSymbol;
+        return kept.Kept switch
+        {
+            _ when member is null => null,
+            null => In(member, "return"),
+            { Kind: HolderKind.Field, Field: var field } => In(member, field is null ? "store" : "store " + field.Name),
+            { Kind: var kind } => OfHolder(kind, member),
+        };
+    }
+
+    public static MemberPart? From(Diagnostic finding) =>
+        finding.Properties.TryGetValue(NameKey, out var name) ? new(finding.Properties[MemberKey]!, name!) : null;
+
+    public ImmutableDictionary<string, string?> AddTo(ImmutableDictionary<string, string?> properties) =>
+        properties.SetItem(MemberKey, Member).SetItem(NameKey, Name);
+
+    public string CheckId(DiagnosticDescriptor rule) => $"{rule.Id}/{Name}";
+
+    private static MemberPart? In(ISymbol member, string name) =>
+        DocumentationCommentId.CreateDeclarationId((member as IMethodSymbol)?.AssociatedSymbol ?? member) is { } id
+            ? new(id, name)
+            : null;
+}

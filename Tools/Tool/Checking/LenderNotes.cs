@@ -1,0 +1,35 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules.Holding;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Checking;
+
+/// <summary>Names the lenders whose holders were not all found. No option or suppression hides these notes.</summary>
+internal static class LenderNotes
+{
+    public static IEnumerable<string> Of(HolderFindings found) => WithoutPayload(found).Concat(AtLimits(found));
+
+    private static IEnumerable<string> WithoutPayload(HolderFindings found)
+    {
+        var graph = found.NewGraph(default);
+        return from source in Sources.In(graph)
+            where source.Lends && !KnownAssemblies.IsRuntime(source.Method.ContainingAssembly.Name)
+            where !source.PayloadIn(graph.Shapes).Any()
+            let result = source.Result.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)
+            select $"'{MemberWords.Of(source.Method)}' lends '{result}', which has no buffer or string, so its holders are not followed. Annotate the member that returns the bytes.";
+    }
+
+    private static IEnumerable<string> AtLimits(HolderFindings found)
+    {
+        var lenders = found
+            .Holders.Where(holder => holder.IsLimit)
+            .Select(limit => $"'{limit.Lender}'")
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (lenders.Count > 0)
+            yield return $"The analysis reached a limit, so distant holders may be missing for {string.Join(", ", lenders)}. The check of buffer collections (MT1011) has no such limit.";
+    }
+}
