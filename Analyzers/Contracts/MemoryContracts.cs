@@ -16,6 +16,7 @@ internal sealed class MemoryContracts
     private readonly ImmutableHashSet<string> _extensions;
     private readonly ImmutableHashSet<ISymbol> _markedAssemblies;
     private readonly ImmutableHashSet<ISymbol> _annotatedMembers;
+    private readonly ImmutableHashSet<ISymbol> _importedMembers;
     private readonly AcceptedTypes _reportable;
     private readonly AcceptedTypes _releasable;
     private readonly AcceptedTypes _releasableByProgram;
@@ -34,6 +35,7 @@ internal sealed class MemoryContracts
         SourceMarks source,
         ImmutableArray<ISymbol> inReferences,
         ImmutableArray<ISymbol> annotatedMembers,
+        IEnumerable<AnnotationTarget> imported,
         bool checksPools)
     {
         ChecksPools = checksPools;
@@ -56,6 +58,7 @@ internal sealed class MemoryContracts
         Members = markedMembers;
         _markedAssemblies = inReferences.Select(static member => member.ContainingAssembly).Append(compilation.Assembly).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
         _annotatedMembers = annotatedMembers.ToImmutableHashSet(SymbolEqualityComparer.Default)!;
+        _importedMembers = imported.Select(static target => PropertyOrSelf(target.Member)).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
         var marked = markedMembers.Select(member => (member, For(member))).ToImmutableArray();
         _reportable = MarkedMembers.Reportable(compilation, marked);
         _single = MarkedMembers.Single(marked);
@@ -114,7 +117,8 @@ internal sealed class MemoryContracts
         if (annotated.IsEmpty && inReferences.IsEmpty && source.Sites.IsEmpty)
             return null;
 
-        return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated, annotations.ChecksPools);
+        var imported = annotations.Targets.Where(static target => target.IsImported);
+        return new MemoryContracts(compilation, AnnotationTable.Of(annotations.Targets), source, inReferences, annotated, imported, annotations.ChecksPools);
     }
 
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>
@@ -180,12 +184,18 @@ internal sealed class MemoryContracts
         .Concat(_extensions.OrderBy(static name => name, StringComparer.Ordinal).SelectMany(name => model.LookupSymbols(position, type, name, includeReducedExtensionMethods: true)))
         .Distinct(SymbolEqualityComparer.Default);
 
-    /// <summary>Whether the member has a contract because the project's own annotation files say so.</summary>
+    /// <summary>Whether the member has a contract because annotation files say so.</summary>
     public bool IsAnnotated(ISymbol definition) => _annotatedMembers.Contains(definition);
 
     /// <summary>Whether annotation files alone give the member its own contract.</summary>
     public bool IsOnlyAnnotated(ISymbol definition) =>
         IsAnnotated(definition) && ReferenceEquals(new ContractReader(AnnotationTable.Of([])).ReadOwn(definition), MemberContract.None);
+
+    /// <summary>Whether a referenced assembly carries an annotation line for the member, or for one of its bases.</summary>
+    public bool HasImportedLine(ISymbol definition) => _importedMembers.Contains(PropertyOrSelf(definition)) || BaseMembers.Of(definition).Any(HasImportedLine);
+
+    /// <summary>What the member and its bases would say without annotation files.</summary>
+    public static MemberContract WithoutLines(ISymbol member) => new ContractReader(AnnotationTable.Of([])).Read(ContractReader.DefinitionOf(member));
 
     /// <summary>Whether somebody who knows the attributes wrote the assembly: this compilation's own, and those with marked members.</summary>
     public bool TakesPart(IAssemblySymbol? assembly) => assembly is not null && _markedAssemblies.Contains(assembly);
@@ -199,6 +209,8 @@ internal sealed class MemoryContracts
 
     /// <summary>Some marked member has the name.</summary>
     public bool MayBeMarked(string name) => _names.Contains(name) || _annotations.MayName(name);
+
+    private static ISymbol PropertyOrSelf(ISymbol member) => (member as IMethodSymbol)?.AssociatedSymbol ?? member;
 
     private static bool IsArrayPool(ITypeSymbol? type) => type is not null && type.SelfAndBases().Any(static part => part.MetadataName == "ArrayPool`1" && IsSystem(part));
 

@@ -43,7 +43,7 @@ public class LinkedAnnotationTests
 
     [Theory]
     [InlineData(false, "Storage", true)]
-    [InlineData(false, "Features", false)]
+    [InlineData(false, "Features", true)]
     [InlineData(false, "Storage Features", false)]
     [InlineData(true, "Storage Features", true)]
     [InlineData(true, "Storage App", false)]

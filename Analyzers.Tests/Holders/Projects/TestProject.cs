@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Generator;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Package;
@@ -76,6 +77,10 @@ internal sealed record TestProject(string Name, string Source, params TestProjec
         );
     }
 
+    /// <summary>The ids of its findings, suggestions included.</summary>
+    public async Task<string> FindingsAsync(Host host, bool follows = false) =>
+        string.Join(' ', (await AllAnalyzers.RunAsync(Compile(host), Options(follows))).Select(finding => finding.Id));
+
     public Compilation Compile(Host host)
     {
         var compilation = CSharpCompilation.Create(
@@ -85,7 +90,8 @@ internal sealed record TestProject(string Name, string Source, params TestProjec
             new(OutputKind.DynamicallyLinkedLibrary)
         );
         CSharpGeneratorDriver
-            .Create(new Analyzers.Generator.AttributeGenerator())
+            .Create(new AttributeGenerator(), new AnnotationGenerator())
+            .AddAdditionalTexts(Options(follows: false).AdditionalFiles)
             .RunGeneratorsAndUpdateCompilation(compilation, out var generated, out _);
         return generated;
     }

@@ -52,10 +52,10 @@ internal sealed record AnnotationFile(string Path, ImmutableArray<AnnotationLine
         var lines = ImmutableArray.CreateBuilder<AnnotationLine>();
         foreach (var line in text.Lines)
         {
-            var annotation = AnnotationParser.Parse(line.ToString(), out var error);
+            var annotation = AnnotationParser.Parse(line.ToString(), out var error, out var content);
             if (annotation is null && error is null)
                 continue;
-            lines.Add(new AnnotationLine(line.Span, text.Lines.GetLinePositionSpan(line.Span), annotation, error));
+            lines.Add(new AnnotationLine(line.Span, text.Lines.GetLinePositionSpan(line.Span), annotation, error, content));
         }
 
         return new AnnotationFile(path, lines.ToImmutable());

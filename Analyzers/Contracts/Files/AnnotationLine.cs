@@ -7,4 +7,5 @@ namespace MemTrace.Analyzers.Contracts;
 /// <param name="Position">The same as line and column.</param>
 /// <param name="Annotation">What it says; null when it cannot be read.</param>
 /// <param name="Error">What was expected and is not there; null when it can be read.</param>
-internal sealed record AnnotationLine(TextSpan Span, LinePositionSpan Position, MemoryAnnotation? Annotation, string? Error);
+/// <param name="Text">The line without its comment.</param>
+internal sealed record AnnotationLine(TextSpan Span, LinePositionSpan Position, MemoryAnnotation? Annotation, string? Error, string Text = "");

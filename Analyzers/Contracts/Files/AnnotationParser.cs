@@ -21,10 +21,13 @@ internal static class AnnotationParser
     /// <summary>Reads a line. Both results are null for an empty line; else exactly one is set.</summary>
     /// <param name="line">The line's text.</param>
     /// <param name="error">What is wrong, and what to do.</param>
-    public static MemoryAnnotation? Parse(string line, out string? error)
+    public static MemoryAnnotation? Parse(string line, out string? error) => Parse(line, out error, out _);
+
+    /// <summary>The same. The content is the line without its comment, and with single spaces for all white space.</summary>
+    public static MemoryAnnotation? Parse(string line, out string? error, out string content)
     {
         error = null;
-        var content = Normalize(line);
+        content = Normalize(line);
         if (Comment.Match(content) is { Success: true } comment)
             content = content.Substring(0, comment.Index);
         if (content.Length == 0)

@@ -12,9 +12,15 @@ namespace MemTrace.Analyzers.Contracts;
 /// <param name="Annotation">The line, with the member's documentation ID and the parameter's index.</param>
 internal sealed record AnnotationTarget(ISymbol Member, MemoryAnnotation Annotation)
 {
+    /// <summary>The member's own assembly carries the line. It says nothing about a type of the same name in another assembly.</summary>
+    public bool IsImported { get; init; }
+
     /// <summary>The member or the parameter that has the attribute.</summary>
     public ISymbol Symbol =>
         Annotation.Parameter < 0 ? Member : SignatureMatcher.ParametersOf(Member)[Annotation.Parameter];
+
+    public bool IsDeclaredIn(IAssemblySymbol assembly) =>
+        SymbolEqualityComparer.Default.Equals(Member.ContainingAssembly, assembly);
 }
 
 /// <summary>Binds one annotation to the symbols of a compilation. Not thread-safe.</summary>
@@ -23,9 +29,14 @@ internal sealed class AnnotationResolver
     private readonly MemberFinder _finder;
     private readonly MissingMembers _missing;
 
-    public AnnotationResolver(Compilation compilation, CancellationToken cancellationToken)
+    /// <summary>With <paramref name="within"/>, only the types of that reference are searched.</summary>
+    public AnnotationResolver(
+        Compilation compilation,
+        CancellationToken cancellationToken,
+        IAssemblySymbol? within = null
+    )
     {
-        _finder = new MemberFinder(compilation, cancellationToken);
+        _finder = new MemberFinder(compilation, cancellationToken, within);
         _missing = new MissingMembers(compilation, _finder, cancellationToken);
     }
 

@@ -7,23 +7,23 @@ namespace MemTrace.Analyzers.Contracts;
 /// <summary>All annotations that apply, by documentation-comment id. Earlier files win where two name the same.</summary>
 internal sealed class AnnotationTable
 {
-    private readonly ImmutableDictionary<string, ImmutableArray<MemoryAnnotation>> _byId;
+    private readonly ImmutableDictionary<string, ImmutableArray<(MemoryAnnotation Annotation, string? OnlyInAssembly)>> _byId;
     private readonly ImmutableHashSet<string> _names;
 
     private static readonly Lazy<AnnotationTable> s_defaults = new(static () => new([]));
 
     // The defaults are written as exact documentation IDs, so they cost no look-up in a compilation.
-    private AnnotationTable(IEnumerable<MemoryAnnotation> resolved)
+    private AnnotationTable(IEnumerable<(MemoryAnnotation Annotation, string? OnlyInAssembly)> resolved)
     {
         _byId = resolved
-            .Concat(AnnotationFile.Defaults.SelectMany(static file => file.Lines).Select(static line => line.Annotation!))
-            .GroupBy(static annotation => annotation.Member, StringComparer.Ordinal)
+            .Concat(AnnotationFile.Defaults.SelectMany(static file => file.Lines).Select(static line => (Annotation: line.Annotation!, OnlyInAssembly: (string?)null)))
+            .GroupBy(static entry => entry.Annotation.Member, StringComparer.Ordinal)
             .ToImmutableDictionary(static group => group.Key, static group => group.ToImmutableArray(), StringComparer.Ordinal);
         _names = _byId.Keys.SelectMany(NamesOf).ToImmutableHashSet(StringComparer.Ordinal);
     }
 
     /// <summary>The project's own files go before the shipped defaults.</summary>
-    public static AnnotationTable Of(ImmutableArray<AnnotationTarget> targets) => targets.IsEmpty ? s_defaults.Value : new(targets.Select(static target => target.Annotation));
+    public static AnnotationTable Of(ImmutableArray<AnnotationTarget> targets) => targets.IsEmpty ? s_defaults.Value : new(targets.Select(static target => (target.Annotation, target.IsImported ? target.Member.ContainingAssembly.Name : null)));
 
     /// <summary>Whether a member of this name (see <see cref="MemberNames"/>) may be annotated; false is sure.</summary>
     public bool MayName(string name) => _names.Contains(name);
@@ -47,9 +47,9 @@ internal sealed class AnnotationTable
             return MemoryMarks.None;
 
         var marks = MemoryMarks.None;
-        foreach (var annotation in annotations)
+        foreach (var (annotation, onlyInAssembly) in annotations)
         {
-            if (annotation.Parameter == parameter)
+            if (annotation.Parameter == parameter && (onlyInAssembly is null || onlyInAssembly == definition.ContainingAssembly?.Name))
                 marks = marks.With(annotation.Mark);
         }
 

@@ -70,6 +70,8 @@ internal sealed record ProjectAnnotations(
                 problems.Add(line with { Problem = line.Problem ?? conflicts.FirstOrDefault() });
         }
 
+        // The lines of references come last, so a project can replace one for itself.
+        applied.AddRange(ImportedAnnotations.Of(compilation, cancellationToken));
         return new(applied.ToImmutable(), new(token => Explain(problems, new AnnotationResolver(compilation, token))));
     }
 

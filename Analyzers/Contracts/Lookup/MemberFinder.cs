@@ -10,7 +10,11 @@ namespace MemTrace.Analyzers.Contracts.Lookup;
 internal sealed record TypeMatch(INamedTypeSymbol Type, int Length, string MemberName);
 
 /// <summary>Finds the members of a compilation that a <see cref="MemberPattern"/> names. Not thread-safe.</summary>
-internal sealed class MemberFinder(Compilation compilation, CancellationToken cancellationToken)
+internal sealed class MemberFinder(
+    Compilation compilation,
+    CancellationToken cancellationToken,
+    IAssemblySymbol? within = null
+)
 {
     private static readonly SymbolDisplayFormat NameOnly = new();
 
@@ -18,7 +22,7 @@ internal sealed class MemberFinder(Compilation compilation, CancellationToken ca
         SymbolEqualityComparer.Default
     );
 
-    public TypeIndex Types { get; } = new(compilation, cancellationToken);
+    public TypeIndex Types { get; } = new(compilation, cancellationToken, within);
 
     /// <summary>The members that the pattern names, with their types. The result may be ambiguous.</summary>
     public List<(TypeMatch Owner, ISymbol Member)> Find(MemberPattern pattern)

@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace MemTrace.Analyzers.Contracts.Lookup;
 
-/// <summary>Finds the types of a compilation by name. Not thread-safe.</summary>
-internal sealed class TypeIndex(Compilation compilation, CancellationToken cancellationToken)
+/// <summary>Finds the types of a compilation by name, or only those <c>within</c> one reference. Not thread-safe.</summary>
+internal sealed class TypeIndex(Compilation compilation, CancellationToken cancellationToken, IAssemblySymbol? within)
 {
     private readonly Dictionary<string, INamedTypeSymbol[]> _nearNames = [];
     private readonly Dictionary<string, INamedTypeSymbol[]> _exactNames = [];
@@ -21,7 +21,7 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
         _byName ??= ListTypes(Assemblies).ToLookup(type => type.Name, StringComparer.Ordinal);
 
     private IEnumerable<IAssemblySymbol> Assemblies =>
-        compilation.SourceModule.ReferencedAssemblySymbols.Prepend(compilation.Assembly);
+        within is null ? compilation.SourceModule.ReferencedAssemblySymbols.Prepend(compilation.Assembly) : [within];
 
     private IEnumerable<INamedTypeSymbol> All => ByName.SelectMany(group => group);
 
@@ -36,7 +36,7 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
                 .Where(type => SignatureMatcher.KeywordOf(type) == keyword);
         }
 
-        List<INamespaceOrTypeSymbol> found = [compilation.GlobalNamespace];
+        List<INamespaceOrTypeSymbol> found = [within?.GlobalNamespace ?? compilation.GlobalNamespace];
         foreach (var part in path)
         {
             found =
@@ -146,7 +146,7 @@ internal sealed class TypeIndex(Compilation compilation, CancellationToken cance
             );
 
     private bool IsVisible(INamedTypeSymbol type) =>
-        SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly)
+        SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, within ?? compilation.Assembly)
         || compilation.IsSymbolAccessibleWithin(type, compilation.Assembly);
 
     /// <summary>Lists only the assemblies that have the name. The compiler keeps their type names across edits.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Generator;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -135,11 +134,12 @@ internal sealed class Linker
             .WithAssemblyIdentityComparer(DesktopAssemblyIdentityComparer.Default);
         var compilation = project.Compilation.WithOptions(options).WithReferences(references);
 
-        // Which attributes are missing depends on the references, so they cannot be added earlier.
-        if (project.NeedsAttributes && compilation.SyntaxTrees.FirstOrDefault()?.Options is CSharpParseOptions language)
+        // What is generated depends on the references, so it cannot be added earlier.
+        var generators = project.PendingGenerators.Select(generator => generator.AsSourceGenerator());
+        if (generators.Any() && compilation.SyntaxTrees.FirstOrDefault()?.Options is CSharpParseOptions language)
         {
             CSharpGeneratorDriver
-                .Create([new AttributeGenerator().AsSourceGenerator()], parseOptions: language)
+                .Create(generators, project.AnnotationFiles, language)
                 .RunGeneratorsAndUpdateCompilation(compilation, out compilation, out _, _cancellationToken);
         }
 

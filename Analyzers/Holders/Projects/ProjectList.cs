@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Generator;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -61,8 +62,15 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             FollowsReferences = FollowsReferences,
             ChecksLibraryCaches = ChecksLibraryCaches,
             IsDeclaredTest = IsDeclaredTest,
-            NeedsAttributes = Flag("attributes") ?? true,
+            PendingGenerators = [.. Generators()],
         };
+    }
+
+    private IEnumerable<IIncrementalGenerator> Generators()
+    {
+        if (Flag("attributes") ?? true)
+            yield return new AttributeGenerator();
+        yield return new AnnotationGenerator();
     }
 
     /// <summary>Reads <c>System.Runtime,|Storage,global,Old</c>: each assembly name is followed by its aliases.</summary>

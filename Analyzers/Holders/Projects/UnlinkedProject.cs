@@ -30,8 +30,8 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>Its own build has <c>MemTraceLibraryCaches</c>.</summary>
     public bool ChecksLibraryCaches { get; init; }
 
-    /// <summary>Its source lacks the attributes that its own build generates.</summary>
-    public bool NeedsAttributes { get; init; }
+    /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
+    public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
 
     /// <summary>The MSBuild property <c>IsTestProject</c>, if it is set.</summary>
     public bool? IsDeclaredTest { get; init; }

@@ -82,7 +82,9 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
         }
     }
 
-    /// <summary>The path engine does not read the annotation files of other projects.</summary>
+    /// <summary>Of another project's annotation lines, the path engine knows only those about that project's own members.</summary>
     private bool IsKnownToPaths(IMethodSymbol source, SourceProject caller) =>
-        (graph.Shapes.ProjectOf(source) ?? caller) == caller || caller.Contracts?.IsOnlyAnnotated(source) == false;
+        (graph.Shapes.ProjectOf(source) ?? caller) == caller
+        || caller.Contracts?.IsOnlyAnnotated(source) == false
+        || caller.Contracts?.HasImportedLine(source) == true;
 }

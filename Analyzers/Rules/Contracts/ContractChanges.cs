@@ -13,12 +13,12 @@ internal static class ContractChanges
     /// <param name="own">What the member says itself.</param>
     /// <param name="inherited">What its base says.</param>
     /// <param name="member">The member, for the names of its parameters.</param>
-    /// <param name="mayOmit">An explicit implementation is only called by its interface's contract: it need not repeat it.</param>
+    /// <param name="toRepeat">The part of the base's contract that the member must not omit.</param>
     /// <param name="mayAdd">More than the base says may be said.</param>
-    public static ImmutableArray<ContractChange> Between(MemberContract own, MemberContract inherited, ISymbol member, bool mayOmit, bool mayAdd)
+    public static ImmutableArray<ContractChange> Between(MemberContract own, MemberContract inherited, ISymbol member, MemberContract toRepeat, bool mayAdd)
     {
         var changes = ImmutableArray.CreateBuilder<ContractChange>();
-        Compare("member", "", MarksOf(own), MarksOf(inherited));
+        Compare("member", "", MarksOf(own), MarksOf(inherited), MarksOf(toRepeat));
         var count = Math.Max(own.Parameters.Length, inherited.Parameters.Length);
         for (var ordinal = 0; ordinal < count; ordinal++)
         {
@@ -26,7 +26,8 @@ internal static class ContractChanges
                 ordinal.ToString(CultureInfo.InvariantCulture),
                 " on '" + ParameterName(member, ordinal) + "'",
                 MarksOf(own.Parameter(ordinal)),
-                MarksOf(inherited.Parameter(ordinal)));
+                MarksOf(inherited.Parameter(ordinal)),
+                MarksOf(toRepeat.Parameter(ordinal)));
         }
 
         return changes.ToImmutable();
@@ -36,14 +37,14 @@ internal static class ContractChanges
             ? mark.Kind == MemoryAttributeKind.Tracks && PlainTypes.IsScalar(method.ReturnType)
             : mark.Kind is MemoryAttributeKind.Owns or MemoryAttributeKind.Tracks && method.Parameters.ElementAtOrDefault(int.Parse(target, CultureInfo.InvariantCulture)) is { } parameter && PlainTypes.IsScalar(parameter.Type));
 
-        void Compare(string target, string of, ImmutableArray<MemoryMark> ownMarks, ImmutableArray<MemoryMark> inheritedMarks)
+        void Compare(string target, string of, ImmutableArray<MemoryMark> ownMarks, ImmutableArray<MemoryMark> inheritedMarks, ImmutableArray<MemoryMark> marksToRepeat)
         {
             foreach (var expected in inheritedMarks)
             {
                 var text = "[" + Text(expected) + "]" + of;
                 if (Find(ownMarks, expected.Kind) is not { } found)
                 {
-                    if (!mayOmit && !IsOfScalar(expected, target))
+                    if (Find(marksToRepeat, expected.Kind) is not null && !IsOfScalar(expected, target))
                         changes.Add(new ContractChange(text + " is missing", target, Text(expected)));
                 }
                 else if (found != expected)

@@ -78,7 +78,11 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         // What the shipped annotations say of the base class library is known of every implementation too.
         if (!canBeMarked && !contracts.IsAnnotated(inherited))
             return null;
-        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, mayOmit: IsExplicit(member, inherited) || IsImplied(contracts, inherited), mayAdd: !canBeMarked);
+        // A line applies to the implementations too, and an explicit implementation is called only through its interface.
+        var toRepeat = canBeMarked && !IsExplicit(member, inherited) ? MemoryContracts.WithoutLines(inherited) : MemberContract.None;
+        // Another project's line for a base class asks nothing of an interface that a derived class adds here.
+        var isAnnotatedElsewhere = !canBeFixed && contracts.HasImportedLine(member) && MemoryContracts.WithoutLines(member) == MemberContract.None;
+        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, toRepeat, mayAdd: !canBeMarked || isAnnotatedElsewhere);
         if (changes.IsEmpty)
             return null;
 
@@ -92,11 +96,6 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
             "'" + inherited.ContainingType.Name + "." + inherited.Name + "'",
             words);
     }
-
-    /// <summary>Whether the whole contract comes from annotation files, whose lines apply to the implementations too.</summary>
-    private static bool IsImplied(MemoryContracts contracts, ISymbol member) =>
-        (ReferenceEquals(contracts.OwnContract(member), MemberContract.None) || contracts.IsOnlyAnnotated(member))
-        && BaseMembers.Of(member).All(inherited => IsImplied(contracts, inherited));
 
     private static bool IsExplicit(ISymbol member, ISymbol inherited)
     {

@@ -42,23 +42,35 @@ internal static class Generators
         ];
     }
 
-    /// <summary>Replaces an installed MemTrace with this one, which needs no build and has the attributes that this analysis reads.</summary>
-    public static Solution WithOwnAttributes(Solution solution)
+    /// <summary>
+    /// Replaces an installed MemTrace with this one, which needs no build and has the attributes that this analysis reads.
+    /// A project without the package exports its annotation lines too, but gets no attributes.
+    /// </summary>
+    public static Solution WithOwnGenerators(Solution solution)
     {
-        foreach (var project in solution.Projects.Where(project => project.AnalyzerReferences.Any(IsMemTrace)))
+        foreach (var project in solution.Projects.Where(project => project.Language == LanguageNames.CSharp))
+        {
+            OwnReference own = project.AnalyzerReferences.Any(IsMemTrace)
+                ? new(new AnnotationGenerator(), new AttributeGenerator())
+                : new(new AnnotationGenerator());
             solution = solution.WithProjectAnalyzerReferences(
                 project.Id,
-                [.. project.AnalyzerReferences.Where(reference => !IsMemTrace(reference)), new OwnReference()]
+                [.. project.AnalyzerReferences.Where(reference => !IsMemTrace(reference)), own]
             );
+        }
+
         return solution;
     }
 
     private static bool IsMemTrace(AnalyzerReference reference) =>
         Path.GetFileName(reference.FullPath) is "MemTrace.Analyzers.dll" or "MemTrace.CodeFixes.dll";
 
-    private sealed class OwnReference : AnalyzerReference
+    private sealed class OwnReference(params IIncrementalGenerator[] generators) : AnalyzerReference
     {
-        private readonly ImmutableArray<ISourceGenerator> _generators = [new AttributeGenerator().AsSourceGenerator()];
+        private readonly ImmutableArray<ISourceGenerator> _generators =
+        [
+            .. generators.Select(generator => generator.AsSourceGenerator()),
+        ];
 
         public override string FullPath => typeof(AttributeGenerator).Assembly.Location;
 

@@ -116,7 +116,7 @@ internal sealed class LoadedSolution : IDisposable
 
     private void ChooseTargets(List<SolutionProject> present)
     {
-        var solution = Generators.WithOwnAttributes(_workspace.CurrentSolution);
+        var solution = Generators.WithOwnGenerators(_workspace.CurrentSolution);
         List<ProjectId> completed = [.. solution.Projects.Where(GetsStandIns).Select(target => target.Id)];
         var selection = new TargetSelection(StandIns.AddTo(solution, completed), _options);
         var chosen = selection.Choose(Projects);
