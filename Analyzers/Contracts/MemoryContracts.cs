@@ -122,7 +122,7 @@ internal sealed class MemoryContracts
     }
 
     /// <summary>The contracts of a project in which nothing is annotated.</summary>
-    public static MemoryContracts Empty(Compilation compilation) => new(compilation, AnnotationTable.Of([]), SourceMarks.None, [], [], checksPools: false);
+    public static MemoryContracts Empty(Compilation compilation) => new(compilation, AnnotationTable.Of([]), SourceMarks.None, [], [], [], checksPools: false);
 
     /// <summary>The contract of a method, constructor, accessor, operator, property, indexer, field or delegate's Invoke; never null.</summary>
     public MemberContract For(ISymbol? member)
