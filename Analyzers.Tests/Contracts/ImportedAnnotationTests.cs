@@ -185,8 +185,10 @@ public sealed class ImportedAnnotationTests
         );
     }
 
-    [Fact]
-    public Task An_accepted_holder_above_gets_no_other_warning_for_its_borrow() =>
+    [Theory]
+[InlineData("LendsMemory")]
+[InlineData("TracksMemory")]
+public Task An_accepted_holder_above_gets_no_other_warning(string attribute) =>
         AssertFindsAsync(
             "",
             new(
@@ -201,12 +203,9 @@ public sealed class ImportedAnnotationTests
                 """,
                 Storage with
                 {
-                    Annotations = "LendsMemory ; Cache.Copy",
-                }
-            )
-        );
+                    Annotations = $"{attribute} ; Cache.Copy", } ) );
 
-    private static async Task AssertFindsAsync(string expected, TestProject project)
+ private static async Task AssertFindsAsync(string expected, TestProject project)
     {
         Assert.Equal(expected, await project.FindingsAsync(Host.Build));
         Assert.Equal(expected, await project.FindingsAsync(Host.Editor));

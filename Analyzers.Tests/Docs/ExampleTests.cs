@@ -19,6 +19,8 @@ public sealed class ExampleTests
         Dictionary<string, string> options = new() { ["build_property.MemTracePools"] = "true" };
         if (source.Contains("// .editorconfig: memtrace.exceptions = all", StringComparison.Ordinal))
             options["memtrace.exceptions"] = "all";
+        if (source.Contains("// With MemTraceBufferCollections", StringComparison.Ordinal))
+ options["build_property.MemTraceBufferCollections"] = "true";
 
         var findings = await AllAnalyzers.RunAsync(
             CodeBlock.Compile(source),

@@ -1,5 +1,7 @@
 using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
@@ -23,4 +25,26 @@ public sealed class CarrierChainTests
                 $"Found [{found}] in\n{chain}"
             );
         });
+
+    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 100))];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task EachUncountedCollection_GetsOneWarning_WhateverTheOtherHoldersAre(int seed)
+    {
+        var tree = new CarrierTree(seed);
+        var uncounted = tree.Places.Where(place => place.Treatment == CarrierTree.Treatment.Uncounted).ToLookup(place => place.IsCollection, place => place.DocumentationId);
+
+        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", $"{tree}"), new([]));
+
+        // A single field is shown only if no uncounted field lies before it.
+        var warned = findings
+            .Where(finding => finding.DefaultSeverity == DiagnosticSeverity.Warning)
+            .Select(finding => finding.Properties.GetValueOrDefault(FindingProperties.Holder) ?? finding.Id)
+            .Where(holder => !uncounted[false].Contains(holder))
+            .Order();
+        Assert.True(
+            warned.SequenceEqual(uncounted[true].Order()),
+            $"Expected [{string.Join(", ", uncounted[true].Order())}], found [{string.Join(", ", warned)}].\n{string.Join('\n', findings)}\n{tree}");
+    }
 }

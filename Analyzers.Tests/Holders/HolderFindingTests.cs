@@ -1,6 +1,6 @@
 using System.Globalization;
 using MemTrace.Analyzers.Tests.Support;
-using Microsoft.CodeAnalysis;
+using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
@@ -155,11 +155,11 @@ public sealed class HolderFindingTests
     [InlineData("session.Body = cache.Get(1).Data;", false)]
     public async Task StoreInAReferencedProject_IsShownByExactlyOneBuild(string store, bool isShownBelow)
     {
-        var core = HolderRun.Project(
+        var core = Project(
             "Core",
-            HolderRun.Cache + "public class Session { public byte[]? Body { get; set; } }"
+            Cache + "public class Session { public byte[]? Body { get; set; } }"
         );
-        var feature = HolderRun.Project(
+        var feature = Project(
             "Feature",
             $"public class Reader(ICache cache, Session session) {{ byte[]? _own; public void Read() {{ {store} }} }}",
             core
@@ -169,7 +169,7 @@ public sealed class HolderFindingTests
         );
 
         var below = await AllAnalyzers.RunAsync(feature, new([]));
-        var above = await AllAnalyzers.RunAsync(HolderRun.Project("Host", "", core, feature), new([], follows));
+        var above = await AllAnalyzers.RunAsync(Project("Host", "", core, feature), new([], follows));
 
         Assert.Equal(
             (isShownBelow, !isShownBelow),
@@ -177,11 +177,39 @@ public sealed class HolderFindingTests
         );
     }
 
-    private static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
-    {
-        var source = $"{HolderRun.Cache}public class Reader(ICache cache) {{\n{members}\n}}";
-        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), new([]));
-        ExpectedFindings.AssertMatch(source, findings);
-        return findings;
-    }
+    
+
+[Fact]
+public Task MemberOfAnAbstractType_HasTheBuffersOfItsSubclasses() => CheckAsync(
+"""
+public abstract record Part;
+public sealed record Number(int Value) : Part;
+public sealed record Image(byte[] Pixels) : Part;
+public sealed record Document(Part Root);
+public interface IDocuments { [LendsMemory] Document Get(); }
+private readonly List<Number> _numbers = [];
+private readonly List<byte[]> _images = []; // MT1010
+public void Read(IDocuments documents)
+{
+    var root = documents.Get().Root;
+    if (root is Number number)
+        _numbers.Add(number);
+    if (root is Image image)
+        _images.Add(image.Pixels.ToArray());
+}
+""");
+
+[Fact]
+public Task BuffersOfAFixedSize_AreShownIfEachStoreAddsANewOne() => CheckAsync(
+"""
+private readonly List<byte[]> _drafts = []; // MT1010
+private readonly Stack<byte[]> _free = []; // MT5001
+private byte[]? _last; // MT5001
+public void Edit() => _drafts.Add(Fill(new byte[4096]));
+public void Look() => _last = Fill(new byte[4096]);
+public void Use() => _free.Push(Fill(_free.TryPop(out var old) ? old : new byte[4096]));
+private byte[] Fill(byte[] buffer) { cache.Get(1).Data.CopyTo(buffer, 0); return buffer; }
+""");
+
+
 }

@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
-/// <summary>Runs the holder analysis by itself.</summary>
+/// <summary>Runs the holder analysis, by itself or with all rules.</summary>
 internal static class HolderRun
 {
     public const string Cache = """
@@ -48,5 +48,14 @@ internal static class HolderRun
             problem.Severity == DiagnosticSeverity.Error
         );
         return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
+    }
+
+/// <summary>Runs all rules on the members of a class that has a <c>cache</c>, and compares the findings with the comments.</summary>
+public static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
+    {
+        var source = $"{Cache}public class Reader(ICache cache) {{\n{members}\n}}";
+        var findings = await AllAnalyzers.RunAsync(Project("App", source), new([]));
+        ExpectedFindings.AssertMatch(source, findings);
+        return findings;
     }
 }

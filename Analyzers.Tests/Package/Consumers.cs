@@ -125,7 +125,7 @@ public sealed class Consumers : IAsyncLifetime
         LayOut(RuntimeOnly, RuntimeReference, s_leak);
         LayOut(Transitive, """<ItemGroup><ProjectReference Include="../Readme/Readme.csproj" /></ItemGroup>""", ("Leak.cs", "namespace Transitive;\n" + ConsumerSources.LeakingApply));
         LayOut(
-            Faulty, RuntimeReference,
+            Faulty, RuntimeReference + Property("MemTraceBufferCollections", "true"),
             [.. FaultySources.ByRule.Select(fault => (fault.Key + ".cs", fault.Value)), (".editorconfig", FaultySources.EditorConfiguration)]);
         LayOut(OldCompiler, RuntimeReference, s_leak, ("Directory.Build.targets", $"<Project>{Property("CompilerApiVersion", "roslyn4.8")}</Project>"));
         LayOut(OptedOut, AnalyzersReference + Property("MemTraceGenerateAttributes", "false"), ("Uses.cs", ConsumerSources.OwnVocabulary));

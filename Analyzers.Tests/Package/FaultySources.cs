@@ -158,6 +158,16 @@ internal static class FaultySources
                 public void Drop() => _queue.Dequeue();
             }
             """,
+        ["MT1011"] = """
+            public sealed class QueuesFrames
+            {
+                private readonly Queue<byte[]> _frames = new();
+
+                public void Add(byte[] frame) => _frames.Enqueue(frame);
+
+                public void Drop() => _frames.Dequeue();
+            }
+            """,
         ["MT2001"] = """
             using MemTrace;
 

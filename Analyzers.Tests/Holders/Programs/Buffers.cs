@@ -576,7 +576,7 @@ namespace NewObjectHasAFixedArray.Faulty
 
     public sealed class Journal(ICache cache)
     {
-        private readonly List<Frame> _frames = []; // undecided
+        private readonly List<Frame> _frames = []; // uncounted
 
         public void Log()
         {

@@ -12,6 +12,7 @@ namespace MemTrace.Analyzers.Holders.Graph;
 internal sealed class Shape(ITypeSymbol type, ShapeTable table)
 {
     private readonly Dictionary<ITypeSymbol, bool> _related = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<string, bool> _tags = [];
     private (AccessPath?, Shape)[]? _contents;
     private int? _kindsHeld;
     private bool? _hasCollection;
@@ -147,8 +148,9 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
         other.DerivesFrom(type)
         || (other.Kind == ShapeKind.Object ? SelfAndSubtypes : [this]).Any(own => own.DerivesFrom(other.Type));
 
-    private bool HasTag(string tag) =>
-        Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
+    private bool HasTag(string tag) => _tags.TryGetValue(tag, out var known) ? known : _tags[tag] = InheritsTag(tag);
+
+    private bool InheritsTag(string tag) => Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
 
     private static bool IsTuple(ITypeSymbol type) =>
         type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);

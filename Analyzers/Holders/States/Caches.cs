@@ -18,6 +18,7 @@ internal sealed class Caches(
 )
 {
     private readonly StorageSearch _search = new(graph);
+    private readonly Dictionary<Step, bool> _stores = [];
 
     /// <summary>Each collection in which a cache has its entries, with a member that lends them.</summary>
     public IEnumerable<(Slot Storage, IMethodSymbol Lender)> Lenders =>
@@ -90,7 +91,9 @@ internal sealed class Caches(
     }
 
     /// <summary>Whether the bytes become an entry, or stay one.</summary>
-    public bool Stores(Arrival arrival)
+    public bool Stores(Arrival arrival) => _stores.GetOrCompute(arrival.Step, _ => IsPartOfCache(arrival));
+
+    private bool IsPartOfCache(Arrival arrival)
     {
         var (fact, field) = (arrival.Step.Fact, arrival.Field!);
         var slots = AccessPath.Concat(fact.Write!.Place, fact.Path)!.Slots.ToList();

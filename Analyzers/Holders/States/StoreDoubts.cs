@@ -32,7 +32,7 @@ internal sealed class StoreDoubts(
                 "the length of the copy is computed, and may be only a few bytes"
             ),
             { ViewsLargeCopy: true } => new(Undecided, "it is a short view, which may keep the whole copy alive"),
-            _ => Contradictions.In(chain),
+            _ => chain.Contradiction,
         };
 
     public StoreVerdict? AboutEarlierField(Chain chain) =>

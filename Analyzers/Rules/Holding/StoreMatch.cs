@@ -50,6 +50,10 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
         return ofSameField is [] ? ofSameKind : ofSameField;
     }
 
+    /// <summary>The stores of the copy that is acquired at a finding.</summary>
+    public IEnumerable<(Holder Holder, Store Store)> StoresOfCopy(Finding finding) =>
+        _byStatement[StatementAt(finding.Location)].Where(match => match.Store.Verdict.State != HolderState.Minor && IsAbout(finding, match.Store));
+
     /// <summary>All stores whose bytes pass the statement at which an MT1007 says that they are kept.</summary>
     public IEnumerable<(Holder Holder, Store Store)> StoresThrough(Finding kept) =>
         _byStatement[StatementAt(kept.Kept?.Location)];

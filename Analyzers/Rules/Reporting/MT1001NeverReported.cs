@@ -6,4 +6,8 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>Copied bytes that no path reports.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1001NeverReported() : FlowRule(Descriptors.MT1001NeverReported, FindingKind.NeverReported);
+public sealed class MT1001NeverReported() : FlowRule(Descriptors.MT1001NeverReported, FindingKind.NeverReported)
+{
+    private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) =>
+        analysis.Holders(cancellationToken).IsAcceptedCopy(finding) ? null : finding;
+}
