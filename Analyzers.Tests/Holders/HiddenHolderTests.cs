@@ -142,4 +142,24 @@ public Task ManyHandlers_HideNoneOfEachOther()
 
         """ + string.Concat(handlers));
 }
+
+[Fact]
+public Task AcceptedFieldOfAMessage_HidesNoQueueOfOtherMessages() => CheckAsync(
+"""
+public class Message
+{
+    [SuppressMessage("MemTrace.Reporting", "MT1010")]
+    private byte[]? _body;
+    public void Fill(byte[] body) => _body = body;
+}
+private readonly Message _last = new();
+private readonly Queue<Message> _outbox = []; // MT1010
+public void Peek() => _last.Fill(cache.Get(1).Data);
+public void Send()
+{
+    var message = new Message();
+    message.Fill(cache.Get(2).Data.ToArray());
+    _outbox.Enqueue(message);
+}
+""");
 }

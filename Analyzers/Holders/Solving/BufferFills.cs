@@ -7,7 +7,9 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>What becomes of bytes that are copied into a buffer, once <see cref="WriteFlow"/> has found where that buffer comes from.</summary>
 internal sealed class BufferFills(Solver solver, FlowGraph graph)
 {
-    /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
+    private readonly Dictionary<(Slot, Shape), Growth> _growth = [];
+
+ /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
     public static bool IsGenericCopy(Step step) =>
         step
             is {
@@ -22,7 +24,7 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
     /// <param name="write">The same fill, as the field's owner has it.</param>
     public Fact IntoField(Step step, Edge load, Write write)
     {
-        var growth = BufferGrowth.Of(load, graph);
+        var growth = _growth.GetOrCompute((load.Slot!, load.To.Shape), _ => BufferGrowth.Of(load, graph));
         if (growth == Growth.Never)
         {
             ReadBack(step, IsSmall(load) ? [] : LaterReads(load));

@@ -14,7 +14,10 @@ internal sealed class CountCoverage(
     PassedFields passed
 )
 {
-    /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
+    private readonly Dictionary<Slot, bool> _isSubtracted = [];
+ private readonly Dictionary<(Slot, Slot), bool> _isEmptiedWith = [];
+
+ /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
     public Count? CountOf(Chain chain)
     {
         var along = counts.Along(chain);
@@ -112,13 +115,12 @@ internal sealed class CountCoverage(
     /// <summary>The other store that a count is for. The count ends when the bytes leave that holder, while this one keeps them.</summary>
     public Chain? OwnerOf(Count count, Chain chain)
     {
-        var field = chain.Arrival.Field;
-        return stores
+        var (field, isOnOtherBranch) = (chain.Arrival.Field, CountTiming.IsOnOtherBranch(count, chain));
+ return stores
             .Beside(field, count.Bytes)
             .Where(other => !SharesInsertion(other))
             .FirstOrDefault(other =>
-                CountTiming.IsOnOtherBranch(count, chain)
-                || IsMadeByCallee(other)
+                isOnOtherBranch || IsMadeByCallee(other)
                 || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
             );
 
@@ -202,9 +204,10 @@ internal sealed class CountCoverage(
         && inner.Function != call.Function
         && helper.Callers.Exists(caller => caller.Call.Syntax == call.Syntax);
 
-    /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
-    private bool IsSubtracted(Slot field) =>
-        counts
+    private bool IsSubtracted(Slot field) => _isSubtracted.GetOrCompute(field, HasSubtraction);
+
+ /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
+    private bool HasSubtraction(Slot field) => counts
             .OfContent(field)
             .GroupBy(count => count.Syntax)
             .Any(call =>
@@ -214,7 +217,9 @@ internal sealed class CountCoverage(
             );
 
     /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
-    public bool IsEmptiedWith(Slot field, Slot counted) =>
+    public bool IsEmptiedWith(Slot field, Slot counted) => _isEmptiedWith.GetOrCompute((field, counted), _ => HasRemoversOf(field, counted));
+
+ private bool HasRemoversOf(Slot field, Slot counted) =>
         removals.Of(counted).Where(counts.Subtracts).ToList() is { Count: > 0 } removers
         && removers.TrueForAll(remover =>
             removals

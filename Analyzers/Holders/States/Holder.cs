@@ -44,6 +44,12 @@ internal sealed record Store(StoreVerdict Verdict, IMethodSymbol Source, Immutab
     /// <summary>The declarations of the fields that lead to the stored bytes, the holder among them.</summary>
     public required ImmutableArray<Location> Fields { get; init; }
 
+    /// <summary>What is stored is a task or a closure that has the bytes.</summary>
+    public required bool IsCaptured { get; init; }
+
+    /// <summary>The call of their source, or the read of their last holder.</summary>
+    public required SyntaxNode Start { get; init; }
+
     /// <summary>All files that an analysis must read to find the store.</summary>
     public required ImmutableArray<SyntaxTree> Files { get; init; }
 

@@ -75,7 +75,9 @@ internal sealed class HolderList(PassedFields passed)
             Statements = StatementsOf(chain, chain.Links),
             StatementsOfCopy = StatementsOf(chain, chain.LinksOfCopy),
             Fields = [.. fields.SelectMany(slot => slot.Field?.Locations ?? [])],
-            Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
+            IsCaptured = fields.Contains(Slot.Captured),
+ Start = chain.Links[0].Syntax,
+ Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };
     }
 

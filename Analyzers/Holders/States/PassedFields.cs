@@ -31,6 +31,9 @@ internal sealed class PassedFields
     /// <summary>Whether the chain starts at a source, or at a field that is known to get payload.</summary>
     public bool Reach(Chain chain) => chain.Start is not HolderScope read || _passages.ContainsKey(read.Holder);
 
+    /// <summary>False until a store into the field has been judged.</summary>
+    public bool IsUncounted(Slot field) => _passages.ContainsKey(field) && CountOf(field) == FieldCount.None;
+
     public Provenance ProvenanceOf(Chain chain) =>
         chain.Start is HolderScope read ? _passages[read.Holder].Provenance : Provenance.Direct;
 

@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class StoreIndex
 {
     private readonly Lazy<ILookup<Identity, Chain>> _byBytes;
-    private readonly HashSet<(Slot? Field, Scope Start, Edge? Write)> _lastWrites;
+    private readonly ILookup<(Slot? Field, Scope Start, Edge? Write), Chain> _byLastWrite;
     private readonly Lazy<ILookup<(Identity, CallPath?), Chain>> _byOrigin;
     private readonly HashSet<Chain> _cached;
     private readonly HashSet<SyntaxNode> _ofReusedBuffers;
@@ -31,10 +31,7 @@ internal sealed class StoreIndex
         _cached.UnionWith(
             stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && chain.Origins.Any(entries.Contains))
         );
-        _lastWrites =
-        [
-            .. stores.Except(_cached).Select(chain => (chain.Arrival.Field, chain.Start, chain.Writes.LastOrDefault())),
-        ];
+        _byLastWrite = stores.Except(_cached).ToLookup(chain => (chain.Arrival.Field, chain.Start, (Edge?)chain.Writes.LastOrDefault()));
     }
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);
@@ -58,13 +55,13 @@ internal sealed class StoreIndex
             .Origins.SelectMany(origin => _byOrigin.Value[origin])
             .Where(other => other.Arrival.Field != chain.Arrival.Field && !other.HasOtherCaller(chain));
 
-    /// <summary>Whether the chain stores an object whose own field is the holder for the same write.</summary>
-    public bool CarriesHolder(Chain chain) =>
-        (chain.Fact.Path?.Slots ?? []).Any(slot =>
-            slot.IsOwnField
-            && slot != chain.Arrival.Field
-            && chain.Writes.Any(write => _lastWrites.Contains((slot, chain.Start, write)))
-        );
+    /// <summary>The chain stores an object. These are the stores that make a field of that object a holder, by the same write.</summary>
+    public IEnumerable<Chain> IntoCarrierOf(Chain chain) =>
+        from slot in chain.Fact.Path?.Slots ?? []
+        where slot.IsOwnField && slot != chain.Arrival.Field
+        from write in chain.Writes
+        from inner in _byLastWrite[(slot, chain.Start, write)]
+        select inner;
 
     private static Lazy<ILookup<TKey, Chain>> Index<TKey>(List<Chain> stores, Func<Chain, IEnumerable<TKey>> keysOf) =>
         new(() =>

@@ -134,9 +134,9 @@ internal sealed class UncountedCopyCheck : Check
         if (!IsUncounted(state, copy) || plain.Has(CopyFlags.Transferred) || plain.Has(AmountFlags.SizeStored))
             return;
         if (plain.Kept is { By: RetainedBy.LateCall } late)
-            Fail(path, copy, late.Site, late.How);
+            Fail(path, copy, late);
         else if (KeeperOf(state, copy) is { } field && !IsSubtractedPayload(state, copy))
-            Fail(path, copy, plain.Origin.Site, "still in " + field.Words);
+            Fail(path, copy, new(plain.Origin.Site, "still in " + field.Words) { Field = field });
     }
 
     /// <summary>The copies in a value, and the one whose bytes it shows.</summary>
@@ -189,20 +189,20 @@ internal sealed class UncountedCopyCheck : Check
 
         state.Update(copy, counted => counted.Without(Watched).With(ReservationFlags.Uncounted));
         if (BackgroundUseCheck.SurelyRunsOn(path, plain) && !state.IsEmpty(copy))
-            Fail(path, copy, plain.LaterUse!, "held by a task that is not awaited");
+            Fail(path, copy, new(plain.LaterUse!, "held by a task that is not awaited", RetainedBy.Task));
         else if (BackgroundUseCheck.PendingUse(path, plain) is { } call && !state.IsEmpty(copy))
             path.Copies.Doubts.Add((plain.Origin, new(call, s_mayBeHeld)));
     }
 
     /// <summary>The finding is the one for copied payload, whatever has made the copy.</summary>
-    private static void Fail(PathRun path, Symbol copy, Site site, string how)
+    private static void Fail(PathRun path, Symbol copy, Retention kept)
     {
         var plain = path.State[copy].Obligation!;
         var origin = plain.Origin with { Source = plain.Origin.Source with { Loan = Loan.Payload } };
         path.Record(
-            path.Violation(ViolationKind.BorrowKept, plain with { Origin = origin, Kept = new(site, how) }, site) with
+            path.Violation(ViolationKind.BorrowKept, plain with { Origin = origin, Kept = kept }, kept.Site) with
             {
-                Reason = $"it is {how} when nothing counts it any more",
+                Reason = $"it is {kept.How} when nothing counts it any more",
             }
         );
         path.State.Update(copy, obligation => obligation.Without(Watched) with { Kept = null });

@@ -38,10 +38,7 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     /// <summary>The stores that an MT1007 is about. One call can lead to several holders, and the finding names only one.</summary>
     public List<(Holder Holder, Store Store)> StoresOf(Finding kept)
     {
-        var isInField = kept.Kept?.Kind == HolderKind.Field;
-        var ofSameKind = StoresThrough(kept)
-            .Where(match => match.Holder.Kind == HolderKind.Field == isInField)
-            .ToList();
+        var ofSameKind = StoresThrough(kept).Where(match => IsOfKind(kept.Kept!.Kind, match.Holder, match.Store)).ToList();
         var ofSameField = ofSameKind.FindAll(match =>
             kept.Kept!.Field?.Locations.Any(match.Store.Fields.Contains) == true
         );
@@ -62,9 +59,13 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     public static bool SharesLocation(Finding kept, Store store) =>
         kept is { Kind: FindingKind.BorrowKept, Kept: not null }
         && StatementAt(kept.Location) is { } statement
-        && store.Statements.Contains(statement)
+        && store.StatementsOfCopy.Contains(statement)
         && statement.FirstAncestorOrSelf<TypeDeclarationSyntax>()
             == store.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();
+
+    /// <summary>A task that is stored has that field as its holder. One that is awaited later has that <c>await</c>.</summary>
+    private static bool IsOfKind(HolderKind kept, Holder holder, Store store) =>
+        holder.Kind == HolderKind.Field ? kept == HolderKind.Field || (kept == HolderKind.Task && store.IsCaptured) : kept != HolderKind.Field;
 
     private static SyntaxNode? StatementAt(Location? location) =>
         location?.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code
