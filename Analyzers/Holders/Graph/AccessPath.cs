@@ -11,7 +11,7 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     public int Length { get; } = 1 + (Rest?.Length ?? 0);
 
     /// <summary>The innermost field that a class declares for its own use, with the slots below it.</summary>
-    public AccessPath? OwnField =>
+    public AccessPath? OwnField => field ??=
         Rest?.OwnField ?? (Head is { IsOwnField: true, Field.ContainingType.IsValueType: false } ? this : null);
 
     /// <summary>The first field refers to an object of a derived class, as a stage of a pipeline does to the next stage.</summary>
@@ -21,7 +21,10 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
             .Field!.ContainingType.BaseType?.SelfAndBases()
             .Any(parent => SymbolFacts.Same(parent, Head.Field!.ContainingType)) == true;
 
-    public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
+    /// <summary>It leads through the result of a delegate.</summary>
+ public bool HasReturned { get; } = Head == Slot.Returned || Rest?.HasReturned == true;
+
+ public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
 
     public IEnumerable<AccessPath> Suffixes
     {
@@ -33,13 +36,23 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     }
 
     /// <summary>Adds an outer slot. A recursive type stays finite, because <c>Next.Next.Data</c> becomes <c>Next.Data</c>.</summary>
-    public static AccessPath Prepend(Slot slot, AccessPath? path) =>
-        (slot.IsLink ? path?.Suffixes.FirstOrDefault(suffix => suffix.Head == slot) : null) ?? new(slot, path);
+    public static AccessPath Prepend(Slot slot, AccessPath? path)
+    {
+        for (var suffix = slot.IsLink ? path : null; suffix is not null; suffix = suffix.Rest)
+        {
+            if (suffix.Head == slot)
+                return suffix;
+        }
+
+        return new(slot, path);
+    }
 
     public static AccessPath? Concat(AccessPath? outer, AccessPath? inner) =>
-        outer is null ? inner : Prepend(outer.Head, Concat(outer.Rest, inner));
+        outer is null || inner is null ? outer ?? inner : Prepend(outer.Head, Concat(outer.Rest, inner));
 
-    public override int GetHashCode() => _hash;
+    public bool Equals(AccessPath? other) => other is not null && _hash == other._hash && Head == other.Head && Rest == other.Rest;
+
+ public override int GetHashCode() => _hash;
 }
 
 /// <summary>A part of a value: a field, a position in a tuple or pair, or a part of a delegate or task.</summary>
@@ -53,7 +66,9 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
     /// <summary>What a delegate returns when it is called.</summary>
     public static readonly Slot Returned = new(null, -2);
 
-    public ITypeSymbol? Type => TypeOf(Field);
+    private readonly int _hash = SymbolEqualityComparer.Default.GetHashCode(Field) + Position;
+
+ public ITypeSymbol? Type => TypeOf(Field);
 
     /// <summary>It is a field, and its class chose what it holds. The <c>T[]</c> of a collection class is none.</summary>
     public bool IsOwnField { get; } = TypeOf(Field) is { } type && !HoldsTypeParameter(type);
@@ -93,6 +108,10 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
             ILocalSymbol local => local.Type,
             _ => null,
         };
+
+    public bool Equals(Slot? other) => other is not null && _hash == other._hash && Position == other.Position && SymbolEqualityComparer.Default.Equals(Field, other.Field);
+
+    public override int GetHashCode() => _hash;
 
     private static bool HoldsTypeParameter(ITypeSymbol type) =>
         type is ITypeParameterSymbol || Shape.ArgumentsOf(type).Any(HoldsTypeParameter);

@@ -63,7 +63,7 @@ internal readonly record struct Fact(Content Content, AccessPath? Path = null)
     public bool IsMinor => IsCopy && Extent >= Extent.Small && !ViewsLargeCopy;
 
     /// <summary>A delegate will return the payload, and does not keep it.</summary>
-    public bool IsDeferred => Path?.Slots.Contains(Slot.Returned) == true;
+    public bool IsDeferred => Path?.HasReturned == true;
 
     /// <summary>Any part of such a buffer may have the payload now.</summary>
     public Fact In(Backing buffer) => this with { Backing = buffer, Extent = Extent.Whole };

@@ -24,7 +24,7 @@ internal sealed class ModelTable
     private readonly Dictionary<string, string[]> _groups = [];
     private readonly Dictionary<string, List<Model>> _models = [];
     private readonly Dictionary<string, Interval> _ranges = [];
-    private readonly HashSet<(string Tag, string Type, string Member)> _tags = [];
+    private readonly Dictionary<string, TaggedMembers> _tags = s_tags.Distinct().ToDictionary(tag => tag, _ => new TaggedMembers());
 
     public ModelTable(string text)
     {
@@ -74,7 +74,7 @@ internal sealed class ModelTable
 
     /// <summary>Whether a row such as <c>pure</c> names the member.</summary>
     public bool HasTag(string tag, string type, string member) =>
-        _tags.Contains((tag, type, member)) || _tags.Contains((tag, type, "*")) || _tags.Contains((tag, "*", member));
+        _tags.TryGetValue(tag, out var tagged) && tagged.Contains(type, member);
 
     private static string ReadResources()
     {
@@ -114,9 +114,8 @@ internal sealed class ModelTable
                     );
                 break;
             case var tag when s_tags.Contains(tag):
-                _tags.UnionWith(
-                    Members(words.Skip(1)).Select(member => member.Split('.')).Select(name => (tag, name[0], name[^1]))
-                );
+                foreach (var name in Members(words.Skip(1)).Select(member => member.Split('.')))
+ _tags[tag].Add(name[0], name[^1]);
                 break;
             case "model" or "counted" or "cancelable" when parts.Length == 2 && words.Length > 1:
                 var parameters = Words(parts[1]).Select(parameter => parameter.Split(':')).ToList();
