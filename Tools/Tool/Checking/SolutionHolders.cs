@@ -12,23 +12,24 @@ internal sealed class SolutionHolders
 {
     private readonly List<LoadedProject> _projects;
     private readonly LinkedProjects _linked;
+ private readonly HolderFindings _found;
+ private readonly HashSet<string> _limitedAlone = [];
     private readonly ILookup<LoadedProject?, Finding> _findings;
 
     /// <param name="targets">The checked projects. Of a project's frameworks, the first stands for it.</param>
     public SolutionHolders(IEnumerable<LoadedProject> targets)
     {
         _projects = [.. targets.DistinctBy(project => project.Path)];
-        var found = Analyze(_projects);
-        _linked = found.Projects;
-        Notes = [.. LenderNotes.Of(found)];
+        _found = Analyze(_projects);
+ _linked = _found.Projects;
 
         // The check of a single project shows its holders itself.
-        var shown = _linked.Projects.Length > 1 ? found.In(_ => true, default) : [];
+        var shown = _linked.Projects.Length > 1 ? _found.In(_ => true, default) : [];
         _findings = shown.SelectMany(Describe).ToLookup(pair => pair.Project, pair => pair.Finding);
     }
 
     /// <inheritdoc cref="LenderNotes"/>
-    public IReadOnlyList<string> Notes { get; }
+    public IEnumerable<string> Notes => LenderNotes.Of(_found, _limitedAlone);
 
     public static HolderFindings Analyze(IReadOnlyList<LoadedProject> projects, bool listsMinor = false) =>
         new(
@@ -54,7 +55,8 @@ internal sealed class SolutionHolders
     {
         // A build of the project alone shows its own finding about a lender's limits, so a baseline must have that one.
         var limited = own.Findings.Select(finding => finding.LimitOf).OfType<string>().ToHashSet();
-        var added = _findings[project]
+        _limitedAlone.UnionWith(limited);
+ var added = _findings[project]
             .Where(finding => finding.LimitOf is null || !limited.Contains(finding.LimitOf))
             .ToList();
         var warned = added
