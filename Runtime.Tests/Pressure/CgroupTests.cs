@@ -93,6 +93,23 @@ public sealed class CgroupTests : IDisposable
         Assert.Equal((new MemoryUsage(600, limit), 1000), (source.Read(), source.ReadHardLimit()));
     }
 
+    [Theory]
+    [InlineData(false, "active_file 500", "", 900)]
+    [InlineData(false, "active_file 500", "active_file 200", 700)]
+    [InlineData(false, "active_file 500\nfile_dirty 100\nfile_writeback 20\nfile_mapped 3", "", 777)]
+    [InlineData(true, "total_active_file 500\ntotal_dirty 100\ntotal_writeback 20\ntotal_mapped_file 3", "", 777)]
+    public void CleanPageCacheOfOtherGroups_TakesNoRoom(bool isVersion1, string parentStat, string ownStat, long limit)
+    {
+        string usage = isVersion1 ? "memory.usage_in_bytes" : "memory.current";
+        Write(isVersion1 ? "fs/memory.limit_in_bytes" : "fs/memory.max", "1000");
+        Write($"fs/{usage}", "1000");
+        Write("fs/memory.stat", parentStat);
+        Write($"fs/app/{usage}", "400");
+        Write("fs/app/memory.stat", ownStat);
+
+        Assert.Equal(new MemoryUsage(400, limit), new CgroupMemoryUsage(PathOf("fs/app")).Read());
+    }
+
     [Fact]
     public void WithoutProcFiles_TheDirectoryItselfIsRead()
     {

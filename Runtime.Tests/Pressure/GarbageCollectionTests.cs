@@ -107,41 +107,47 @@ public sealed class GarbageCollectionTests
         GC.KeepAlive(job);
     }
 
-    [Fact]
-    public void Garbage_IsReturnedToTheOperatingSystem_BeforeAnEviction()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Garbage_IsReturnedToTheOperatingSystem_OnlyIfItIsMostOfTheHeap(bool isMost)
     {
-        GC.Collect();
-        RunJob([], keepsResult: false);
+        byte[] state = new byte[isMost ? 0 : 2 * JobBytes];
+        long live = GC.GetTotalMemory(forceFullCollection: true);
+        RunJob([], keepsResult: false, JobBytes + (isMost ? live : 0));
         var usage = new MemoryMeasure(MemoryMeasureKind.Process, JobBytes, JobBytes);
         var check = new GarbageCheck(() => usage, new(), clock: () => 0);
-        long before = GC.GetGCMemoryInfo(GCKind.FullBlocking).Index;
+        int before = GC.CollectionCount(GC.MaxGeneration);
 
         Assert.False(check.IsOnlyGarbage(ref usage, cachedBytes: 1));
 
-        Assert.NotEqual(before, GC.GetGCMemoryInfo(GCKind.FullBlocking).Index);
+        // The first collection finds the garbage, and a second one returns its memory.
+        Assert.Equal(isMost ? 2 : 1, GC.CollectionCount(GC.MaxGeneration) - before);
+        GC.KeepAlive(state);
     }
 
     [Fact]
-    public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveIt()
+    public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveItOrTheLimitIsNear()
     {
-        MemoryMeasure full = new(MemoryMeasureKind.Heap, 1 << 20, 1 << 20);
+        MemoryMeasure high = new(MemoryMeasureKind.Heap, 940 << 10, 1 << 20);
         var check = new GarbageCheck(() => new(MemoryMeasureKind.Heap, 0, 1 << 20), new(), clock: () => 0);
         GC.Collect();
-        Assert.True(IsOnlyGarbage(full, cachedBytes: 1));
+        Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
         GC.Collect();
         byte[] growth = new byte[1 << 20];
 
-        Assert.True(IsOnlyGarbage(full, cachedBytes: 1));
-        Assert.False(IsOnlyGarbage(full, cachedBytes: GC.GetTotalMemory(false) - growth.Length / 2));
+        Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
+        Assert.False(IsOnlyGarbage(high, cachedBytes: GC.GetTotalMemory(false) - growth.Length / 2));
+        Assert.False(IsOnlyGarbage(new(MemoryMeasureKind.Heap, 990 << 10, 1 << 20), cachedBytes: 1));
         GC.KeepAlive(growth);
 
         bool IsOnlyGarbage(MemoryMeasure usage, long cachedBytes) => check.IsOnlyGarbage(ref usage, cachedBytes);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void RunJob(List<byte[]> results, bool keepsResult)
+    private static void RunJob(List<byte[]> results, bool keepsResult, long bytes = JobBytes)
     {
-        results.Add(new byte[JobBytes]);
+        results.Add(new byte[bytes]);
         GC.Collect();
         if (!keepsResult)
             results.Clear();

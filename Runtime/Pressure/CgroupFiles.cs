@@ -41,7 +41,7 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
                 continue;
 
             // A limit applies to the sum of all groups below it, so what the others use is not available.
-            long usedByOthers = group != groups[0] && Has(group, UsageFile) ? ReadUsage(group) - used : 0;
+            long usedByOthers = group != groups[0] && Has(group, UsageFile) ? ReadUsageOfOthers(group, used) : 0;
             limit = Math.Min(limit, groupLimit - Math.Clamp(usedByOthers, 0, groupLimit));
         }
 
@@ -62,6 +62,19 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
 
         // The files are not read at one moment, so the difference can be negative.
         return Math.Max(0, used - reclaimable);
+    }
+
+    // The kernel drops the clean page cache of other groups before it ends a process, even if they use it often.
+    private long ReadUsageOfOthers(string parent, long ownUsage) =>
+        ReadUsage(parent) - ownUsage - Math.Max(0, ReadCleanActiveCache(parent) - ReadCleanActiveCache(groups[0]));
+
+    private long ReadCleanActiveCache(string group)
+    {
+        string[] hardToDrop = isVersion1
+            ? ["total_dirty", "total_writeback", "total_mapped_file"]
+            : ["file_dirty", "file_writeback", "file_mapped"];
+        long active = ReadStatistic(group, isVersion1 ? "total_active_file" : "active_file") ?? 0;
+        return hardToDrop.Aggregate(active, (left, name) => Math.Max(0, left - (ReadStatistic(group, name) ?? 0)));
     }
 
     private static long ReadLimit(string group, string file) =>

@@ -4,6 +4,7 @@ namespace MemTrace;
 /// <remarks>
 /// Only a full collection can tell. It runs in the background while the check waits. If it has ended the pressure, the
 /// checks until the next one is due take new bytes for garbage too, unless the caches or a later collection account for them.
+/// That is a guess, so it ends halfway between the high mark and the limit.
 /// </remarks>
 /// <param name="readUsage">Reads the measure that decides.</param>
 /// <param name="options">The marks.</param>
@@ -44,8 +45,7 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
             return false;
 
         if (!_schedule.TryRequest(clock(), heap, ExcessOf(usage)))
-            return _otherLiveBytes is { } other
-                && heap - Math.Max(other + cachedBytes, SurvivingBytes) > ExcessOf(usage);
+            return !IsNearLimit(usage) && PresumedGarbage(heap, cachedBytes) > ExcessOf(usage);
 
         Collect(usage, heap);
         usage = readUsage();
@@ -55,6 +55,11 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
             NoteRelief();
         return isRelieved;
     }
+
+    private bool IsNearLimit(MemoryMeasure usage) => usage.Fullness >= (1 + options.HighMark) / 2;
+
+    private long? PresumedGarbage(long heap, long cachedBytes) =>
+        _otherLiveBytes is { } other ? heap - Math.Max(other + cachedBytes, SurvivingBytes) : null;
 
     private long ExcessOf(MemoryMeasure usage) => usage.UsedBytes - (long)(options.NearHighMark * usage.LimitBytes);
 
@@ -70,12 +75,12 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
             Thread.Sleep(PollMilliseconds);
 
         // The operating system counts freed memory until the collector returns it, which only a blocking collection does at once.
+        // Its pause grows with the live bytes, so with many of them an eviction does less harm.
         MemoryMeasure after = readUsage();
-        if (
-            after.Kind != MemoryMeasureKind.Heap
-            && ExcessOf(after) is >= 0 and long excess
-            && heapBefore - HeapBytes > excess
-        )
+        (long live, long excess) = (HeapBytes, ExcessOf(after));
+        long freed = heapBefore - live;
+        bool isHighForFreedBytes = after.Kind != MemoryMeasureKind.Heap && excess >= 0 && freed > excess;
+        if (isHighForFreedBytes && freed > live)
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
     }
 }
