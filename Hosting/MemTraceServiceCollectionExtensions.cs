@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MemTrace;
 using MemTrace.Hosting;
 using Microsoft.Extensions.Caching.Memory;
@@ -70,7 +71,8 @@ public static class MemTraceServiceCollectionExtensions
 
         services.AddMemTrace().RemoveAll<IMemoryCache>().AddSingleton<IMemoryCache, TracedMemoryCache>();
         services.TryAddSingleton(_ => new MemoryCacheRegistration(services));
-        services.TryAddSingleton(_ => CachePlatform.Detect());
+        services.TryAddSingleton(new CachePlatform(RuntimeFeature.IsDynamicCodeSupported));
+        services.TryAddSingleton<EarlyChecks>();
         HybridCacheSetup.Adapt(services);
         services.AddHostedService<MemoryCacheStartCheck>();
         services

@@ -22,12 +22,24 @@ public abstract class CacheTest : IDisposable
             .Where(line => line.Category == "MemTrace")
             .Select(line => line.Id.Name);
 
-    private ServiceProvider Provider => field ??= Services.BuildServiceProvider();
+    protected ServiceProvider Provider => field ??= Services.BuildServiceProvider();
 
     public void Dispose()
     {
         Provider.Dispose();
         GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Does the timer's work until the condition holds. Urgent walks run on the thread pool meanwhile.</summary>
+    protected void TickUntil(Func<bool> condition)
+    {
+        long deadline = Environment.TickCount64 + 60_000;
+        while (!condition())
+        {
+            Assert.True(Environment.TickCount64 < deadline, $"The trace stays at {Root.TotalBytes} bytes.");
+            ((TracedMemoryCache)Cache).CountChanges();
+            Thread.Sleep(1);
+        }
     }
 
     /// <summary>How much more the value costs than null.</summary>

@@ -50,9 +50,9 @@ public sealed class MemoryCacheEvictionTests : HostTest
     public async Task MixedSizes_AreEvictedByBytes(int olderSmall, int newerSmall, int kept)
     {
         await StartAsync(Settings);
-        Fill("older", olderSmall, 400);
+        Fill("older", olderSmall, 500);
         Fill("large", 10, 9000);
-        Fill("newer", newerSmall, 400);
+        Fill("newer", newerSmall, 500);
 
         using MemoryReservation room = await Root.ReserveAsync(25_000, Token);
 
@@ -65,6 +65,21 @@ public sealed class MemoryCacheEvictionTests : HostTest
         await StartAsync(Settings);
         Fill("key", 3, 30_000);
         Cache.Get("key0");
+
+        using MemoryReservation room = await Root.ReserveAsync(70_000, Token);
+
+        Assert.Equal(["key0"], Cache.Keys);
+    }
+
+    [Fact]
+    public async Task RepeatedReadsThroughACast_CountAsUse_ButScansDoNot()
+    {
+        Builder.Services.AddMemoryCache(options => options.ExpirationScanFrequency = TimeSpan.FromHours(1));
+        await StartAsync(Settings);
+        Fill("key", 3, 30_000);
+        Cache.TryGetValue("key0".AsSpan(), out _);
+        Cache.TryGetValue("key0".AsSpan(), out _);
+        Cache.Compact(0);
 
         using MemoryReservation room = await Root.ReserveAsync(70_000, Token);
 

@@ -21,7 +21,7 @@ public sealed class MemoryCacheTests : HostTest
         {
             app.MapMemTrace();
             app.MapGet("/{key:int}", (int key, IMemoryCache cache) =>
-                cache.GetOrCreate(key, _ => new byte[400 + 40 * key])!.Length
+                cache.GetOrCreate(key, _ => new byte[500 + 40 * key])!.Length
             );
         });
 
@@ -31,7 +31,7 @@ public sealed class MemoryCacheTests : HostTest
                 .Select(async client =>
                 {
                     foreach (int key in new Random(client).GetItems([.. Enumerable.Range(1, 1000)], 100))
-                        Assert.Equal($"{400 + 40 * key}", await Http.GetStringAsync($"/{key}", Token));
+                        Assert.Equal($"{500 + 40 * key}", await Http.GetStringAsync($"/{key}", Token));
                 })
         );
 
@@ -50,7 +50,7 @@ public sealed class MemoryCacheTests : HostTest
 
         Parallel.For(0, 10_000, new() { MaxDegreeOfParallelism = 4 }, number =>
         {
-            Cache.Set(number % 7, new byte[400 + number % 1000]);
+            Cache.Set(number % 7, new byte[500 + number % 1000]);
             Cache.Remove(number % 31);
         });
         await UntilAsync(() => Root.TotalBytes == CachedArrayBytes());
@@ -89,16 +89,16 @@ public sealed class MemoryCacheTests : HostTest
     [Fact]
     public async Task Reservation_EvictsByPriority_AndTheEntrysCallbackRuns()
     {
-        await StartAsync($"TraceLimit=1KB {NoChecks}");
+        await StartAsync($"TraceLimit=10KB {NoChecks}");
         var reason = new TaskCompletionSource<EvictionReason>();
-        Cache.Set("kept", new byte[400]);
+        Cache.Set("kept", new byte[4000]);
         Cache.Set(
             "low",
-            new byte[400],
+            new byte[4000],
             With(CacheItemPriority.Low).RegisterPostEvictionCallback((_, _, why, _) => reason.SetResult(why))
         );
 
-        Assert.True(Root.ReserveAsync(500, Token).AsTask().IsCompletedSuccessfully);
+        Assert.True(Root.ReserveAsync(5000, Token).AsTask().IsCompletedSuccessfully);
 
         Assert.Equal(["kept"], ((MemoryCache)Cache).Keys);
         Assert.Equal(EvictionReason.Capacity, await reason.Task);

@@ -71,7 +71,36 @@ public sealed class SizingTests : CacheTest
 
         Cache.Set((1, new string('k', 1000)), new byte[50_000]);
 
-        Assert.InRange(Root.TotalBytes, 12_300, 12_500);
+        Assert.InRange(Root.TotalBytes, 12_400, 12_600);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(0)]
+    public void SizeOf_IsAskedAgainForALateResult(int? bytesBefore)
+    {
+        Services.AddTracedMemoryCache(options =>
+            options.SizeOf = (_, value) => value is Lazy<int> { IsValueCreated: true } lazy ? lazy.Value : bytesBefore
+        );
+        _ = Cache.Set("key", new Lazy<int>(() => 50_000)).Value;
+
+        ((TracedMemoryCache)Cache).CountChanges();
+
+        Assert.InRange(Root.TotalBytes, 50_000, 51_000);
+    }
+
+    [Fact]
+    public void SizeOfThatFailsForALateResult_FailsNoOtherWrite()
+    {
+        Services.AddTracedMemoryCache(options =>
+            options.SizeOf = (_, value) => value is Lazy<byte[]> { IsValueCreated: true } ? -1 : null
+        );
+        _ = Cache.Set("key", new Lazy<byte[]>(() => new byte[50_000])).Value;
+
+        Cache.Set("other", 1);
+
+        Assert.InRange(Root.TotalBytes, 50_000, 52_000);
+        Assert.Equal(["SizeOfFailed"], LoggedEvents);
     }
 
     [Fact]
@@ -98,7 +127,11 @@ public sealed class SizingTests : CacheTest
         var service = new Names { new('x', 10_000) };
         Services.AddSingleton(_ => service).AddSingleton(_ => new List<int>());
 
-        Assert.InRange(BytesOf((service, Cache, typeof(string), new List<int>(1000))), 4000, 4200);
+        Assert.InRange(
+            BytesOf((Provider.GetRequiredService<Names>(), Cache, typeof(string), new List<int>(1000))),
+            4000,
+            4200
+        );
     }
 
     [Fact]
@@ -132,7 +165,10 @@ public sealed class SizingTests : CacheTest
         for (int link = 0; link < 600_000; link++)
             chain = [chain];
 
-        Assert.InRange(BytesOf(chain), 15_000_000, 17_000_000);
+        Cache.Set("key", chain);
+        TickUntil(() => Root.TotalBytes > 1_000_000);
+
+        Assert.InRange(Root.TotalBytes, 15_000_000, 17_000_000);
         Assert.Equal(["SizeUnknown"], LoggedEvents);
     }
 

@@ -1,67 +1,90 @@
 using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Logging;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Charges measured entries, and keeps their charges up to date. Thread-safe.</summary>
+/// <summary>Measures and charges stored entries, and keeps their charges up to date. Thread-safe.</summary>
+/// <remarks>Writes make short walks. The long ones run on the timer, or on the thread pool if they are urgent.</remarks>
 internal sealed class EntryCharger(
     MemoryCacheLedger ledger,
-    IEntryAccess access,
+    EntryStore store,
     EntrySizer sizer,
-    RemeasureQueue remeasures
+    TypeShapes shapes,
+    ILogger logger
 )
 {
     // More than a watched entry needs, so that the queue shrinks while every write adds to it.
     private const int RemeasuresPerWrite = 8;
 
+    // Once it has spent these steps on other entries, a write or a tick of the timer begins no further walk.
+    private const int StepsPerWrite = 4096;
+    private const int StepsPerTick = 250_000;
+
+    // A cache without writes must count its late results too.
+    private const int WritesPerTick = 4096;
+
+    // So many values may be charged far too little while they wait for the thread pool.
+    private const int MaxUrgentWalks = 2;
+
     // A smaller error is not worth a second walk.
     private const int CostToErrorRatio = 16;
 
-    // The walk of a larger value would hold up the write of another key for too long.
+    // To walk a larger value again and again would take too much processor time.
     private const int MaxBytesToWatch = 4 << 20;
 
     // The factors by which the pause of a watched entry grows.
     private const int BackoffAfterDrift = 2;
     private const int BackoffWithoutDrift = 8;
 
-    /// <summary>Charges an entry that has just entered the cache, or drops it. Called between the begin and end of a write.</summary>
-    public void ChargeNew(TracedEntry traced, in Measurement measurement)
+    private readonly RemeasureQueue _shortWalks = new(shapes);
+    private readonly RemeasureQueue _longWalks = new(shapes);
+    private int _urgentWalks;
+
+    /// <summary>Charges a value that has just entered the cache, or drops its entry.</summary>
+    public void ChargeNew(TracedEntry traced, in Declaration declaration)
     {
-        Charge(traced, measurement);
+        if (traced.Entry is not { } entry)
+            return;
+
+        Measurement measurement = sizer.Measure(traced, entry, declaration, WalkBudget.Short);
+        Correct(measurement.Overcharged, StepsPerWrite);
+        Charge(traced, declaration.Value, measurement);
         if (measurement.Sampler is { } sampler && measurement.Cost.Bytes <= MaxBytesToWatch && sampler.ChooseNext())
-            remeasures.Add(new(traced, Sampler: sampler));
+            _shortWalks.Add(new(traced, Sampler: sampler));
+
+        // Writers that outrun the thread pool would break the limit, so they measure their own values.
+        if (!TryFollowUp(traced, measurement.Confidence))
+            Remeasure(traced, WalkBudget.Long());
     }
 
     /// <summary>Measures entries again whose cost may have changed, with the effort that is due for so many writes.</summary>
     public void CatchUp(int writes)
     {
-        if (!remeasures.Advance(writes))
+        if (!_shortWalks.Advance(writes))
             return;
 
-        for (int left = writes * RemeasuresPerWrite; left > 0 && remeasures.TakeReady() is { } item; left--)
+        (int walks, int steps) = (writes * RemeasuresPerWrite, Math.Min(writes * StepsPerWrite, StepsPerTick));
+        while (walks-- > 0 && steps > 0 && _shortWalks.TakeReady() is { } item)
         {
-            bool hasDrifted = Remeasure(item.Traced, awaitsResult: item.Sampler is null);
+            (int spent, bool hasDrifted) = Remeasure(item.Traced, WalkBudget.Short, awaitsResult: item.Sampler is null);
+            steps -= spent;
             if (item.Sampler is null)
                 continue;
 
             if (hasDrifted)
                 item.Sampler.NoteDrift();
-            remeasures.Add(item with { Pause = item.Pause * (hasDrifted ? BackoffAfterDrift : BackoffWithoutDrift) });
+            _shortWalks.Add(item with { Pause = item.Pause * (hasDrifted ? BackoffAfterDrift : BackoffWithoutDrift) });
         }
     }
 
-    /// <summary>Lowers the charges of entries whose objects have turned out to be shared.</summary>
-    /// <remarks>A correction leaves further ones to the queue, which bounds the work of one call.</remarks>
-    public void Correct(Dictionary<TracedEntry, long> overcharged, bool atOnce)
+    public void CatchUpOnTimer()
     {
-        foreach ((TracedEntry other, long bytes) in overcharged)
+        CatchUp(WritesPerTick);
+        _longWalks.Advance(WritesPerTick);
+        for (int steps = StepsPerTick; steps > 0 && _longWalks.TakeReady() is { } item; )
         {
-            if (other.Entry is null || bytes < other.Cost.Bytes / CostToErrorRatio)
-                continue;
-
-            if (atOnce && other.IsCharged)
-                Remeasure(other, awaitsResult: true);
-            else
-                remeasures.Add(new(other));
+            item.Traced.AwaitsLongWalk = false;
+            steps -= Remeasure(item.Traced, WalkBudget.Long()).Steps;
         }
     }
 
@@ -71,42 +94,99 @@ internal sealed class EntryCharger(
             return;
 
         ledger.Release(traced);
-        access.Remove(entry, reason);
+        store.Remove(new Victim(traced, entry, reason));
     }
 
-    // Returns whether the cost has changed by more than a small error.
-    private bool Remeasure(TracedEntry traced, bool awaitsResult)
+    // Lowers the charges of entries whose objects have turned out to be shared, so that nothing is evicted for bytes that
+    // are already paid. What the steps do not cover is left to the queue.
+    private void Correct(Dictionary<TracedEntry, long>? overcharged, int steps)
     {
-        ledger.Seal(traced);
-        EntryCost before = traced.Cost;
-        if (before is { Bytes: 0 } or { Source: SizeSource.Declared } || traced.Entry is not { } entry)
-            return false;
+        if (overcharged is null)
+            return;
 
-        Measurement measurement = sizer.Measure(traced, entry, entry.Value, declaredBytes: null);
+        foreach ((TracedEntry other, long bytes) in overcharged)
+        {
+            if (other.Entry is null || bytes < other.Cost.Bytes / CostToErrorRatio)
+                continue;
+
+            if (steps > 0 && other.IsCharged)
+                steps -= Remeasure(other, WalkBudget.Short).Steps;
+            else
+                _shortWalks.Add(new(other));
+        }
+    }
+
+    private (int Steps, bool HasDrifted) Remeasure(TracedEntry traced, WalkBudget budget, bool awaitsResult = true)
+    {
+        EntryCost before = traced.Cost;
+        if (before.Bytes == 0 || traced.Entry is not { } entry)
+            return default;
+
+        Declaration declaration = sizer.DeclareAgain(entry);
+        Measurement measurement = sizer.Measure(traced, entry, declaration, budget);
+        Correct(measurement.Overcharged, budget.IsLong ? StepsPerTick : 0);
+        traced.HadLongWalk |= budget.IsLong;
+        if (traced.HadLongWalk && measurement.Confidence != Confidence.Final)
+        {
+            PlanLongWalk(traced);
+            return (measurement.Steps, false);
+        }
+
         long drift = Math.Max(
             before.Bytes - measurement.Cost.Bytes,
             measurement.Cost.ExclusiveBytes - before.ExclusiveBytes
         );
-        if (measurement.Overcharged is { } overcharged)
-            Correct(overcharged, atOnce: false);
-        ledger.BeginWrite();
+        Charge(traced, declaration.Value, awaitsResult ? measurement : measurement with { Unfinished = null });
+        if (!TryFollowUp(traced, measurement.Confidence))
+            PlanLongWalk(traced);
+        return (measurement.Steps, drift > before.ExclusiveBytes / CostToErrorRatio);
+    }
+
+    private void Charge(TracedEntry traced, object? value, in Measurement measurement)
+    {
+        if (!ledger.TryCharge(traced, value, measurement.Cost))
+            Drop(traced, EvictionReason.Capacity);
+        else if (measurement.Unfinished is { } unfinished)
+            _shortWalks.Add(new(traced, Unfinished: new WeakReference(unfinished)));
+    }
+
+    // Plans the long walk that a result needs. Returns false if it is urgent, and the thread pool is behind.
+    private bool TryFollowUp(TracedEntry traced, Confidence confidence)
+    {
+        if (confidence == Confidence.Sampled)
+            PlanLongWalk(traced);
+        if (confidence != Confidence.Doubtful)
+            return true;
+
+        if (Interlocked.Increment(ref _urgentWalks) <= MaxUrgentWalks)
+            return ThreadPool.UnsafeQueueUserWorkItem(RunUrgentWalk, traced, preferLocal: false);
+
+        Interlocked.Decrement(ref _urgentWalks);
+        return false;
+    }
+
+    private void PlanLongWalk(TracedEntry traced)
+    {
+        if (traced.AwaitsLongWalk)
+            return;
+
+        traced.AwaitsLongWalk = true;
+        _longWalks.Add(new(traced));
+    }
+
+    private void RunUrgentWalk(TracedEntry traced)
+    {
         try
         {
-            Charge(traced, awaitsResult ? measurement : measurement with { Unfinished = null });
+            Remeasure(traced, WalkBudget.Long());
+        }
+        catch (Exception exception)
+        {
+            logger.CheckFailed(exception);
         }
         finally
         {
-            ledger.EndWrite();
+            Interlocked.Decrement(ref _urgentWalks);
         }
-
-        return drift > before.ExclusiveBytes / CostToErrorRatio;
-    }
-
-    private void Charge(TracedEntry traced, in Measurement measurement)
-    {
-        if (!ledger.TryCharge(traced, measurement.Cost))
-            Drop(traced, EvictionReason.Capacity);
-        else if (measurement.Unfinished is { } unfinished)
-            remeasures.Add(new(traced, Unfinished: new WeakReference(unfinished)));
     }
 }

@@ -3,83 +3,117 @@ using Microsoft.Extensions.Primitives;
 
 namespace MemTrace.Hosting;
 
-/// <summary>An entry that is being set. Its value reaches the real entry at the end, once it has been measured.</summary>
-internal sealed class PendingEntry(ICacheEntry entry, EntryWriter writer) : ICacheEntry
+/// <summary>The user's view of an entry. Its disposal commits the entry, and later changes reach the ledger too.</summary>
+internal sealed class PendingEntry : ICacheEntry
 {
-    private ICacheEntry _entry = entry;
-    private TracedEntry? _traced;
-    private int _generation;
+    private readonly TracedMemoryCache _cache;
+    private readonly ICacheEntry _entry;
+    private readonly ICacheEntry? _linkScope;
+    private readonly TracedEntry _traced;
     private bool _hasValue;
     private bool _isDisposed;
+
+    public PendingEntry(TracedMemoryCache cache, ICacheEntry entry, ICacheEntry? linkScope)
+    {
+        (_cache, _entry, _linkScope, _traced) = (cache, entry, linkScope, new TracedEntry(entry, cache));
+
+        // Most entries get no second token.
+        IList<IChangeToken> tokens = entry.ExpirationTokens;
+        (tokens as List<IChangeToken>)?.Capacity = 1;
+        tokens.Add(_traced);
+    }
 
     public object Key => _entry.Key;
 
     public object? Value
     {
         get;
-        set => (field, _hasValue) = (value, true);
+        set
+        {
+            if (_isDisposed)
+                _cache.Writer.ReplaceValue(_traced, value);
+            (field, _hasValue) = (value, true);
+        }
     }
 
     public DateTimeOffset? AbsoluteExpiration
     {
         get => _entry.AbsoluteExpiration;
-        set => EntryToChange().AbsoluteExpiration = value;
+        set
+        {
+            _entry.AbsoluteExpiration = value;
+            ReorderIfCommitted();
+        }
     }
 
     public TimeSpan? AbsoluteExpirationRelativeToNow
     {
         get => _entry.AbsoluteExpirationRelativeToNow;
-        set => EntryToChange().AbsoluteExpirationRelativeToNow = value;
+        set => _entry.AbsoluteExpirationRelativeToNow = value;
     }
 
     public TimeSpan? SlidingExpiration
     {
         get => _entry.SlidingExpiration;
-        set => EntryToChange().SlidingExpiration = value;
+        set
+        {
+            _traced.LastSeenAt = _cache.Now;
+            _entry.SlidingExpiration = value;
+            ReorderIfCommitted();
+        }
     }
 
     public CacheItemPriority Priority
     {
         get => _entry.Priority;
-        set => EntryToChange().Priority = value;
+        set
+        {
+            _entry.Priority = value;
+            ReorderIfCommitted();
+        }
     }
 
     public long? Size
     {
         get => _entry.Size;
-        set => EntryToChange().Size = value;
+        set => _entry.Size = value;
     }
 
-    public IList<IChangeToken> ExpirationTokens =>
-        _isDisposed ? writer.Access.TokensOf(EntryToSubscribe()) : EntryToSubscribe().ExpirationTokens;
+    public IList<IChangeToken> ExpirationTokens => new UserTokens(_entry.ExpirationTokens);
 
-    public IList<PostEvictionCallbackRegistration> PostEvictionCallbacks => EntryToSubscribe().PostEvictionCallbacks;
-
-    /// <summary>Whether the user has got the list of tokens or callbacks, and so may add to it at any time.</summary>
-    public bool HasSubscriptions { get; private set; }
-
-    /// <summary>Names the entry that gets the value. A lazy value can change options after the disposal.</summary>
-    public void Bind(ICacheEntry target, TracedEntry traced) =>
-        (_entry, _generation, _traced) = (target, traced.Generation, traced);
+    public IList<PostEvictionCallbackRegistration> PostEvictionCallbacks
+    {
+        get
+        {
+            _traced.HasCallbacks = true;
+            return _entry.PostEvictionCallbacks;
+        }
+    }
 
     public void Dispose()
     {
         if (_isDisposed)
             return;
 
-        // An entry without a value is not cached, but its scope for linked entries must end.
         _isDisposed = true;
-        using ICacheEntry created = _entry;
-        if (_hasValue)
-            writer.Commit(this, created);
+        try
+        {
+            if (_hasValue)
+                _cache.Writer.Commit(_traced, _entry, Value);
+            else
+                _traced.NoteReleased();
+        }
+        finally
+        {
+            // An entry without a value is not cached, but its scope for linked entries must end.
+            _entry.Dispose();
+            LinkFilter.Close(_linkScope);
+        }
     }
 
-    private ICacheEntry EntryToChange() =>
-        _traced is null ? _entry : writer.EntryForLateChange(_entry, _traced, _generation);
-
-    private ICacheEntry EntryToSubscribe()
+    private void ReorderIfCommitted()
     {
-        HasSubscriptions = true;
-        return EntryToChange();
+        if (_isDisposed)
+            _cache.Ledger.Reorder(_traced);
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
@@ -6,51 +7,47 @@ using Microsoft.Extensions.Options;
 namespace MemTrace.Hosting;
 
 /// <summary>The real <see cref="MemoryCache"/>, with its entries charged to the trace. Thread-safe.</summary>
-/// <remarks>
-/// It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>. Only writes are
-/// intercepted. Reads run the code of the real cache alone.
-/// </remarks>
-internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
+/// <remarks>It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>.</remarks>
+internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvictable
 {
     // To ask the trace for room costs as much as several writes. So a small eviction goes on for the next writers, up to
     // so many entries and this part of the cache.
     private const int BatchEntries = 64;
     private const int CacheToBatchRatio = 64;
 
-    // A cache without writes must count its late results too.
-    private const int WritesPerCheck = 4096;
-
     private readonly MemoryCacheOptions _options;
     private readonly MemoryPressure _pressure;
-    private readonly IEntryAccess _access;
+    private readonly EntryStore _store;
     private readonly EntryCharger _charger;
-    private readonly EntryWriter _writer;
+    private readonly LinkFilter? _links;
+    private readonly LostEntrySearch? _lostEntries;
 
     public TracedMemoryCache(
         IOptions<MemoryCacheOptions> options,
         IOptions<TracedMemoryCacheOptions> tracing,
         ILoggerFactory loggers,
+        IMeterFactory meters,
+        IServiceProvider services,
+        EarlyChecks checks,
         MemoryTrace root,
         MemoryPressure pressure,
         MemoryCacheRegistration registration,
         CachePlatform platform
     )
-        : base(options, loggers)
+        : base(options.Value, loggers, meters)
     {
         (_options, _pressure) = (options.Value, pressure);
         var logger = new GuardedLogger(loggers);
-        _access = platform.HasKnownInternals
-            ? new DirectEntryAccess(this, _options.TrackLinkedCacheEntries)
-            : new PublicEntryAccess(this);
-        if (!platform.HasKnownInternals)
-            logger.MemoryCacheVersionUnknown(typeof(MemoryCache).Assembly.GetName().Version);
-
         Trace = root.Child(tracing.Value.Name);
-        Ledger = new MemoryCacheLedger(Trace, _access);
+        Ledger = new MemoryCacheLedger(Trace);
+        _links = _options.TrackLinkedCacheEntries ? new LinkFilter() : null;
+        _lostEntries = _options.TrackStatistics ? new LostEntrySearch(this, Ledger) : null;
+        _store = new EntryStore(this, _links, countsLookups: _options.TrackStatistics);
         var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
-        var sizer = new EntrySizer(shapes, Trace, _access, logger);
-        _charger = new EntryCharger(Ledger, _access, sizer, new RemeasureQueue(shapes));
-        _writer = new EntryWriter(this, _access, sizer, _charger, tracing.Value.SizeOf);
+        var singletons = new Singletons(services, registration, shapes);
+        var sizer = new EntrySizer(shapes, singletons, tracing.Value.SizeOf, Trace, logger);
+        _charger = new EntryCharger(Ledger, _store, sizer, shapes, logger);
+        Writer = new EntryWriter(this, _store, sizer, _charger, checks);
         registration.Cache = this;
         pressure.Register(this);
     }
@@ -59,22 +56,55 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 
     public MemoryCacheLedger Ledger { get; }
 
+    public EntryWriter Writer { get; }
+
+    public TimeSpan ScanInterval => _options.ExpirationScanFrequency;
+
     public long EvictableBytes => Ledger.MeasureEvictable(Now);
 
     /// <summary>The time of the cache's clock, in UTC ticks.</summary>
     public long Now => _options.Clock?.UtcNow.UtcTicks ?? DateTime.UtcNow.Ticks;
 
-    ICacheEntry IMemoryCache.CreateEntry(object key) => new PendingEntry(CreateEntry(key), _writer);
+    ICacheEntry IMemoryCache.CreateEntry(object key)
+    {
+        ICacheEntry? linkScope = _links?.Open();
+        try
+        {
+            _links?.NoteParent();
+            return new PendingEntry(this, CreateEntry(key), linkScope);
+        }
+        catch
+        {
+            linkScope?.Dispose();
+            throw;
+        }
+    }
 
-    /// <summary>Counts what tasks, lazy values and growing values have gained since they were set.</summary>
-    public void CountChanges() => _charger.CatchUp(WritesPerCheck);
+    bool IMemoryCache.TryGetValue(object key, out object? value)
+    {
+        ICacheEntry? linkScope = _links?.Open();
+        try
+        {
+            return EntryToken.Read(this, key, out value);
+        }
+        finally
+        {
+            LinkFilter.Close(linkScope);
+        }
+    }
+
+    /// <summary>Counts what writes have left to the timer: late results, large and growing values, and lost entries.</summary>
+    public void CountChanges()
+    {
+        _charger.CatchUpOnTimer();
+        _lostEntries?.RunIfNeeded();
+    }
 
     public long Evict(long bytes)
     {
         long now = Now;
         long batchBytes = Ledger.MeasureEvictable(now) / CacheToBatchRatio;
-        long freed = Ledger.TakeSpare();
-        Trace.Subtract(freed);
+        long freed = 0;
         InlineArray16<Victim> buffer = default;
         Span<Victim> victims = buffer;
         for (int entries = 0; freed < bytes || entries < BatchEntries; entries += victims.Length)
@@ -111,7 +141,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         {
             try
             {
-                _access.Remove(victims[index].Entry, victims[index].Reason);
+                _store.Remove(victims[index]);
             }
             catch
             {

@@ -158,14 +158,7 @@ internal static partial class Log
     )]
     public static partial void HybridCacheHasSecondLevel(this ILogger logger);
 
-    [LoggerMessage(
-        16,
-        LogLevel.Warning,
-        "MemTrace does not know version {Version} of MemoryCache. The limit holds, but writes are slower, "
-            + "and eviction ignores reads and gives the reason Removed. Update MemTrace.Hosting."
-    )]
-    public static partial void MemoryCacheVersionUnknown(this ILogger logger, Version? version);
-
+    // Release 0.5.0 used the id 16.
     [LoggerMessage(
         17,
         LogLevel.Warning,
@@ -173,4 +166,19 @@ internal static partial class Log
             + "If the application keeps most of them anyway, return the value's own size from TracedMemoryCacheOptions.SizeOf."
     )]
     public static partial void ValueTooLarge(this ILogger logger, Type type, long bytes);
+
+    [LoggerMessage(
+        18,
+        LogLevel.Warning,
+        "The size of a cached '{Type}' is a guess, because it refers to a '{Service}', which the application may keep too. "
+            + "Cache plain data without services, requests or lazy loaders, or return its size from TracedMemoryCacheOptions.SizeOf."
+    )]
+    public static partial void SizeGuessed(this ILogger logger, Type type, Type service);
+
+    [LoggerMessage(
+        19,
+        LogLevel.Warning,
+        "TracedMemoryCacheOptions.SizeOf failed for a '{Type}' that is already cached. Its size is estimated instead."
+    )]
+    public static partial void SizeOfFailed(this ILogger logger, Type type, Exception exception);
 }

@@ -8,6 +8,7 @@ internal sealed class PressureMonitor
 {
     private readonly ILogger _logger;
     private volatile Exception? _failure;
+    private bool _isChecking;
 
     public PressureMonitor(
         MemoryTrace trace,
@@ -21,7 +22,7 @@ internal sealed class PressureMonitor
         _logger = logger;
         SourceName = source is null ? limits.Source.ToString() : "Custom";
         bool isRootTheSource = source is null && limits.Source == UsageSource.Trace;
-        source ??= limits.Source switch
+        Source = source ??= limits.Source switch
         {
             UsageSource.GarbageCollector => new GarbageCollectorMemoryUsage(),
             UsageSource.Process => new ProcessMemoryUsage(),
@@ -45,13 +46,47 @@ internal sealed class PressureMonitor
 
     public MemoryPressure Pressure { get; }
 
+    public IMemoryUsageSource Source { get; }
+
     /// <summary>The name of a <see cref="UsageSource"/>, or <c>Custom</c>.</summary>
     public string SourceName { get; }
 
     /// <summary>Why the last check failed, or null.</summary>
     public Exception? Failure => _failure;
 
+    /// <summary>Runs a check, unless one is running.</summary>
     public void Check()
+    {
+        if (!Interlocked.Exchange(ref _isChecking, true))
+            RunClaimedCheck();
+    }
+
+    /// <summary>Starts a check, unless one is running, and waits for its end. It works while the thread pool is busy.</summary>
+    public void CheckInBackground(TimeSpan maxWait)
+    {
+        if (!Interlocked.Exchange(ref _isChecking, true))
+        {
+            try
+            {
+                using AsyncFlowControl detached = ExecutionContext.SuppressFlow();
+                _ = Task.Factory.StartNew(
+                    RunClaimedCheck,
+                    default,
+                    TaskCreationOptions.LongRunning,
+                    TaskScheduler.Default
+                );
+            }
+            catch
+            {
+                Volatile.Write(ref _isChecking, false);
+                throw;
+            }
+        }
+
+        SpinWait.SpinUntil(() => !Volatile.Read(ref _isChecking), maxWait);
+    }
+
+    private void RunClaimedCheck()
     {
         try
         {
@@ -64,6 +99,10 @@ internal sealed class PressureMonitor
             if (_failure is null)
                 _logger.CheckFailed(exception);
             _failure = exception;
+        }
+        finally
+        {
+            Volatile.Write(ref _isChecking, false);
         }
     }
 

@@ -18,6 +18,10 @@ internal sealed class EntryTable
     // Free rows are chained through Links.Newer.
     private int _firstFree = None;
 
+    /// <summary>It may include entries that have just been released.</summary>
+    public IEnumerable<TracedEntry> Entries =>
+        _pages.SelectMany(page => page.Cells).Select(cell => cell.Entry).OfType<TracedEntry>();
+
     public TracedEntry EntryAt(int row) => CellAt(row)!;
 
     public ref Links LinksAt(int row) => ref _pages[row >> PageBits].Links[row & (PageLength - 1)];

@@ -3,16 +3,19 @@ using Microsoft.Extensions.Caching.Memory;
 namespace MemTrace.Hosting;
 
 /// <summary>All charged entries: the expired ones first, then by priority and use. Not thread-safe.</summary>
-internal sealed class EvictionOrder(EntryTable table, IEntryAccess access)
+internal sealed class EvictionOrder(EntryTable table)
 {
     private const int MaxRenewalsPerVictim = 64;
 
-    private readonly EvictionQueue _low = new(table, access);
-    private readonly EvictionQueue _normal = new(table, access);
-    private readonly EvictionQueue _high = new(table, access);
-    private readonly EvictionQueue _pinned = new(table, access);
-    private readonly ExpiryHeap _expiries = new(table, access);
-    private readonly ExpiryHeap _pinnedExpiries = new(table, access);
+    private readonly EvictionQueue _low = new(table);
+    private readonly EvictionQueue _normal = new(table);
+    private readonly EvictionQueue _high = new(table);
+    private readonly EvictionQueue _pinned = new(table);
+    private readonly ExpiryHeap _expiries = new(table);
+    private readonly ExpiryHeap _pinnedExpiries = new(table);
+
+    /// <inheritdoc cref="EntryTable.Entries"/>
+    public IEnumerable<TracedEntry> Entries => table.Entries;
 
     /// <inheritdoc cref="ExpiryHeap.EnsureRoom"/>
     public void EnsureRoom()
@@ -34,18 +37,6 @@ internal sealed class EvictionOrder(EntryTable table, IEntryAccess access)
         HeapOf(entry).Remove(entry);
         QueueOf(entry).Remove(entry);
     }
-
-    /// <summary>Makes a pinned entry evictable.</summary>
-    public void Unpin(TracedEntry entry)
-    {
-        EnsureRoom();
-        Remove(entry);
-        entry.Seal();
-        entry.Priority = CacheItemPriority.Low;
-        Add(entry);
-    }
-
-    public TracedEntry? ChooseAny() => ChooseEvictable() ?? _pinned.ChooseVictim();
 
     public TracedEntry? FindExpiredPinned(long now) => _pinnedExpiries.FindExpired(now, int.MaxValue);
 

@@ -2,16 +2,13 @@ namespace MemTrace.Hosting;
 
 /// <summary>The entries of one priority, oldest first. It never allocates. Not thread-safe.</summary>
 /// <remarks>
-/// This is the second-chance algorithm. A read does not touch the queue, because the real cache notes its time anyway.
+/// This is the second-chance algorithm. A read does not touch the queue, and only sets a flag in its entry.
 /// An entry that reaches the head and has been read goes to the tail.
 /// </remarks>
-internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
+internal sealed class EvictionQueue(EntryTable table)
 {
     // If all entries were read, one search would visit them all. It settles for the least recently used of so many.
     private const int MaxSecondChances = 64;
-
-    // A prime, so that the round steps of a coarse clock give different stamps.
-    private const int StampModulus = 65_521;
 
     // To unlink a row writes to two others that are rarely in the processor's cache. In a batch, these misses overlap.
     private readonly List<int> _removed = new(capacity: 32);
@@ -20,7 +17,7 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
 
     public void Add(TracedEntry entry)
     {
-        entry.UseStamp = StampOf(LastUseOf(entry));
+        entry.WasRead = false;
         Link(_newest, entry.Row);
         Link(entry.Row, EntryTable.None);
     }
@@ -42,12 +39,11 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
         for (int chances = 0; chances < MaxSecondChances && _oldest != EntryTable.None; chances++)
         {
             TracedEntry entry = table.EntryAt(_oldest);
-            long usedAt = LastUseOf(entry);
-            if (StampOf(usedAt) == entry.UseStamp)
+            if (!entry.WasRead)
                 return entry;
 
-            if (usedAt < coldest.UsedAt)
-                coldest = (entry, usedAt);
+            if (entry.LastSeenAt < coldest.UsedAt)
+                coldest = (entry, entry.LastSeenAt);
             Unlink(entry.Row);
             Add(entry);
             if (entry.Row == last)
@@ -86,8 +82,4 @@ internal sealed class EvictionQueue(EntryTable table, IEntryAccess access)
         else
             table.LinksAt(newer).Older = older;
     }
-
-    private static ushort StampOf(long usedAt) => (ushort)(usedAt % StampModulus);
-
-    private long LastUseOf(TracedEntry entry) => access.LastUsedAt(entry.Entry!) ?? 0;
 }

@@ -4,7 +4,7 @@ namespace MemTrace.Hosting;
 
 /// <summary>Finds expired entries without a visit to the others. Times are UTC ticks. Not thread-safe.</summary>
 /// <remarks>A min-heap by deadline. A read moves a sliding deadline unseen, so the top is checked before it is believed.</remarks>
-internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
+internal sealed class ExpiryHeap(EntryTable table)
 {
     private const int Arity = 4;
 
@@ -27,7 +27,7 @@ internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
 
     public void Add(TracedEntry entry)
     {
-        if (access.DeadlineOf(entry.Entry!) is not Deadlines.Never and long deadline)
+        if (entry.Deadline is not TracedEntry.NoDeadline and long deadline)
             Sift(new Slot(entry.Row, deadline), _count++);
     }
 
@@ -54,7 +54,7 @@ internal sealed class ExpiryHeap(EntryTable table, IEntryAccess access)
         for (int renewals = 0; renewals < maxRenewals && _count > 0 && this[0].Deadline <= now; renewals++)
         {
             TracedEntry entry = table.EntryAt(this[0].Row);
-            long deadline = access.DeadlineOf(entry.Entry!);
+            long deadline = entry.Deadline;
             if (deadline <= now)
                 return entry;
             Sift(new Slot(entry.Row, deadline), 0);

@@ -4,25 +4,30 @@ namespace MemTrace.Hosting;
 
 /// <summary>Charges the entries of the memory cache to the trace, and gives up the next one to evict. Thread-safe.</summary>
 /// <remarks>
-/// An entry is charged after it has entered the real cache, and released before it leaves. So a key never has two charged
-/// entries, and the ledger needs no index by key.
+/// An entry is charged after it has entered the real cache, and released when it leaves. Its token reports that, so
+/// the ledger needs no index by key.
 /// <para>
-/// Invariant: the trace holds the totals, the spare bytes, and the bytes that running calls are about to use or subtract.
+/// Invariant: the trace holds the totals, the inherited bytes, and the bytes that running calls are about to use or subtract.
 /// The trace is changed outside of the lock, because that can run user code.
 /// </para>
 /// </remarks>
-internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
+internal sealed class MemoryCacheLedger(MemoryTrace trace)
 {
     private readonly Lock _lock = new();
-    private readonly EvictionOrder _order = new(new EntryTable(), access);
+    private readonly EvictionOrder _order = new(new EntryTable());
     private readonly CostTotals _all = new(isOfPinned: false);
     private readonly CostTotals _pinned = new(isOfPinned: true);
-
-    // The room of replaced entries, which is kept for their successors. It is pooled, because any of several writers of a
-    // key may win. The last writer to finish releases the rest.
-    private long _spareBytes;
-    private int _writers;
+    private long _grownBytes;
     private bool _isClosed;
+
+    /// <summary>The sum of all new room that charges have taken. Releases do not lower it.</summary>
+    public long GrownBytes => Volatile.Read(ref _grownBytes);
+
+    public List<TracedEntry> ListEntries()
+    {
+        lock (_lock)
+            return [.. _order.Entries];
+    }
 
     public (long Entries, long UnsizedEntries, long EstimatedBytes) ReadCounts()
     {
@@ -36,90 +41,65 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
         lock (_lock)
         {
             while (_order.FindExpiredPinned(now) is { } expired)
-            {
-                _order.Unpin(expired);
-                _pinned.Subtract(expired.Cost);
-            }
-
-            return _all.Bytes - _pinned.Bytes + _spareBytes;
+                Move(expired, CacheItemPriority.Low);
+            return _all.Bytes - _pinned.Bytes;
         }
     }
 
-    public void BeginWrite() => Interlocked.Increment(ref _writers);
-
-    public void EndWrite()
-    {
-        bool leavesSpare = Interlocked.Decrement(ref _writers) == 0 && Volatile.Read(ref _spareBytes) != 0;
-
-        // Also with zero: waiting requests then look again, and the new entry is evictable.
-        trace.Subtract(leavesSpare ? TakeUnclaimedSpare() : 0);
-    }
-
-    /// <summary>Charges a cost in place of the entry's present one. It may evict. Called between the begin and end of a write.</summary>
+    /// <summary>Charges a cost in place of the entry's present one, unless the entry has another value by now. It may evict.</summary>
     /// <returns>False if there is no room. A pinned entry is never refused.</returns>
-    public bool TryCharge(TracedEntry entry, in EntryCost cost)
+    public bool TryCharge(TracedEntry entry, object? value, in EntryCost cost)
     {
         long paid = 0;
         try
         {
             // The price can rise meanwhile, if the eviction takes the other holders of a shared object.
-            long missing = CostsItsOwnBytes(entry, cost) ? cost.Bytes : ChargeOrQuote(entry, cost, ref paid);
-            while (missing > 0)
+            while (ChargeOrQuote(entry, value, cost, ref paid) is > 0 and long missing)
             {
-                if (entry.IsPinned)
+                if (entry.Entry?.Priority == CacheItemPriority.NeverRemove)
                     trace.Add(missing);
                 else if (!trace.TryAdd(missing))
-                    return ChargeOrQuote(entry, cost, ref paid) == 0; // Another writer of the key may have left its room.
+                    return false;
                 paid += missing;
-                missing = ChargeOrQuote(entry, cost, ref paid);
             }
 
             return true;
         }
         finally
         {
-            if (paid != 0)
-                trace.Subtract(paid);
+            // Also with zero: waiting requests then look again, and the new entry is evictable.
+            trace.Subtract(paid);
         }
     }
 
-    /// <summary>Takes back an entry's charge as if it were replaced. Called between the begin and end of a write.</summary>
-    /// <returns>Whether the caller may overwrite it. No other writer can until it is charged again.</returns>
-    public bool TryReopen(TracedEntry entry)
+    /// <summary>Follows a change of the entry's priority or expiry.</summary>
+    public void Reorder(TracedEntry entry)
     {
         lock (_lock)
         {
-            if (!entry.IsReusable)
-                return false;
-
-            _spareBytes += Uncharge(entry);
-            entry.NoteReopened();
-            return true;
+            if (entry.IsCharged)
+                Move(entry, entry.Entry!.Priority);
         }
     }
 
-    /// <inheritdoc cref="TracedEntry.Seal"/>
-    public void Seal(TracedEntry entry)
+    /// <summary>Releases an entry that leaves the cache, or passes its room to its successor. A second call does nothing.</summary>
+    public void Release(TracedEntry entry, TracedEntry? successor = null)
     {
-        lock (_lock)
-            entry.Seal();
-    }
+        if (entry.Entry is null)
+            return;
 
-    /// <summary>Releases an entry that leaves the cache. A second call does nothing.</summary>
-    public void Release(TracedEntry entry, bool isReplaced = false)
-    {
         long freed;
         lock (_lock)
         {
             freed = Forget(entry);
-            if (isReplaced)
-                Interlocked.Add(ref _spareBytes, freed); // A fence: either this call or the last writer sees the other.
+            if (successor is { Entry: not null, IsCharged: false })
+            {
+                successor.InheritedBytes += freed;
+                return;
+            }
         }
 
-        if (!isReplaced)
-            trace.Subtract(freed);
-        else if (Volatile.Read(ref _writers) == 0)
-            trace.Subtract(TakeUnclaimedSpare());
+        trace.Subtract(freed);
     }
 
     /// <summary>Forgets the next entries to evict. The caller removes them from the cache, and subtracts the bytes.</summary>
@@ -134,19 +114,12 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
                 if (freed >= neededBytes && freed + victim.Cost.ExclusiveBytes > maxBytes)
                     break;
 
-                victims[count++] = new Victim(victim.Entry!, reason);
+                victims[count++] = new Victim(victim, victim.Entry!, reason);
                 freed += Forget(victim);
             }
         }
 
         return (count, freed);
-    }
-
-    /// <summary>Gives up the room of replaced entries. The caller subtracts the bytes.</summary>
-    public long TakeSpare()
-    {
-        lock (_lock)
-            return Interlocked.Exchange(ref _spareBytes, 0);
     }
 
     /// <summary>Releases all entries, and charges no more.</summary>
@@ -156,36 +129,34 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
         lock (_lock)
         {
             _isClosed = true;
-            while (_order.ChooseAny() is { } entry)
+            foreach (TracedEntry entry in _order.Entries)
                 freed += Forget(entry);
         }
 
         trace.Subtract(freed);
     }
 
-    // This saves a new key one use of the lock. If it is out of date, the excess is refunded.
-    private bool CostsItsOwnBytes(TracedEntry entry, in EntryCost cost) =>
-        entry is { IsCharged: false, Entry: not null } && cost.Shared is null && _spareBytes == 0 && !_isClosed;
-
-    // Returns zero if nothing is left to do, and otherwise the bytes that the caller must still pay.
-    private long ChargeOrQuote(TracedEntry entry, in EntryCost cost, ref long paid)
+    // Returns the bytes that the caller must still pay. With zero, nothing is left to do but to refund what is left of paid.
+    private long ChargeOrQuote(TracedEntry entry, object? value, in EntryCost cost, ref long paid)
     {
         lock (_lock)
         {
+            if (_isClosed)
+                paid += Forget(entry);
+            if (entry.Entry is not { } stored || stored.Value != value)
+                return 0;
+
             _order.EnsureRoom();
-            bool isGone = entry.Entry is null || _isClosed;
-            long price = isGone ? 0 : Exchange(_all, entry.Cost, cost);
-            long funds = paid + _spareBytes;
-            if (funds < price)
+            long price = Exchange(_all, entry.Cost, cost) - entry.InheritedBytes;
+            if (paid < price)
             {
                 Exchange(_all, cost, entry.Cost);
-                (paid, _spareBytes) = (funds, 0);
-                return price - funds;
+                return price - paid;
             }
 
-            (paid, _spareBytes) = (0, funds - price);
-            if (!isGone)
-                NoteCharged(entry, cost);
+            paid -= price;
+            _grownBytes += Math.Max(0, price);
+            NoteCharged(entry, cost);
             return 0;
         }
     }
@@ -200,36 +171,43 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace, IEntryAccess access)
 
     private void NoteCharged(TracedEntry entry, in EntryCost cost)
     {
+        if (!entry.IsCharged)
+            Enqueue(entry, entry.Entry!.Priority);
         if (entry.IsPinned)
             Exchange(_pinned, entry.Cost, cost);
-        if (!entry.IsCharged)
-            _order.Add(entry);
-        entry.Cost = cost;
+        (entry.Cost, entry.InheritedBytes) = (cost, 0);
         foreach (SharedObject shared in cost.Shared.AsSpan())
             shared.WasCharged = true;
     }
 
     private long Forget(TracedEntry entry)
     {
-        long freed = Uncharge(entry);
+        long freed = entry.InheritedBytes - Exchange(_all, entry.Cost, default);
+        if (entry.IsCharged)
+            Dequeue(entry);
         entry.NoteReleased();
         return freed;
     }
 
-    private long Uncharge(TracedEntry entry)
+    private void Move(TracedEntry entry, CacheItemPriority priority)
     {
-        long before = _all.Bytes;
-        _all.Subtract(entry.Cost);
-        if (entry.IsPinned)
-            _pinned.Subtract(entry.Cost);
-        if (entry.IsCharged)
-            _order.Remove(entry);
-        return before - _all.Bytes;
+        _order.EnsureRoom();
+        Dequeue(entry);
+        Enqueue(entry, priority);
     }
 
-    private long TakeUnclaimedSpare()
+    private void Enqueue(TracedEntry entry, CacheItemPriority priority)
     {
-        lock (_lock)
-            return Volatile.Read(ref _writers) == 0 ? TakeSpare() : 0;
+        entry.Priority = priority;
+        _order.Add(entry);
+        if (entry.IsPinned)
+            _pinned.Add(entry.Cost);
+    }
+
+    private void Dequeue(TracedEntry entry)
+    {
+        _order.Remove(entry);
+        if (entry.IsPinned)
+            _pinned.Subtract(entry.Cost);
     }
 }

@@ -2,19 +2,14 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting;
 
-/// <summary>The ledger's record of one entry of the real cache. Once committed, it is changed only under the ledger's lock.</summary>
-/// <remarks>
-/// Every entry pays for each field here: see <see cref="EntrySizer.OverheadBytes"/>. To save an object, the record is also
-/// the list of registrations that <see cref="DirectEntryAccess"/> gives to the real entry.
-/// </remarks>
-internal sealed class TracedEntry(ICacheEntry entry) : List<IDisposable>(capacity: 1), IDisposable
+/// <summary>The ledger's record of one entry of the real cache. Its charge and its place change only under the ledger's lock.</summary>
+/// <remarks>Every entry pays for each field here: see <see cref="EntrySizer.OverheadBytes"/>.</remarks>
+internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : EntryToken(cache)
 {
-    private const byte MaxGeneration = 0x7F;
-    private const byte SealedBit = 0x80;
+    public const long NoDeadline = long.MaxValue;
 
     private volatile ICacheEntry? _entry = entry;
-    private byte _priority = (byte)entry.Priority;
-    private byte _generation;
+    private byte _priority;
 
     // The parts of the cost, with the source in the two low bits. As one struct, they would be padded.
     private long _bytesAndSource;
@@ -30,7 +25,10 @@ internal sealed class TracedEntry(ICacheEntry entry) : List<IDisposable>(capacit
         set => (_bytesAndSource, _shared) = (value.Bytes << 2 | (long)value.Source, value.Shared);
     }
 
-    public bool IsCharged => _bytesAndSource != 0;
+    public override bool IsCharged => _bytesAndSource != 0;
+
+    /// <summary>The room of the entry that it has replaced. It stays in the trace until this one is charged.</summary>
+    public long InheritedBytes { get; set; }
 
     public CacheItemPriority Priority
     {
@@ -40,31 +38,30 @@ internal sealed class TracedEntry(ICacheEntry entry) : List<IDisposable>(capacit
 
     public bool IsPinned => Priority == CacheItemPriority.NeverRemove;
 
-    /// <summary>A hash of the last use that its queue knows of.</summary>
-    public ushort UseStamp { get; set; }
+    /// <summary>Whether the entry has a list of callbacks. To ask the entry would create one, and a task for its removal.</summary>
+    public bool HasCallbacks { get; set; }
+
+    /// <summary>Whether its value has had a long walk, whose result no short one should replace with a guess.</summary>
+    public bool HadLongWalk { get; set; }
+
+    public bool AwaitsLongWalk { get; set; }
 
     /// <summary>Its row in the <see cref="EntryTable"/>, while it is charged.</summary>
     public int Row { get; set; }
 
-    /// <summary>How often an <see cref="Overwrite"/> has reused it.</summary>
-    public int Generation => _generation & MaxGeneration;
-
-    public bool IsReusable => IsCharged && _generation < MaxGeneration;
-
-    /// <summary>Ends its reuse, because something depends on its present value.</summary>
-    public void Seal() => _generation |= SealedBit;
-
-    public void NoteReopened()
+    /// <summary>When the charged entry has expired at the latest, unless it is read before. In UTC ticks.</summary>
+    public long Deadline
     {
-        Cost = default;
-        _generation++;
+        get
+        {
+            (long absolute, long seenAt) = (_entry!.AbsoluteExpiration?.UtcTicks ?? NoDeadline, LastSeenAt);
+            return _entry.SlidingExpiration is { } sliding
+                ? seenAt + Math.Min(absolute - seenAt, sliding.Ticks)
+                : absolute;
+        }
     }
 
-    public void NoteReleased() => (_entry, Cost) = (null, default);
+    public void NoteReleased() => (_entry, Cost, InheritedBytes) = (null, default, 0);
 
-    void IDisposable.Dispose()
-    {
-        if (Entry is { } removed)
-            DirectEntryAccess.ReportRemoval(removed, this);
-    }
+    protected override void OnLeft(EntryToken? successor) => Cache.Ledger.Release(this, (TracedEntry?)successor);
 }

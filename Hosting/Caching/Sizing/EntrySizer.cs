@@ -4,21 +4,27 @@ using Microsoft.Extensions.Logging;
 namespace MemTrace.Hosting;
 
 /// <summary>Finds the cost of an entry: its value, its key and its overhead. Thread-safe.</summary>
-internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAccess access, ILogger logger)
+internal sealed class EntrySizer(
+    TypeShapes shapes,
+    Singletons singletons,
+    Func<object, object?, long?>? sizeOf,
+    MemoryTrace trace,
+    ILogger logger
+)
 {
     /// <summary>
-    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 156 for the
+    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 268 for the
     /// <see cref="TracedEntry"/>, its row and its subscription, and a part of the 12 that an entry with an expiry has in an
     /// <see cref="ExpiryHeap"/>. A test compares these constants with the heap.
     /// </summary>
-    public const int OverheadBytes = 328;
+    public const int OverheadBytes = 440;
 
     /// <summary>More than any machine has, and small enough that sums do not overflow.</summary>
     public const long MaxBytes = 1L << 56;
 
     private const int ListBytes = 88;
     private const int CallbackBytes = 32;
-    private const int TokenBytes = 200;
+    private const int TokenBytes = 160;
     private const int BoxedSliceBytes = 32;
 
     // To find out whether a smaller value is shared would cost more than to count it twice.
@@ -28,55 +34,111 @@ internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAcc
     private readonly Sightings _sightings = new();
     private readonly ObjectWalk?[] _idleWalks = new ObjectWalk[Environment.ProcessorCount];
 
-    /// <summary>Measures a watched entry. If the user has declared the value's bytes, the value is not read.</summary>
-    public Measurement Measure(TracedEntry traced, ICacheEntry entry, object? value, long? declaredBytes)
+    /// <summary>Asks the user for the size of a value that is being set. What the callback throws comes through.</summary>
+    public Declaration Declare(object key, object? value)
     {
-        long overhead = OverheadOf(entry);
-        long? valueBytes = declaredBytes ?? BytesOfLeaf(value);
-        bool isValueKnown = declaredBytes is not null || valueBytes <= MaxBytesOfSmallValue;
-        if (!isValueKnown || BytesOfLeaf(entry.Key) is not { } keyBytes)
-            return MeasureByWalk(traced, entry, value, declaredBytes, overhead);
+        if (sizeOf is null)
+            return new Declaration(value);
 
-        SizeSource source = declaredBytes is null ? SizeSource.Measured : SizeSource.Declared;
-        return new Measurement(new EntryCost(overhead + keyBytes + valueBytes!.Value, null, source));
+        bool isPremature = value is not null && shapes.Of(value).IsUnfinished(value);
+        long? bytes = sizeOf(key, value);
+        if (bytes < 0)
+        {
+            throw new InvalidOperationException(
+                $"TracedMemoryCacheOptions.SizeOf returned {bytes} for a value of type '{value?.GetType()}'. Return zero or more, or null."
+            );
+        }
+
+        return new Declaration(value, bytes > MaxBytes ? MaxBytes : bytes, isPremature);
+    }
+
+    /// <summary>Asks about a cached value. A failure is only logged, because the caller may be the writer of another key.</summary>
+    public Declaration DeclareAgain(ICacheEntry entry)
+    {
+        object? value = entry.Value;
+        try
+        {
+            return Declare(entry.Key, value);
+        }
+        catch (Exception exception)
+        {
+            if (shapes.Of(value ?? entry.Key) is var shape && shape.TryClaimReport())
+                logger.SizeOfFailed(shape.Type, exception);
+            return new Declaration(value);
+        }
+    }
+
+    /// <summary>Measures a stored entry. If the user has declared the value's bytes, the value is not read.</summary>
+    public Measurement Measure(TracedEntry traced, ICacheEntry entry, in Declaration declaration, WalkBudget budget)
+    {
+        long overhead = OverheadOf(traced, entry);
+        object? unfinished = declaration.IsPremature ? declaration.Value : null;
+        try
+        {
+            long? valueBytes = declaration.Bytes ?? BytesOfLeaf(declaration.Value);
+            bool isValueKnown = declaration.Bytes is not null || valueBytes <= MaxBytesOfSmallValue;
+            if (isValueKnown && BytesOfLeaf(entry.Key) is { } keyBytes)
+            {
+                SizeSource source = declaration.Bytes is null ? SizeSource.Measured : SizeSource.Declared;
+                return new Measurement(
+                    new EntryCost(overhead + keyBytes + valueBytes!.Value, null, source),
+                    unfinished
+                );
+            }
+
+            Measurement content = MeasureByWalk(traced, entry, declaration, budget);
+            return Plus(content, overhead) with { Unfinished = content.Unfinished ?? unfinished };
+        }
+        catch (OutOfMemoryException)
+        {
+            // The plain cache would have kept the value. The timer tries again.
+            EntryCost cost = traced.IsCharged ? traced.Cost : new(overhead, null, SizeSource.Incomplete);
+            return new Measurement(cost, Steps: budget.MaxSteps, Confidence: Confidence.Sampled);
+        }
     }
 
     private Measurement MeasureByWalk(
         TracedEntry traced,
         ICacheEntry entry,
-        object? value,
-        long? declaredBytes,
-        long overhead
+        in Declaration declaration,
+        WalkBudget budget
     )
     {
-        if (declaredBytes is { } declared)
+        object? value = declaration.Value;
+        if (declaration.Bytes is { } declared)
         {
-            Measurement key = Walk(traced, entry.Key, value: null);
-            EntryCost cost = key.Cost with { Source = SizeSource.Declared };
-            return Plus(new Measurement(cost, Overcharged: key.Overcharged), overhead + declared);
+            Measurement key = Walk(traced, entry.Key, value: null, budget);
+            return Plus(key with { Cost = key.Cost with { Source = SizeSource.Declared } }, declared);
         }
 
         if (value is ValueType && Slices.Unwrap(value) is var (owner, sliceBytes))
         {
             // A memory manager may keep its bytes outside of the heap.
-            Measurement slice = Walk(traced, entry.Key, owner);
+            Measurement slice = Walk(traced, entry.Key, owner, budget);
             long nativeBytes = owner is Array or string ? 0 : Math.Max(0, sliceBytes - slice.Cost.ExclusiveBytes);
-            return Plus(slice, overhead + BoxedSliceBytes + nativeBytes);
+            return Plus(slice, BoxedSliceBytes + nativeBytes);
         }
 
-        Measurement content = Walk(traced, entry.Key, value);
-        ReportOnce(content.Cost, entry.Key, value);
+        // A sample can be far too high. If it alone refused a value, every later write of that value would fail too.
+        Measurement content = Walk(traced, entry.Key, value, budget);
+        if (content.Confidence != Confidence.Final && content.Cost.Bytes > trace.LowestLimit())
+            return content with { Cost = new(0, null, SizeSource.Incomplete), Confidence = Confidence.Doubtful };
+        if (content.Confidence == Confidence.Doubtful)
+            return content;
+
+        ReportOnce(content, entry.Key, value);
         if (content.Cost.Source != SizeSource.Incomplete)
-            return Plus(content, overhead);
+            return content;
 
         // Size has no fixed unit, but it is the only clue that is left, and HybridCache sets it in bytes.
-        return Plus(content, overhead + Math.Clamp((entry.Size ?? 0) - content.Cost.ExclusiveBytes, 0, MaxBytes));
+        return Plus(content, Math.Clamp((entry.Size ?? 0) - content.Cost.ExclusiveBytes, 0, MaxBytes));
     }
 
-    private void ReportOnce(in EntryCost cost, object key, object? value)
+    private void ReportOnce(in Measurement content, object key, object? value)
     {
+        EntryCost cost = content.Cost;
         bool isTooLarge = cost.Source == SizeSource.Estimated && cost.ExclusiveBytes > trace.LowestLimit();
-        if (!isTooLarge && cost.Source != SizeSource.Incomplete)
+        if (!isTooLarge && cost.Source != SizeSource.Incomplete && content.UnclearService is null)
             return;
 
         object cause = IsLeaf(value) ? key : value!;
@@ -85,6 +147,8 @@ internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAcc
 
         if (isTooLarge)
             logger.ValueTooLarge(cause.GetType(), cost.ExclusiveBytes);
+        else if (content.UnclearService is { } service)
+            logger.SizeGuessed(cause.GetType(), service);
         else
             logger.SizeUnknown(cause.GetType());
     }
@@ -95,23 +159,24 @@ internal sealed class EntrySizer(TypeShapes shapes, MemoryTrace trace, IEntryAcc
             Cost = measurement.Cost with { Bytes = measurement.Cost.Bytes + bytes },
         };
 
-    private static long BytesOfList(int count, int itemBytes) => count == 0 ? 0 : ListBytes + (long)count * itemBytes;
-
-    private long OverheadOf(ICacheEntry entry)
+    private static long OverheadOf(TracedEntry traced, ICacheEntry entry)
     {
-        (int tokens, int callbacks) = access.CountSubscriptions(entry);
-        return OverheadBytes + BytesOfList(tokens, TokenBytes) + BytesOfList(callbacks, CallbackBytes);
+        long userTokens = entry.ExpirationTokens.Count - 1;
+        long callbackBytes = traced.HasCallbacks ? ListBytes + entry.PostEvictionCallbacks.Count * CallbackBytes : 0;
+        return OverheadBytes + userTokens * TokenBytes + callbackBytes;
     }
 
-    private Measurement Walk(TracedEntry traced, object key, object? value)
+    private Measurement Walk(TracedEntry traced, object key, object? value, WalkBudget budget)
     {
         ref ObjectWalk? idle = ref _idleWalks[Thread.GetCurrentProcessorId() % _idleWalks.Length];
-        ObjectWalk walk = Interlocked.Exchange(ref idle, null) ?? new ObjectWalk(shapes, _sharedObjects, _sightings);
+        ObjectWalk walk = Interlocked.Exchange(ref idle, null)
+            ?? new ObjectWalk(shapes, singletons, _sharedObjects, _sightings);
         Measurement measurement = walk.Measure(
             traced,
             key,
             value,
-            IsLeaf(value) ? SizeSource.Measured : SizeSource.Estimated
+            IsLeaf(value) ? SizeSource.Measured : SizeSource.Estimated,
+            budget
         );
         if (walk.IsWorthReusing)
             Volatile.Write(ref idle, walk);

@@ -5,9 +5,15 @@ namespace MemTrace.Hosting;
 /// <param name="Unfinished">A task or <see cref="Lazy{T}"/> in the value whose result is missing from the cost.</param>
 /// <param name="Overcharged">Other entries, with the bytes that they count as their own and that have turned out to be shared.</param>
 /// <param name="Sampler">The sampler of the value's type, if the value can change its size.</param>
+/// <param name="Steps">The work that it took.</param>
+/// <param name="Confidence">Whether a long walk must follow.</param>
+/// <param name="UnclearService">The type of a service in the value, of which it is unknown how much the cache keeps alive.</param>
 internal readonly record struct Measurement(
     EntryCost Cost,
     object? Unfinished = null,
     Dictionary<TracedEntry, long>? Overcharged = null,
-    DriftSampler? Sampler = null
+    DriftSampler? Sampler = null,
+    int Steps = 0,
+    Confidence Confidence = Confidence.Final,
+    Type? UnclearService = null
 );

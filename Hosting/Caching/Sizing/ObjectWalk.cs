@@ -9,21 +9,20 @@ namespace MemTrace.Hosting;
 /// <see cref="SharedObject"/> with all that is behind it, and later walks stop there. Other threads may change the objects
 /// meanwhile: each reference is read once, and the length of an array is fixed.
 /// </remarks>
-internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects, Sightings sightings)
+internal sealed class ObjectWalk(
+    TypeShapes shapes,
+    Singletons singletons,
+    SharedObjects sharedObjects,
+    Sightings sightings
+) : IReferenceVisitor
 {
-    // A step is an object or an array element. After the exact steps, arrays are sampled.
-    private const int ExactSteps = 500_000;
-    private const int MaxSteps = 1_000_000;
-    private const int MinSamples = 128;
+    private const int MinSamples = 64;
 
     // It bounds the recursion.
     private const int MaxArrayDepth = 16;
 
     // The memory of an idle walk is not counted.
     private const int MaxReusedCapacity = 8192;
-
-    // A prime above every array length, so its multiples reach each index once, in a scattered order.
-    private const long SampleStride = 2_654_435_761;
 
     /// <summary>A buffer of this size is worth a record from the start, so that it never counts twice.</summary>
     private const int MinBytesOfTrackedBuffer = 16 * 1024;
@@ -51,7 +50,7 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
 
     public bool IsWorthReusing => _visited.Capacity <= MaxReusedCapacity;
 
-    public Measurement Measure(TracedEntry entry, object key, object? value, SizeSource source)
+    public Measurement Measure(TracedEntry entry, object key, object? value, SizeSource source, WalkBudget budget)
     {
         var start = new State
         {
@@ -59,6 +58,7 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
             Key = key,
             KeyHash = key.GetHashCode(),
             Source = source,
+            Budget = budget,
         };
         Run(start, value);
 
@@ -70,7 +70,15 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
             Run(start with { Overlap = _state.Overlap, Overcharged = _state.Overcharged }, value);
         }
 
-        var result = new Measurement(TakeCost(0), _state.Unfinished, _state.Overcharged, _state.RootShape?.Sampler);
+        var result = new Measurement(
+            TakeCost(0),
+            _state.Unfinished,
+            _state.Overcharged,
+            _state.RootShape?.Sampler,
+            _state.Steps,
+            _state.Confidence,
+            _state.UnclearService
+        );
         _visited.Clear();
         _state = default;
         return result;
@@ -84,14 +92,41 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
 
         _state.Steps++;
         TypeShape shape = shapes.Of(value);
-        if (shape.IsService(value))
+        if (shape.Role != ServiceRole.Data && IsService(value, shape))
             return;
 
-        if ((FindShared(value, shape) ?? TryShare(value, shape)) is { } shared)
-        {
+        if (FindShared(value, shape) is { } shared)
             Hold(value, shape, shared);
-        }
-        else if (shape.IsPersistentNode && _state is { SharedDepth: > 0, NodeDepth: < MaxNodeDepth })
+        else if (!TryShare(value, shape))
+            CountUnshared(value, shape);
+    }
+
+    private bool IsService(object value, TypeShape shape)
+    {
+        if (shape.Role == ServiceRole.Infrastructure || IsSingleton(value, shape))
+            return true;
+
+        bool isPresumed = shape.Role == ServiceRole.Request || singletons.IsPresumed(shape.Type);
+        if (isPresumed || shape.Role == ServiceRole.Scope)
+            _state.UnclearService ??= shape.Type;
+        return isPresumed;
+    }
+
+    private bool IsSingleton(object value, TypeShape shape)
+    {
+        if (singletons.Contains(value))
+            return true;
+        if (_state.HasSearchedSingletons || !shape.TryClaimSearch())
+            return false;
+
+        _state.HasSearchedSingletons = true;
+        singletons.Refresh();
+        return singletons.Contains(value);
+    }
+
+    private void CountUnshared(object value, TypeShape shape)
+    {
+        if (shape.IsPersistentNode && _state is { SharedDepth: > 0, NodeDepth: < MaxNodeDepth })
         {
             CountSubtree(value, shape);
         }
@@ -197,7 +232,9 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         for (int next = first; next < _work.Count; next++)
         {
             (object value, TypeShape shape) = _work[next];
-            if (shape.Reader is null || _state.Steps >= MaxSteps)
+            if (_state.IsOutOfSteps)
+                NoteCutOff();
+            else if (shape.Reader is null)
                 _state.Source = SizeSource.Incomplete;
             else if (shape.IsArray)
                 ReadElements((Array)value, shape.Reader);
@@ -213,29 +250,48 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
     private void ReadElements(Array array, ReferenceReader reader)
     {
         (long length, long read, double bytesPerElement) = (array.LongLength, 0, 0);
+        int top = SampleOrder.TopHeight(length);
         _state.ArrayDepth++;
-        while (read < length && _state.Steps < (read < MinSamples ? MaxSteps : ExactSteps))
+        for (int height = top; read < length && MayReadBatch(read); height--)
         {
-            (long start, long bytesBefore) = (read, _state.NewBytes);
-            for (long end = Math.Min(length, 2 * read + 1); read < end && _state.Steps++ < MaxSteps; read++)
+            (long start, long bytesBefore) = (read, _state.ReachedBytes);
+            for (long node = 0; node << height < length && !_state.IsOutOfSteps; node++)
             {
-                int firstWork = _work.Count;
-                reader(array, IndexOfSample(read, length), this);
-                if (_state.ArrayDepth <= MaxArrayDepth)
-                    Drain(firstWork);
+                long index = SampleOrder.IndexOf(node, height, top);
+                if (index >= length)
+                    break;
+
+                ReadElement(array, index, reader);
+                read++;
             }
 
-            bytesPerElement = start == 0 ? 0 : (double)(_state.NewBytes - bytesBefore) / (read - start);
+            if (start > 0 && read > start)
+                bytesPerElement = (double)(_state.ReachedBytes - bytesBefore) / (read - start);
         }
 
         _state.ArrayDepth--;
+        if (read == length)
+            return;
+
         _state.Bytes += (long)Math.Min(bytesPerElement * (length - read), EntrySizer.MaxBytes - _state.Bytes);
-        if (read < length && _state.Steps >= MaxSteps)
-            _state.Source = SizeSource.Incomplete;
+        _state.IsSampled = true;
+        if (_state.IsOutOfSteps)
+            NoteCutOff();
     }
 
-    private static nint IndexOfSample(long number, long length) =>
-        (nint)(length <= MinSamples ? number : (long)((ulong)number * SampleStride % (ulong)length));
+    private bool MayReadBatch(long read) =>
+        _state.Steps < (read < MinSamples ? _state.Budget.MaxSteps : _state.Budget.ExactSteps);
+
+    private void ReadElement(Array array, long index, ReferenceReader reader)
+    {
+        int firstWork = _work.Count;
+        _state.Steps++;
+        reader(array, (nint)index, this);
+        if (_state.ArrayDepth <= MaxArrayDepth)
+            Drain(firstWork);
+    }
+
+    private void NoteCutOff() => (_state.Source, _state.IsCutOff) = (SizeSource.Incomplete, true);
 
     private void NoteSighting(object value)
     {
@@ -257,49 +313,62 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
     private void Hold(object value, TypeShape shape, SharedObject shared)
     {
         sharedObjects.NoteUse(value, shape, shared, _state.KeyHash);
-        if (!shared.IsApplicationState)
-            _shared.Add(shared);
+        if (shared.IsApplicationState)
+            return;
+
+        _shared.Add(shared);
+        _state.HeldBytes += shared.Cost.Bytes - SharedObject.OverheadBytes;
     }
 
-    private SharedObject? TryShare(object value, TypeShape shape)
+    // Returns whether it has counted the object.
+    private bool TryShare(object value, TypeShape shape)
     {
         if (shape.IsLeaf && shape.BytesOf(value) >= MinBytesOfTrackedBuffer)
         {
-            _state.TrackedBufferBytes += shape.BytesOf(value);
-            return Share(value, shape);
+            Share(value, shape);
+            return true;
         }
 
-        if (FindOtherEntry(value, shape) is not ({ } other, int depth))
-            return null;
+        if (FindOtherEntry(value, shape) is not { Entry: { } other, Depth: int depth } sighting)
+            return false;
 
         // The other entry has also seen all that is inside a shared object. That alone is no reason to split the object.
         bool isSharedSeparately = depth >= _state.SharedDepth && _state.SharedDepth < MaxSharedDepth;
         bool wasSeenWithRoot = _state.IsRootInSharedObject && depth > 0;
         if (!isSharedSeparately || wasSeenWithRoot || shape.IsUnfinished(value))
-            return null;
+            return false;
 
-        SharedObject shared = Share(value, shape);
-        if (depth == 0)
+        if (Share(value, shape) is not { } shared)
+        {
+            // The long walk needs this sighting, which the objects behind it may have displaced.
+            sightings.Add(value, other, sighting.KeyHash, depth);
+        }
+        else if (depth == 0)
         {
             long bytes = shape.IsPersistentNode ? shared.ReachableBytes : shared.Cost.Bytes;
             CollectionsMarshal.GetValueRefOrAddDefault(_state.Overcharged ??= [], other, out _) += bytes;
-            _state.Overlap.Note(other, shape);
+            _state.Overlap.Note(other, shape, bytes - SharedObject.OverheadBytes);
         }
 
-        return shared;
+        return true;
     }
 
-    private (TracedEntry? Entry, int Depth) FindOtherEntry(object value, TypeShape shape) =>
+    private Sightings.Sighting FindOtherEntry(object value, TypeShape shape) =>
         sightings.Find(value) is { } sighting && sighting.KeyHash != _state.KeyHash
-            ? (sighting.Entry, sighting.Depth)
-            : (_state.Overlap.PresumedHolderOf(shape), 0);
+            ? sighting
+            : new() { Entry = _state.Overlap.PresumedHolderOf(shape) };
 
-    private SharedObject Share(object value, TypeShape shape)
+    private SharedObject? Share(object value, TypeShape shape)
     {
         _state.SharedDepth++;
         Mark start = CountAtOnce(value, shape);
         _state.SharedDepth--;
-        return sharedObjects.Add(value, shape, SplitOff(start));
+        if (!_state.MayMakeRecords)
+            return null;
+
+        SharedObject shared = sharedObjects.Add(value, shape, SplitOff(start));
+        Hold(value, shape, shared);
+        return shared;
     }
 
     // A later version of the collection may keep only this subtree. Without a record, it would pay for it again.
@@ -308,7 +377,7 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         _state.NodeDepth++;
         Mark start = CountAtOnce(node, shape);
         _state.NodeDepth--;
-        if (_state.Bytes - start.Bytes >= MinBytesOfSubtree)
+        if (_state.MayMakeRecords && _state.Bytes - start.Bytes >= MinBytesOfSubtree)
             _shared.Add(sharedObjects.Add(node, shape, SplitOff(start)));
     }
 
@@ -339,13 +408,18 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         public TracedEntry Entry;
         public object Key;
         public int KeyHash;
+        public WalkBudget Budget;
         public SizeSource Source;
+        public bool IsSampled;
+        public bool IsCutOff;
+        public bool HasSearchedSingletons;
+        public Type? UnclearService;
         public TypeShape? RootShape;
         public bool IsRootInSharedObject;
 
         // Of the entry, and of the shared objects that are being measured.
         public long Bytes;
-        public long TrackedBufferBytes;
+        public long HeldBytes;
         public int Steps;
         public int Sightings;
         public int ArrayDepth;
@@ -355,7 +429,18 @@ internal sealed class ObjectWalk(TypeShapes shapes, SharedObjects sharedObjects,
         public object? Unfinished;
         public Dictionary<TracedEntry, long>? Overcharged;
 
-        /// <summary>The bytes that no other entry is known to have.</summary>
-        public readonly long NewBytes => Bytes + TrackedBufferBytes;
+        /// <summary>With the shared objects. An element outside of a sample holds no record, so it must be paid in full.</summary>
+        public readonly long ReachedBytes => Bytes + HeldBytes;
+
+        public readonly bool IsOutOfSteps => Steps >= Budget.MaxSteps;
+
+        public readonly Confidence Confidence =>
+            Budget.IsLong ? Confidence.Final
+            : IsCutOff ? Confidence.Doubtful
+            : IsSampled ? Confidence.Sampled
+            : Confidence.Final;
+
+        /// <summary>A shared object keeps its first size, so that must not be one which a long walk is about to correct.</summary>
+        public readonly bool MayMakeRecords => Confidence != Confidence.Doubtful;
     }
 }

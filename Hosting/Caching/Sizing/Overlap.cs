@@ -18,8 +18,12 @@ internal struct Overlap
     public readonly TracedEntry? PresumedHolderOf(TypeShape shape) => IsFound && shape == _shape ? _other : null;
 
     /// <summary>Notes an object that the other entry has counted as its own.</summary>
-    public void Note(TracedEntry other, TypeShape shape)
+    public void Note(TracedEntry other, TypeShape shape, long bytes)
     {
+        // A record for each small item would cost more than to count the items twice.
+        if (bytes < SharedObject.OverheadBytes)
+            return;
+
         // A few string literals say nothing about the other strings, and each version of a tree has new nodes.
         if (shape.IsLeaf || shape.IsPersistentNode || IsFound)
             return;

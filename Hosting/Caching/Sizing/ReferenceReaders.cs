@@ -6,8 +6,13 @@ using System.Runtime.InteropServices;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Passes the references in an object, or in the array element at an index, to <see cref="ObjectWalk.Visit"/>.</summary>
-internal delegate void ReferenceReader(object owner, nint index, ObjectWalk walk);
+/// <summary>Passes the references in an object, or in the array element at an index, to a visitor.</summary>
+internal delegate void ReferenceReader(object owner, nint index, IReferenceVisitor visitor);
+
+internal interface IReferenceVisitor
+{
+    void Visit(object? value);
+}
 
 /// <summary>Compiles a <see cref="ReferenceReader"/> for a type.</summary>
 /// <remarks><see cref="FieldInfo.GetValue"/> would box every struct, and can run the user's static constructors.</remarks>
@@ -19,8 +24,8 @@ internal static class ReferenceReaders
         var method = new DynamicMethod(
             $"Read{type.Name}",
             returnType: null,
-            [typeof(object), typeof(nint), typeof(ObjectWalk)],
-            typeof(ObjectWalk).Module,
+            [typeof(object), typeof(nint), typeof(IReferenceVisitor)],
+            typeof(IReferenceVisitor).Module,
             skipVisibility: true
         );
         ILGenerator il = method.GetILGenerator();
@@ -84,8 +89,8 @@ internal static class ReferenceReaders
 
         il.Emit(OpCodes.Ldind_Ref);
         il.Emit(OpCodes.Ldarg_2);
-        il.Emit(OpCodes.Call, new Action<object?, ObjectWalk>(Visit).Method);
+        il.Emit(OpCodes.Call, new Action<object?, IReferenceVisitor>(Visit).Method);
     }
 
-    private static void Visit(object? value, ObjectWalk walk) => walk.Visit(value);
+    private static void Visit(object? value, IReferenceVisitor visitor) => visitor.Visit(value);
 }

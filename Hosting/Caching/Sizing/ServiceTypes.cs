@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MemTrace.Hosting;
 
-/// <summary>The types and objects at which a walk stops, because they live on without the cache. Immutable.</summary>
+/// <summary>Finds the <see cref="ServiceRole"/> of a type. Immutable.</summary>
 internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
 {
     // Most of these lead to the whole process.
@@ -35,7 +35,6 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
         typeof(JsonSerializerOptions),
         typeof(JsonTypeInfo),
         typeof(HttpMessageHandler),
-        typeof(HttpContext),
         typeof(IKeyedServiceProvider),
         typeof(IConfigurationRoot),
         typeof(ILogger),
@@ -48,26 +47,25 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
     private readonly HashSet<Type> _singletons =
     [
         .. services
-            .Where(service =>
-                service is { Lifetime: ServiceLifetime.Singleton, IsKeyedService: false, ImplementationInstance: null }
-            )
-            .Select(service => service.ImplementationType ?? service.ServiceType)
-            .Where(type => !IsGeneralPurpose(type)),
+            .Where(service => service.Lifetime == ServiceLifetime.Singleton)
+            .Select(service =>
+                (service.IsKeyedService ? service.KeyedImplementationType : service.ImplementationType)
+                ?? service.ServiceType
+            ),
     ];
 
-    private readonly ILookup<Type, object> _instances = services
-        .Select(service =>
-            service.IsKeyedService ? service.KeyedImplementationInstance : service.ImplementationInstance
-        )
-        .OfType<object>()
-        .ToLookup(instance => instance.GetType());
+    public ServiceRole RoleOf(Type type)
+    {
+        if (type.IsAssignableTo(typeof(IServiceScope)) && type.Assembly == typeof(ServiceProvider).Assembly)
+            return ServiceRole.Scope;
+        if (type.IsAssignableTo(typeof(HttpContext)))
+            return ServiceRole.Request;
+        if (Array.Exists(s_infrastructure, type.IsAssignableTo))
+            return ServiceRole.Infrastructure;
 
-    /// <summary>The objects that are registered themselves. Others of their type may be plain data.</summary>
-    public object[] InstancesOf(Type type) => [.. _instances[type]];
-
-    public bool Contains(Type type) =>
-        _singletons.Contains(type) || Array.Exists(s_infrastructure, type.IsAssignableTo);
-
-    // One dictionary that is registered as a singleton says nothing about the others.
-    private static bool IsGeneralPurpose(Type type) => type.IsArray || type.Namespace?.Split('.')[0] == nameof(System);
+        bool isOfOpenGeneric = type.IsGenericType && _singletons.Contains(type.GetGenericTypeDefinition());
+        return isOfOpenGeneric || _singletons.Any(type.IsAssignableTo)
+            ? ServiceRole.PossibleSingleton
+            : ServiceRole.Data;
+    }
 }

@@ -29,16 +29,15 @@ internal sealed class Sightings
         ref Sighting slot = ref SlotOf(identity);
 
         // What a walk finds first is nearer to the root, and stands for more bytes.
-        if (slot.Entry != entry || slot.Generation != entry.Generation)
-            slot = new Sighting(entry, entry.Generation, identity, keyHash, depth);
+        if (slot.Entry != entry)
+            slot = new Sighting(entry, identity, keyHash, depth);
     }
 
     private ref Sighting SlotOf(int identity) => ref _slots[Scatter(identity) >> (32 - IndexBits)];
 
     /// <param name="Entry">The entry that was measured.</param>
-    /// <param name="Generation">Which of its values that was.</param>
     /// <param name="Identity">The object's identity hash.</param>
     /// <param name="KeyHash">The hash of the entry's key.</param>
     /// <param name="Depth">How many shared objects lay between the entry and the object.</param>
-    public readonly record struct Sighting(TracedEntry? Entry, int Generation, int Identity, int KeyHash, int Depth);
+    public readonly record struct Sighting(TracedEntry? Entry, int Identity, int KeyHash, int Depth);
 }

@@ -7,23 +7,26 @@ namespace MemTrace.Hosting;
 /// <summary>What a walk needs to know about the objects of one type. Thread-safe.</summary>
 internal sealed class TypeShape
 {
+    private const int FirstSearches = 4;
+    private const int MillisecondsBetweenSearches = 5000;
+
     private readonly long _objectBytes;
 
     // Zero unless the type is an array.
     private readonly int _elementBytes;
     private readonly bool _isTask;
-    private readonly bool _isServiceType;
-    private readonly object[] _services;
 
     // The field of a Lazy<T> that is null once the value exists.
     private readonly FieldInfo? _lazyState;
     private WeakReference? _singleton;
     private bool _isReported;
+    private long _searches;
+    private long _nextSearchAt;
 
     public TypeShape(Type type, ServiceTypes services, bool mayCompile)
     {
         (Type, IsCollectible) = (type, type.IsCollectible);
-        (_isServiceType, _services) = (services.Contains(type), services.InstancesOf(type));
+        Role = services.RoleOf(type);
         _isTask = type.IsAssignableTo(typeof(Task));
         FieldInfo[] fields = mayCompile ? [.. HeapLayout.FieldsOf(type)] : [];
         _lazyState = Array.Find(fields, IsLazyState);
@@ -35,19 +38,19 @@ internal sealed class TypeShape
             type.IsValueType ? HeapLayout.OfField(type) : fields.Sum(field => HeapLayout.OfField(field.FieldType))
         );
 
-        if (RuntimeFeature.IsDynamicCodeSupported && mayCompile)
+        if (mayCompile)
         {
             IsLeaf = element is null
                 ? !fields.Any(field => HeapLayout.HasReferences(field.FieldType))
                 : !HeapLayout.HasReferences(element);
-            Reader = IsLeaf ? null : ReferenceReaders.Compile(type);
+            Reader = IsLeaf ? null : CompileReader(type);
         }
         else
         {
             // Native AOT keeps no reliable list of fields.
             IsLeaf = type == typeof(string) || IsKnownScalar(element ?? type);
             if (type.IsAssignableTo(typeof(object[])))
-                Reader = static (array, index, walk) => walk.Visit(((object?[])array)[index]);
+                Reader = static (array, index, visitor) => visitor.Visit(((object?[])array)[index]);
         }
     }
 
@@ -71,16 +74,17 @@ internal sealed class TypeShape
     /// <summary>Null for a leaf, and if the references cannot be read.</summary>
     public ReferenceReader? Reader { get; }
 
-    /// <summary>Whether the object belongs to the application, so that a value which refers to it does not pay for it.</summary>
-    public bool IsService(object value)
-    {
-        foreach (object service in _services)
-        {
-            if (service == value)
-                return true;
-        }
+    public ServiceRole Role { get; }
 
-        return _isServiceType;
+    /// <summary>Whether an unknown object of the type is worth a new search for singletons. After a few, it is probably data.</summary>
+    public bool TryClaimSearch()
+    {
+        long now = Environment.TickCount64;
+        if (_searches >= FirstSearches && now < _nextSearchAt)
+            return false;
+
+        (_searches, _nextSearchAt) = (_searches + 1, now + MillisecondsBetweenSearches);
+        return true;
     }
 
     /// <summary>The bytes of the object itself.</summary>
@@ -102,6 +106,10 @@ internal sealed class TypeShape
 
     /// <summary>Succeeds once, so that the log names a type once.</summary>
     public bool TryClaimReport() => !_isReported && !Interlocked.Exchange(ref _isReported, true);
+
+    // The Native AOT compiler recognizes the guard only if it stands alone.
+    private static ReferenceReader? CompileReader(Type type) =>
+        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Compile(type) : null;
 
     private static bool IsLazyState(FieldInfo field) =>
         field is { Name: "_state", DeclaringType: { IsGenericType: true } owner }

@@ -3,25 +3,53 @@ using Microsoft.Extensions.Internal;
 
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>A write may reuse the entry that its key has. That must not show.</summary>
-public sealed class OverwriteTests : CacheTest
+/// <summary>Entries that are replaced, or changed after they are set.</summary>
+public sealed class EntryChangeTests : CacheTest
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly Clock _clock = new();
 
-    public OverwriteTests() => Services.AddMemoryCache(options => options.Clock = _clock);
+    public EntryChangeTests() => Services.AddMemoryCache(options => options.Clock = _clock);
+
+    [Theory]
+    [InlineData(CacheItemPriority.Normal, CacheItemPriority.NeverRemove, 1)]
+    [InlineData(CacheItemPriority.NeverRemove, CacheItemPriority.Normal, 0)]
+    public void LatePriority_DecidesTheEviction(CacheItemPriority first, CacheItemPriority late, int kept)
+    {
+        ICacheEntry entry = ((IMemoryCache)Cache).CreateEntry("key").SetValue(1).SetPriority(first);
+        entry.Dispose();
+
+        entry.Priority = late;
+
+        Assert.Equal((1 - kept) * Root.TotalBytes, ((IEvictable)Cache).EvictableBytes);
+        ((IEvictable)Cache).Evict(long.MaxValue);
+        Assert.Equal(kept, Cache.Count);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void LateExpiry_MakesAPinnedEntryEvictable(bool slides)
+    {
+        ICacheEntry entry = Write(1).SetPriority(CacheItemPriority.NeverRemove);
+
+        _ = slides ? entry.SetSlidingExpiration(s_minute) : entry.SetAbsoluteExpiration(_clock.Now + s_minute);
+
+        Assert.Equal(0, ((IEvictable)Cache).EvictableBytes);
+        _clock.Now += s_minute;
+        Assert.Equal(Root.TotalBytes, ((IEvictable)Cache).EvictableBytes);
+    }
 
     [Fact]
-    public void RepeatedWrites_AllocateNoRecords()
+    public void LateValue_IsServedAndCharged_UnlessItsEntryWasReplaced()
     {
-        Cache.Set("key", "first");
-        Cache.Set("key", "second");
-        long before = GC.GetAllocatedBytesForCurrentThread();
+        (ICacheEntry replaced, ICacheEntry current) = (Write(1), Write(2));
 
-        for (int write = 0; write < 1000; write++)
-            Cache.Set("key", "value");
+        current.Value = new byte[10_000];
+        replaced.Value = new byte[50_000];
 
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 200_000);
+        Assert.Same(current.Value, Cache.Get("key"));
+        Assert.InRange(Root.TotalBytes, 10_000, 11_000);
     }
 
     [Theory]
@@ -45,34 +73,12 @@ public sealed class OverwriteTests : CacheTest
     }
 
     [Fact]
-    public void OldValueThatExpiresDuringTheWrite_DoesNotTakeTheNewOneAlong()
+    public void LateChange_AffectsOnlyTheValueOfItsOwnWrite()
     {
-        var key = new ObservedKey();
-        Cache.Set<object>(key, "old", _clock.Now + s_minute);
-
-        // The first hash is for the lookup, and the second for the measurement.
-        key.OnNextHash = () =>
-            key.OnNextHash = () =>
-            {
-                _clock.Now += s_minute;
-                Assert.Null(Cache.Get(key));
-            };
-        Cache.Set(key, "new");
-
-        Assert.Null(key.OnNextHash);
-        Assert.Equal("new", Cache.Get(key));
-    }
-
-    [Theory]
-    [InlineData(1)]
-    [InlineData(127)]
-    [InlineData(256)]
-    public void LateChange_AffectsOnlyTheValueOfItsOwnWrite(int laterWrites)
-    {
-        ICacheEntry[] entries = [.. Enumerable.Range(0, laterWrites + 1).Select(Write)];
+        ICacheEntry[] entries = [Write(0), Write(1)];
 
         entries[0].AbsoluteExpiration = _clock.Now;
-        Assert.Equal(laterWrites, Cache.Get("key"));
+        Assert.Equal(1, Cache.Get("key"));
         entries[^1].AbsoluteExpiration = _clock.Now;
         Assert.Null(Cache.Get("key"));
     }
@@ -103,9 +109,12 @@ public sealed class OverwriteTests : CacheTest
         Assert.Equal("old", Cache.Get("key"));
     }
 
-    [Fact]
-    public void RacingWrites_LeaveEachKeyChargedForItsLastValue()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RacingWrites_LeaveEachKeyChargedForItsLastValue(bool tracksStatistics)
     {
+        Services.AddMemoryCache(options => options.TrackStatistics = tracksStatistics);
         Services.AddTracedMemoryCache(WholeCost.IsArrayLength);
         Root.LimitBytes = 5000;
         MemoryCache cache = Cache;
@@ -117,6 +126,7 @@ public sealed class OverwriteTests : CacheTest
                 cache.Remove(number % 3);
         });
 
+        TickUntil(() => ((TracedMemoryCache)cache).Ledger.ReadCounts().Entries == cache.Count);
         Assert.Equal(cache.Keys.Sum(key => cache.Get<byte[]>(key)!.Length), Root.TotalBytes);
     }
 
@@ -131,17 +141,5 @@ public sealed class OverwriteTests : CacheTest
         public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch;
 
         DateTimeOffset ISystemClock.UtcNow => Now;
-    }
-
-    private sealed class ObservedKey
-    {
-        public Action? OnNextHash { get; set; }
-
-        public override int GetHashCode()
-        {
-            (Action? action, OnNextHash) = (OnNextHash, null);
-            action?.Invoke();
-            return 1;
-        }
     }
 }
