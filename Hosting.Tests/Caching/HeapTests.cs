@@ -16,19 +16,26 @@ public sealed class HeapTests : CacheTest
     {
         using var source = new CancellationTokenSource();
         Cache.Set("first", 0);
-        long before = GC.GetTotalMemory(forceFullCollection: true);
 
-        for (int key = 0; key < 50_000; key++)
+        // What an earlier test has left may be freed during one of the batches.
+        double median = Enumerable.Range(0, 5).Select(HeapToTraceRatioOf).Order().ElementAt(2);
+
+        Assert.InRange(median, 0.8, 1.15);
+
+        double HeapToTraceRatioOf(int batch)
         {
-            using ICacheEntry entry = ((IMemoryCache)Cache).CreateEntry($"user:{key}").SetValue(key);
-            if (hasCallback)
-                entry.RegisterPostEvictionCallback((_, _, _, _) => { });
-            if (hasToken)
-                entry.AddExpirationToken(new CancellationChangeToken(source.Token));
-        }
+            (double heap, long traced) = (GC.GetTotalMemory(forceFullCollection: true), Root.TotalBytes);
+            for (int key = 0; key < 10_000; key++)
+            {
+                using ICacheEntry entry = ((IMemoryCache)Cache).CreateEntry($"user:{batch}:{key}").SetValue(key);
+                if (hasCallback)
+                    entry.RegisterPostEvictionCallback((_, _, _, _) => { });
+                if (hasToken)
+                    entry.AddExpirationToken(new CancellationChangeToken(source.Token));
+            }
 
-        double heap = GC.GetTotalMemory(forceFullCollection: true) - before;
-        Assert.InRange(heap / Root.TotalBytes, 0.8, 1.15);
+            return (GC.GetTotalMemory(forceFullCollection: true) - heap) / (Root.TotalBytes - traced);
+        }
     }
 
     [Fact]

@@ -74,6 +74,18 @@ public sealed class LargeValueTests : CacheTest
     }
 
     [Fact]
+    public void FastLateResultsWithLongChains_StayNearTheLimit()
+    {
+        Root.LimitBytes = 5_000_000;
+
+        for (int key = 0; key < 12; key++)
+            _ = Cache.Set(key, new Lazy<LinkedList<int>>(() => new(Enumerable.Range(0, 50_000)))).Value;
+        TickUntil(() => Cache.Count <= 2);
+
+        Assert.InRange(Root.PeakBytes, 2_400_000, 5_000_000);
+    }
+
+    [Fact]
     public void LargeListUnderTwoKeys_NeedsItsRoomOnce()
     {
         Root.LimitBytes = 6_000_000;

@@ -23,8 +23,10 @@ internal sealed class EntryCharger(
     // A cache without writes must count its late results too.
     private const int WritesPerTick = 4096;
 
-    // So many values may be charged far too little while they wait for the thread pool.
-    private const int MaxUrgentWalks = 2;
+    // Values are charged far too little while their urgent walks wait, so writers must not outrun the thread pool. At this
+    // backlog a writer makes the long walk of its own value, and at the larger one also that of a late result.
+    private const int MaxBacklogForNewValue = 2;
+    private const int MaxBacklogForChangedValue = 4;
 
     // A smaller error is not worth a second walk.
     private const int CostToErrorRatio = 16;
@@ -51,10 +53,7 @@ internal sealed class EntryCharger(
         Charge(traced, declaration.Value, measurement);
         if (measurement.Sampler is { } sampler && measurement.Cost.Bytes <= MaxBytesToWatch && sampler.ChooseNext())
             _shortWalks.Add(new(traced, Sampler: sampler));
-
-        // Writers that outrun the thread pool would break the limit, so they measure their own values.
-        if (!TryFollowUp(traced, measurement.Confidence))
-            Remeasure(traced, WalkBudget.Long());
+        FollowUp(traced, measurement.Confidence, MaxBacklogForNewValue);
     }
 
     /// <summary>Measures entries again whose cost may have changed, with the effort that is due for so many writes.</summary>
@@ -124,8 +123,8 @@ internal sealed class EntryCharger(
 
         Declaration declaration = sizer.DeclareAgain(entry);
         Measurement measurement = sizer.Measure(traced, entry, declaration, budget);
-        Correct(measurement.Overcharged, budget.IsLong ? StepsPerTick : 0);
         traced.HadLongWalk |= budget.IsLong;
+        Correct(measurement.Overcharged, budget.IsLong ? StepsPerTick : 0);
         if (traced.HadLongWalk && measurement.Confidence != Confidence.Final)
         {
             PlanLongWalk(traced);
@@ -137,8 +136,7 @@ internal sealed class EntryCharger(
             measurement.Cost.ExclusiveBytes - before.ExclusiveBytes
         );
         Charge(traced, declaration.Value, awaitsResult ? measurement : measurement with { Unfinished = null });
-        if (!TryFollowUp(traced, measurement.Confidence))
-            PlanLongWalk(traced);
+        FollowUp(traced, measurement.Confidence, MaxBacklogForChangedValue);
         return (measurement.Steps, drift > before.ExclusiveBytes / CostToErrorRatio);
     }
 
@@ -150,19 +148,17 @@ internal sealed class EntryCharger(
             _shortWalks.Add(new(traced, Unfinished: new WeakReference(unfinished)));
     }
 
-    // Plans the long walk that a result needs. Returns false if it is urgent, and the thread pool is behind.
-    private bool TryFollowUp(TracedEntry traced, Confidence confidence)
+    private void FollowUp(TracedEntry traced, Confidence confidence, int maxBacklog)
     {
         if (confidence == Confidence.Sampled)
             PlanLongWalk(traced);
         if (confidence != Confidence.Doubtful)
-            return true;
+            return;
 
-        if (Interlocked.Increment(ref _urgentWalks) <= MaxUrgentWalks)
-            return ThreadPool.UnsafeQueueUserWorkItem(RunUrgentWalk, traced, preferLocal: false);
-
-        Interlocked.Decrement(ref _urgentWalks);
-        return false;
+        if (Interlocked.Increment(ref _urgentWalks) <= maxBacklog)
+            ThreadPool.UnsafeQueueUserWorkItem(RunUrgentWalk, traced, preferLocal: false);
+        else
+            RunUrgentWalk(traced);
     }
 
     private void PlanLongWalk(TracedEntry traced)

@@ -16,10 +16,9 @@ internal sealed class EarlyChecks(PressureMonitor monitor, IOptions<MemTraceOpti
     public void NoteGrowth(long grownBytes)
     {
         long dueAt = Volatile.Read(ref _nextReadingAt);
-        if (
-            grownBytes - dueAt < 0
-            || Interlocked.CompareExchange(ref _nextReadingAt, grownBytes + BytesBetweenReadings, dueAt) != dueAt
-        )
+        bool isDue = grownBytes - dueAt >= 0;
+        long nextAt = grownBytes + BytesBetweenReadings;
+        if (!isDue || Interlocked.CompareExchange(ref _nextReadingAt, nextAt, dueAt) != dueAt)
             return;
 
         try
