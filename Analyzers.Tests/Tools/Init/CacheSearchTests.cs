@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
 
 namespace MemTrace.Analyzers.Tests.Tools.Init;
@@ -13,6 +14,7 @@ public sealed class CacheSearchTests
     [InlineData("Page? Get(int id) => _pages[id] is { } page ? page : null;", "Get")]
     [InlineData("Task<Page> Get(int id) => Task.FromResult(Find(id)); private Page Find(int id) => _pages[id];", "Get")]
     [InlineData("IEnumerable<Page> From(int id) { foreach (var (_, page) in _pages) yield return page; }", "From")]
+    [InlineData("IEnumerable<Page> All() => _pages.Values;", "All")]
     [InlineData("Page Load(int id) { var page = new Page([]); _pages.Add(id, page); return page; }", "Load")]
     [InlineData("Page Get(int id) => _pages[id]; public Page Get(string text) => new([]);", "Get(int)")]
     [InlineData("int Read(int id) => Find(id).Data[0]; private Page Find(int id) => _pages[id];", "Find")]
@@ -23,6 +25,7 @@ public sealed class CacheSearchTests
     [InlineData("Page Create(int id) => new(new byte[_pages[id].Data.Length]);")]
     [InlineData("Page? Next(int id) => _pages.Remove(id, out var page) ? page : null;")]
     [InlineData("Page Get(int id) => Get(id + 1);")]
+    [InlineData("Page Wrap(int id, Page page) { _pages.Add(id, page); return new(page.Data); }")]
     public void MemberThatReturnsSomethingElse_GetsNoLine(string member) =>
         Assert.Empty(LinesOf(Class("PageCache", member)));
 
@@ -204,7 +207,7 @@ public sealed class CacheSearchTests
         );
 
     [Fact]
-    public void GeneralInterface_GetsNoLine_AndItsCallersAreStillFollowed()
+    public async Task GeneralInterface_GetsNoLine_AndItsCallersAreStillFollowed()
     {
         var others = Enumerable
             .Range(1, 4)
@@ -224,6 +227,29 @@ public sealed class CacheSearchTests
         Assert.Contains(CacheSources.MapOf(CacheSources.Load(source)).Caches.Single().Holders, holder =>
             holder.Name == "Sender._outbox"
         );
+
+        var project = CacheSources.Load(source);
+        var check = await TargetResult.CheckAsync(new InitPlan([project]).ApplyTo(project));
+        Assert.Equal("F:Sender._outbox", Assert.Single(check.Findings, finding => finding.IsWarningOrError).Holder);
+    }
+
+    [Fact]
+    public void ReleaseThatAGeneralInterfaceLacks_IsAComment()
+    {
+        var others = Enumerable
+            .Range(1, 4)
+            .Select(n => $"public class Sink{n} : ISink {{ public void Release(Page page) {{ }} }}");
+        var source = """
+            public class Page { public byte[] Data = []; public int Users; }
+            public interface ISink { void Release(Page page); }
+            public class Pager(Page[] pages) : ISink
+            {
+                public Page Pin(int id) { pages[id].Users++; return pages[id]; }
+                public void Release(Page page) => page.Users--;
+            }
+            """;
+
+        Assert.Contains("# ReleasesMemory ; Pager.Release ; #page", LinesOf(source + string.Concat(others)));
     }
 
     private static string Class(string name, string member) =>

@@ -15,7 +15,8 @@ internal static class ContractChanges
     /// <param name="member">The member, for the names of its parameters.</param>
     /// <param name="toRepeat">The part of the base's contract that the member must not omit.</param>
     /// <param name="mayAdd">More than the base says may be said.</param>
-    public static ImmutableArray<ContractChange> Between(MemberContract own, MemberContract inherited, ISymbol member, MemberContract toRepeat, bool mayAdd)
+    /// <param name="mayLend">The member may lend although its base does not.</param>
+    public static ImmutableArray<ContractChange> Between(MemberContract own, MemberContract inherited, ISymbol member, MemberContract toRepeat, bool mayAdd, bool mayLend)
     {
         var changes = ImmutableArray.CreateBuilder<ContractChange>();
         Compare("member", "", MarksOf(own), MarksOf(inherited), MarksOf(toRepeat));
@@ -55,7 +56,8 @@ internal static class ContractChanges
 
             foreach (var added in ownMarks)
             {
-                if (!mayAdd && Find(inheritedMarks, added.Kind) is null && ChangesDuties(added.Kind, target))
+                var isAllowed = mayAdd || (mayLend && added.Kind == MemoryAttributeKind.Lends);
+                if (!isAllowed && Find(inheritedMarks, added.Kind) is null && ChangesDuties(added.Kind, target))
                     changes.Add(new ContractChange("[" + Text(added) + "]" + of + " is added", target, null));
             }
         }

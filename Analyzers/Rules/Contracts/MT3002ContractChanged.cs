@@ -82,7 +82,9 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
         var toRepeat = canBeMarked && !IsExplicit(member, inherited) ? MemoryContracts.WithoutLines(inherited) : MemberContract.None;
         // Another project's line for a base class asks nothing of an interface that a derived class adds here.
         var isAnnotatedElsewhere = !canBeFixed && contracts.HasImportedLine(member) && MemoryContracts.WithoutLines(member) == MemberContract.None;
-        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, toRepeat, mayAdd: !canBeMarked || isAnnotatedElsewhere);
+        // A line can name the one cache among the implementations of a general interface. Holders are followed through that interface.
+        var mayLend = MemoryContracts.WithoutLines(member) == MemberContract.None;
+        var changes = ContractChanges.Between(own, contracts.Stated(inherited), member, toRepeat, mayAdd: !canBeMarked || isAnnotatedElsewhere, mayLend);
         if (changes.IsEmpty)
             return null;
 

@@ -1,25 +1,26 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Tool.Discovery;
 
 /// <summary>An output that returns what a cache keeps. See <see cref="Proposal"/> for the two sentences.</summary>
-internal sealed record Lender(Output Output, Payload Payload, string Reason, string? Doubt)
+internal sealed record Lender(Output Output, string Reason, string? Doubt)
 {
     public INamedTypeSymbol Cache => Output.Method.ContainingType;
 
     public bool IsSure => Doubt is null;
+
+    /// <summary>It gets a line if the solution has no sure lender.</summary>
+    public bool IsNextBest { get; init; }
 }
 
 /// <summary>Finds the members that return cached values.</summary>
-/// <remarks>
-/// A sure lender needs three things. Its value comes from a collection of its class. That value has a buffer. And the class shows a
-/// <see cref="CacheSigns">sign</see> of being a cache, without which it may be any table.
-/// </remarks>
 internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSigns signs)
 {
+    private readonly LenderJudge _judge = new(code, payloads, signs);
+
     public IEnumerable<Lender> Find()
     {
         var lenders = WithoutNesting([
@@ -27,17 +28,8 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         ]);
         return lenders.Exists(lender => lender.IsSure)
             ? lenders
-            : lenders.Select(lender => IsNextBest(lender) ? lender with { Doubt = null } : lender);
+            : lenders.Select(lender => lender.IsNextBest ? lender with { Doubt = null } : lender);
     }
-
-    /// <summary>Without a cache of buffers, the memory goes to a cache of objects that lead to buffers, or to a bounded one of any values.</summary>
-    private bool IsNextBest(Lender lender) =>
-        lender.Output.HasKey
-        && signs.OfClass(lender.Cache) is { Strength: SignStrength.Strong } sign
-        && (lender.Payload == Payload.Indirect || (sign.IsBounded && HasOpenSize(lender.Output.Type)));
-
-    private bool HasOpenSize(ITypeSymbol value) =>
-        code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
 
     /// <summary>
     /// The analyzer takes a lent object for an entry, and starts no flow at that object's own lenders. So a member that returns a
@@ -66,11 +58,12 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             from method in type.GetMembers().OfType<IMethodSymbol>()
             where MayLend(method)
             from output in Output.AllOf(method)
-            let value = ValueOf(output)
+            let values = _judge.ValuesOf(output)
             let returnsAnotherCache = code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
-            where value.Payload != Payload.None && !returnsAnotherCache
+            where values[0].Payload != Payload.None && !returnsAnotherCache
             from field in reads.Behind(output).OrderByDescending(field => signs.Of(type, field)?.Strength).Take(1)
-            select Judge(output, field, value.Type, value.Payload)
+            where !Rents(output, reads) && !IsFactory(output, field)
+            select _judge.Judge(output, field, values)
         )
             .OfType<Lender>()
             .ToList();
@@ -112,43 +105,32 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource)
         && !Vocabulary.Removal.IsIn(method.Name);
 
-    /// <summary>For a generic class, the largest value that it is used with.</summary>
-    private (ITypeSymbol Type, Payload Payload) ValueOf(Output output)
+    /// <summary>It always makes a new object, in a class that only has a cache, and that cache has no buffers for the object to wrap.</summary>
+    private bool IsFactory(Output output, ISymbol field)
     {
-        var substituted =
-            from use in signs.UsesOf(output.Method.ContainingType)
-            from method in use.Type.GetMembers(output.Method.Name).OfType<IMethodSymbol>()
-            where SymbolEqualityComparer.Default.Equals(method.OriginalDefinition, output.Method)
-            select output.In(method).Type;
-        return substituted
-            .Append(output.Type)
-            .Select(type => (Type: type, Payload: payloads.In(type)))
-            .MaxBy(value => value.Payload);
+        var makesObject =
+            output.Parameter is null
+            && code.BodyOf(output.Method)
+                .OfType<IReturnOperation>()
+                .All(exit => exit.ReturnedValue?.Syntax is BaseObjectCreationExpressionSyntax);
+        var storesOtherObjects =
+            ReadThrough.ValueOf(code, Slot.TypeOf(field)) is { Kind: ShapeKind.Object } stored
+            && payloads.In(stored.Type) < Payload.Buffer;
+        return makesObject && storesOtherObjects && signs.OfClass(output.Method.ContainingType) is null;
     }
 
-    /// <summary>Null if the evidence is too weak even for a comment.</summary>
-    private Lender? Judge(Output output, ISymbol field, ITypeSymbol value, Payload payload)
+    /// <summary>A pool removes what it returns, and takes it back later. A cache that reuses free pages also looks pages up in a dictionary.</summary>
+    private bool Rents(Output output, StorageReads reads)
     {
-        var owner = output.Method.ContainingType;
-        var sign = signs.Of(owner, field);
-        var forLine = signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer;
-        var forComment = sign?.Strength == SignStrength.Strong ? Payload.Possible : Payload.Indirect;
-        var doubts = new List<string>();
-        if (sign is null)
-            doubts.Add("Enable it if that collection is a cache.");
-        var isBulk = sign is { ImpliesBulk: true } && (payload >= Payload.Indirect || HasOpenSize(value));
-        if (payload < forLine && !isBulk)
-            doubts.Add("Enable it if these values are large.");
-        if (!output.HasKey)
-            doubts.Add("It takes no key. Enable it if the values stay in the cache.");
-        if (doubts.Count > 1 || payload < forComment)
-            return null;
-
-        var name = (ResultTypes.Awaited(value) ?? value)
-            .WithNullableAnnotation(NullableAnnotation.None)
-            .ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
-        var reason =
-            $"'{owner.Name}' returns '{name}' from '{field.Name}'{(sign is null ? "" : $", and {sign.Text}")}.";
-        return new(output, payload, reason, doubts.SingleOrDefault());
+        var takesBack = output
+            .Method.ContainingType.GetMembers()
+            .OfType<IMethodSymbol>()
+            .Where(method => IsVisible(method) && Vocabulary.Recycling.IsIn(method.Name))
+            .SelectMany(method => method.Parameters)
+            .Any(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, output.Type));
+        var hasDictionary = SolutionCode
+            .FieldsOf(output.Method.ContainingType)
+            .Any(field => ReadThrough.ValueOf(code, field.Type) is { HasCollection: false });
+        return takesBack && !hasDictionary && reads.MayRemove(output);
     }
 }

@@ -56,8 +56,19 @@ internal static class CacheSearch
     private static Proposal AtBaseMember(Proposal proposal, SolutionCode code)
     {
         var parent = BaseMembers.Of(proposal.Member).FirstOrDefault(member => code.ProjectOf(member) is not null);
-        if (parent is null || proposal.Kind == Counts || IsGeneral(parent.ContainingType, code))
+        if (parent is null || proposal.Kind == Counts)
             return proposal;
+        if (IsGeneral(parent.ContainingType, code))
+        {
+            // An implementation may lend, but must not release an argument if its base does not (MT3002).
+            return proposal is { Kind: Releases, Target: IParameterSymbol }
+                ? proposal with
+                {
+                    Doubt = $"Enable it together with a line for '{MemberWords.Of(parent)}'.",
+                }
+                : proposal;
+        }
+
         var target = proposal.ParameterIndex < 0 ? parent : ((IMethodSymbol)parent).Parameters[proposal.ParameterIndex];
         return AtBaseMember(proposal with { Target = target }, code);
     }

@@ -25,36 +25,91 @@ internal sealed class Payloads(SolutionCode code)
     /// <summary>Beyond that, nearly every object leads to some buffer.</summary>
     private const int MaxDepth = 3;
 
-    private readonly Dictionary<(Shape, int), bool> _hasBuffer = [];
+    /// <summary>An entry may know its cache, its lock and its neighbors.</summary>
+    private const int MaxCollaborators = 3;
 
-    public Payload In(ITypeSymbol type) =>
-        code.Shapes.Of(type).Contents().Select(part => Of(part.Shape)).DefaultIfEmpty().Max();
+    private readonly Dictionary<(Shape, int), ISymbol?> _buffers = [];
 
-    private Payload Of(Shape value) =>
+    public Payload In(ITypeSymbol type) => Of(type).Payload;
+
+    public CachedValue Of(ITypeSymbol type)
+    {
+        // Of equal parts the last one is named, because a value comes after its key.
+        var (payload, evidence) = ContentsOf(type).Reverse().Select(Of).DefaultIfEmpty().MaxBy(part => part.Payload);
+        return new(type, payload, evidence ?? type);
+    }
+
+    /// <summary>Whether each object with payload in the value does work, as a connection does, so that its buffers are only tools.</summary>
+    public bool IsService(ITypeSymbol value) =>
+        ContentsOf(value).Where(part => Of(part).Payload >= Payload.Indirect).ToList() is [_, ..] parts
+        && parts.TrueForAll(part => CollaboratorsOf(part).Count() > MaxCollaborators);
+
+    /// <summary>Whether it has only methods, as a decoder does. What it returns is then new.</summary>
+    public bool IsStateless(Shape value) =>
+        value is { Kind: ShapeKind.Object, Parts: [], Type: INamedTypeSymbol { IsGenericType: false } }
+        && !DataOf(value.Type).Any()
+        && In(value.Type) == Payload.None;
+
+    private (Payload Payload, ISymbol? Evidence) Of(Shape value) =>
         value switch
         {
-            _ when HasBuffer(value, depth: 1) => Payload.Buffer,
-            { Kind: ShapeKind.Bytes, Type.Name: nameof(FileStream) } => Payload.None,
-            { Kind: ShapeKind.Bytes, Type: IArrayTypeSymbol or { Name: nameof(Stream) } } => Payload.Indirect,
-            _ when HasBuffer(value, MaxDepth) => Payload.Indirect,
-            { Kind: ShapeKind.Any or ShapeKind.Text } => Payload.Possible,
-            _ when code.Shapes.Has(value, ShapeKind.Bytes, depth: 1) => Payload.Possible,
-            _ => Payload.None,
+            _ when (BufferIn(value, depth: 1) ?? BufferInContentOf(value)) is { } buffer => (Payload.Buffer, buffer),
+            { Kind: ShapeKind.Bytes, Type.Name: nameof(FileStream) } => default,
+            { Kind: ShapeKind.Bytes, Type: IArrayTypeSymbol or { Name: nameof(Stream) } } => (
+                Payload.Indirect,
+                value.Type
+            ),
+            _ when BufferIn(value, MaxDepth) is { } buffer => (Payload.Indirect, buffer),
+            { Kind: ShapeKind.Any or ShapeKind.Text } => (Payload.Possible, value.Type),
+            _ when code.Shapes.Has(value, ShapeKind.Bytes, depth: 1) => (Payload.Possible, value.Type),
+            _ => default,
         };
 
-    private bool HasBuffer(Shape value, int depth) =>
-        _hasBuffer.GetOrCompute((value, depth), _ =>
-            IsBuffer(value) || IsPicture(value) || (depth > 0 && HasBufferInside(value.Type, depth - 1))
-        );
+    /// <summary>The type of a buffer, or the member that has one. Null if there is none.</summary>
+    private ISymbol? BufferIn(Shape value, int depth) => _buffers.GetOrCompute((value, depth), _ => IsBuffer(value)
+            || IsPicture(value)
+                ? value.Type
+            : depth > 0 ? BufferIn(value, depth - 1) ?? BufferInside(value.Type, depth - 1)
+            : null);
 
-    private bool HasBufferInside(ITypeSymbol type, int depth)
+    private ISymbol? BufferInside(ITypeSymbol type, int depth)
     {
         var data = DataOf(type).ToList();
-        var parts = data.Select(member => Slot.TypeOf(member)!)
-            .Concat(type.IsAbstract && code.Shapes.HasSource(type) ? code.Shapes.SubtypesOf(type) : []);
-        return data.Exists(IsNamedBuffer)
-            || parts.SelectMany(part => code.Shapes.Of(part).Contents()).Any(part => HasBuffer(part.Shape, depth));
+        var subtypes = type.IsAbstract && code.Shapes.HasSource(type) ? code.Shapes.SubtypesOf(type) : [];
+        return data.Find(IsNamedBuffer) ?? MainBuffer(data.Concat(subtypes), depth);
     }
+
+    /// <summary>A record around a <c>Body</c> stands for that object, however it keeps its bytes.</summary>
+    private ISymbol? BufferInContentOf(Shape value) =>
+        MainBuffer(DataOf(value.Type).Where(member => Vocabulary.Content.Is(member.Name)), MaxDepth - 1);
+
+    private ISymbol? MainBuffer(IEnumerable<ISymbol> membersOrTypes, int depth) =>
+        (
+            from outer in membersOrTypes
+            from part in ContentsOf(outer as ITypeSymbol ?? Slot.TypeOf(outer)!)
+            let buffer = BufferIn(part, depth)
+            where buffer is not null
+            select buffer is ITypeSymbol ? outer : buffer
+        ).MaxBy(member => Vocabulary.Content.IsIn(member.Name) || Vocabulary.Value.IsIn(member.Name));
+
+    /// <summary>The kinds of objects that it keeps to itself. A record exposes its parts.</summary>
+    private IEnumerable<Shape> CollaboratorsOf(Shape value) =>
+        DataOf(value.Type)
+            .OfType<IFieldSymbol>()
+            .Where(field =>
+                field
+                    is {
+                        DeclaredAccessibility: not Accessibility.Public,
+                        AssociatedSymbol: null,
+                        Type.IsReferenceType: true
+                    }
+            )
+            .Select(field => code.Shapes.Of(field.Type))
+            .Where(other => other.Kind is ShapeKind.Object or ShapeKind.Library)
+            .Distinct();
+
+    private IEnumerable<Shape> ContentsOf(ITypeSymbol type) =>
+        code.Shapes.Of(type).Contents().Select(part => part.Shape);
 
     /// <summary><c>Stream Body</c> or <c>T[] Data</c>: the name says what the type leaves open.</summary>
     private bool IsNamedBuffer(ISymbol member) =>

@@ -34,15 +34,20 @@ internal sealed class ReadThrough(SolutionCode code)
             .Where(use => ValueOf(code, use.Table?.Type) == value)
             .Select(use => use.Name)
             .ToHashSet();
-        return uses.Overlaps(["TryGetValue", "ContainsKey", "GetOrAdd"])
-            && uses.Overlaps(["Add", "TryAdd", "GetOrAdd"]);
+        var testsKey = uses.Overlaps(["TryGetValue", "ContainsKey", "GetOrAdd"]);
+        var readsValue = uses.Overlaps(["TryGetValue", "Item", "GetOrAdd"]);
+        return testsKey && readsValue && uses.Overlaps(["Add", "TryAdd", "GetOrAdd"]);
     }
 
     private static (IOperation? Table, string Name) UseOf(IOperation step) =>
         step switch
         {
             IInvocationOperation call => (call.Instance, call.TargetMethod.Name),
-            IAssignmentOperation { Target: IPropertyReferenceOperation element } => (element.Instance, "Add"),
+            IPropertyReferenceOperation { Parent: IAssignmentOperation store } element when store.Target == element => (
+                element.Instance,
+                "Add"
+            ),
+            IPropertyReferenceOperation { Property.IsIndexer: true } element => (element.Instance, "Item"),
             _ => (null, ""),
         };
 }

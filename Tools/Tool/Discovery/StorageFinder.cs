@@ -38,6 +38,8 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
         code.Shapes.Of(type) switch
         {
             _ when IsPool(type) => false,
+            { Kind: ShapeKind.Container, Parts: [var element] }
+                when payloads.IsStateless(ReadThrough.ValueOf(code, type) ?? element) => false,
             { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
             { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
                 || type.AllInterfaces.Any(face => face.Name == "IDictionary"),

@@ -24,11 +24,17 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
             _ => null,
         };
 
-    public IEnumerable<ISymbol> Behind(Output output) =>
-        Graphs
-            .Closure(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload))
-            .Select(StorageAt)
-            .OfType<ISymbol>();
+    public IEnumerable<ISymbol> Behind(Output output) => AllOriginsOf(output).Select(StorageAt).OfType<ISymbol>();
+
+    /// <summary>Whether the value can be one that was removed from a collection.</summary>
+    public bool MayRemove(Output output) =>
+        AllOriginsOf(output)
+            .Select(value => value is IArgumentOperation ? value.Parent : value)
+            .OfType<IInvocationOperation>()
+            .Any(call => Vocabulary.Removal.IsIn(call.TargetMethod.Name));
+
+    private IEnumerable<IOperation> AllOriginsOf(Output output) =>
+        Graphs.Closure(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload));
 
     private ISymbol? StorageAt(IOperation value)
     {
@@ -98,6 +104,8 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
 
     private IEnumerable<IOperation> AssignedTo(ISymbol variable, IEnumerable<IOperation> body)
     {
+        // The caller has an argument already, so storing it does not make it a value from the cache.
+        var isInput = variable is IParameterSymbol { RefKind: not RefKind.Out };
         return body.Select(ValueIn).OfType<IOperation>();
 
         IOperation? ValueIn(IOperation step) =>
@@ -113,11 +121,11 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
 
                 // _pages[id] = page; return page;
                 IAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } element } store
-                    when IsIn(store.Value) => element.Instance,
+                    when !isInput && IsIn(store.Value) => element.Instance,
 
                 // _pages.Add(id, page); return page;
                 IInvocationOperation { Arguments: [_, var inserted, ..] } call
-                    when IsIn(inserted.Value) && Inserts(call) => call.Instance,
+                    when !isInput && IsIn(inserted.Value) && Inserts(call) => call.Instance,
 
                 // found.Add(_pages[id]); return found;
                 IInvocationOperation { Instance: { } list, Arguments: [.., var added] } call

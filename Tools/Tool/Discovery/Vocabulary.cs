@@ -18,12 +18,16 @@ internal sealed partial class Vocabulary(string alternatives)
     public static Vocabulary Removal { get; } =
         new("remove|delete|evict|victim|take|pop|dequeue|drain|rent|detach|free|clear|purge");
 
+    public static Vocabulary Recycling { get; } = new("return|recycle|free");
+
     public static Vocabulary Release { get; } = new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
 
     /// <summary>Members that have a few bytes at most.</summary>
     public static Vocabulary Identifier { get; } = new("hash|id|key|digest|sha|checksum|signature|salt|path|name");
 
     public static Vocabulary Content { get; } = new("data|body|content|buffer|payload|pixel");
+
+    public static Vocabulary Value { get; } = new("value");
 
     public static Vocabulary StorageUnit { get; } = new("page|block|chunk|sector|tile|blob");
 
@@ -36,6 +40,9 @@ internal sealed partial class Vocabulary(string alternatives)
     /// <summary>Numbers that rise and fall by lengths, but are not the amount of memory in use.</summary>
     public static Vocabulary OtherAmount { get; } =
         new("pos|position|offset|index|start|end|cursor|remaining|left|available|free|disk|bit|window|credit");
+
+    /// <summary>Whether the name is only one of the words.</summary>
+    public bool Is(string name) => Word().Count(name) == 1 && IsIn(name);
 
     public bool IsIn(string name) =>
         _pattern.IsMatch(string.Join(' ', Word().Matches(name).Select(word => word.Value)).ToLowerInvariant());

@@ -1,0 +1,86 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Discovery;
+
+/// <summary>Decides whether an output that comes from a collection gets a line, a comment or nothing.</summary>
+/// <remarks>
+/// A line needs three things. The value is data with a buffer. The member looks it up by a key, or enumerates the values. And the
+/// class shows a <see cref="CacheSigns">sign</see> of being a cache, without which it may be any table.
+/// </remarks>
+internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSigns signs)
+{
+    /// <summary>The largest first. A generic class has one for each type that the solution puts into it.</summary>
+    public List<CachedValue> ValuesOf(Output output)
+    {
+        var substituted =
+            from use in signs.UsesOf(output.Method.ContainingType)
+            from method in use.Type.GetMembers(output.Method.Name).OfType<IMethodSymbol>()
+            where SymbolEqualityComparer.Default.Equals(method.OriginalDefinition, output.Method)
+            let type = output.In(method).Type
+            where type is not ITypeParameterSymbol && !SymbolEqualityComparer.Default.Equals(type, output.Type)
+            select type;
+        var used = substituted
+            .Distinct<ITypeSymbol>(SymbolEqualityComparer.Default)
+            .Select(payloads.Of)
+            .OrderByDescending(value => value.Payload)
+            .ToList();
+
+        // Code outside the solution may put larger values into it.
+        var declared = payloads.Of(output.Type);
+        return used is [var largest, ..] && largest.Payload >= declared.Payload ? used : [declared];
+    }
+
+    /// <summary>Null if the evidence is too weak even for a comment.</summary>
+    public Lender? Judge(Output output, ISymbol field, List<CachedValue> values)
+    {
+        var (owner, value) = (output.Method.ContainingType, values[0]);
+        var sign = signs.Of(owner, field);
+        var objection = ObjectionTo(values, owner, sign);
+        var doubts = new List<string>();
+        if (sign is null)
+            doubts.Add("Enable it if that collection is a cache.");
+        if (objection is not null || !IsBulk(value, owner, sign))
+            doubts.Add(objection ?? "Enable it if these values are large.");
+        var enumeratesCachedData =
+            doubts.Count == 0 && code.Shapes.Of(output.Type) is { IsLazy: true, IsBuffer: false };
+        if (!output.HasKey && !enumeratesCachedData)
+            doubts.Add("It takes no key. Enable it if the values stay in the cache.");
+        var forComment = sign?.Strength == SignStrength.Strong ? Payload.Possible : Payload.Indirect;
+        if (doubts.Count > 1 || value.Payload < forComment)
+            return null;
+
+        var reason =
+            $"'{owner.Name}' returns '{value.Name}' from '{field.Name}'{(sign is null ? "" : $", and {sign.Text}")}.";
+        return new(output, $"{reason} Payload: '{value.PayloadName}'.", doubts.SingleOrDefault())
+        {
+            IsNextBest = objection is null && IsNextBest(output, value),
+        };
+    }
+
+    /// <summary>Why a line would mostly be about other things than data. Null if it would not.</summary>
+    private string? ObjectionTo(List<CachedValue> values, INamedTypeSymbol owner, CacheSign? sign)
+    {
+        // One line applies to all uses of a generic class.
+        var largest = values.FindAll(value => value.Payload == values[0].Payload || IsBulk(value, owner, sign));
+        if (largest.Count < values.Count - largest.Count)
+            return $"That is true of only {largest.Count} of its {values.Count} value types. Prefer a line for the member that returns those.";
+        return largest.TrueForAll(value => payloads.IsService(value.Type))
+            ? "That object looks like a service. Enable it if it is mostly data."
+            : null;
+    }
+
+    private bool IsBulk(CachedValue value, INamedTypeSymbol owner, CacheSign? sign) =>
+        sign is { ImpliesBulk: true }
+            ? value.Payload >= Payload.Indirect || HasOpenSize(value.Type)
+            : value.Payload >= (signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer);
+
+    /// <summary>Without a cache of buffers, the memory goes to a cache of objects that lead to buffers, or to a bounded one of any values.</summary>
+    private bool IsNextBest(Output output, CachedValue value) =>
+        output.HasKey
+        && signs.OfClass(output.Method.ContainingType) is { Strength: SignStrength.Strong } sign
+        && (value.Payload == Payload.Indirect || (sign.IsBounded && HasOpenSize(output.Type)));
+
+    private bool HasOpenSize(ITypeSymbol value) =>
+        code.Shapes.Of(value).Layers.Any(part => part.Kind is ShapeKind.Any or ShapeKind.Text);
+}
