@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
 using MemTrace.Tour.Sdk;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -117,7 +118,8 @@ public sealed class BaselineTests : IDisposable
     [Theory]
     [InlineData("class Mine { }")]
     [InlineData("[assembly: System.CLSCompliant(true)]")]
-    [InlineData("<<<<<<< HEAD")]
+    [InlineData("#pragma warning disable")]
+    [InlineData("/* open")]
     public async Task Leaves_a_file_with_other_content_alone(string content)
     {
         File.WriteAllText(BaselinePath, content);
@@ -125,6 +127,37 @@ public sealed class BaselineTests : IDisposable
 
         Assert.Contains("has more than SuppressMessage", Assert.Throws<BadInputException>(() => Write(target)).Message);
         Assert.Equal(content, File.ReadAllText(BaselinePath));
+    }
+
+    [Fact]
+    public async Task Names_a_merge_conflict_with_its_line()
+    {
+        const string Content = "// Known warnings\n<<<<<<< HEAD\n=======\n>>>>>>> topic\n";
+        File.WriteAllText(BaselinePath, Content);
+        var target = await LeaksAsync("net10.0", "A");
+
+        Assert.Contains(
+            "has a merge conflict at line 2",
+            Assert.Throws<BadInputException>(() => Write(target)).Message
+        );
+        Assert.Equal(Content, File.ReadAllText(BaselinePath));
+    }
+
+    [Fact]
+    public async Task Shows_the_warnings_that_it_newly_accepts()
+    {
+        Write(await LeaksAsync("net10.0", "Old"));
+
+        var result = Write(await LeaksAsync("net10.0", "Old", "New")) with { Folder = Folder };
+
+        Assert.Matches(
+            @"^Added to the baseline:\n  App/Reader.cs\(2,\d+\): MT2001: .*\n\n",
+            TextOf(output => new TextReport(output, Folder, hasColors: false).Finish(result, listsUndecided: false))
+        );
+        Assert.Contains(
+            "## Added to the baseline\n\n- App/Reader.cs(2,",
+            TextOf(output => MarkdownReport.Write(result, listsUndecided: false, output))
+        );
     }
 
     private static string Leaking(string type) => $"public class {type} {{ public void M() {{ {Leak} }} }}";

@@ -32,7 +32,7 @@ public sealed class TextReportTests
             """
         );
 
-        Assert.StartsWith("'Faulty' includes 1 counter.", Words.CountRemark(result));
+        Assert.StartsWith("'Faulty' includes 1 counter.", Assert.Single(Words.CountRemarks(result)));
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class TextReportTests
 
             1 warning, 0 suggestions. Checked 2 of 3 projects.
             One finding can make several copies faulty. Rules that are turned off count too.
-            Add --undecided to list the undecided copies.
+            Add --undecided to list the undecided places.
 
             """,
             Print(result)
@@ -120,7 +120,7 @@ public sealed class TextReportTests
         );
 
     [Fact]
-    public async Task Says_why_a_doubt_is_in_no_count()
+    public async Task Counts_a_doubt_that_is_about_no_copy()
     {
         const string Source = """
             public sealed class Sender(MemTrace.MemoryTrace trace)
@@ -134,7 +134,67 @@ public sealed class TextReportTests
         var text = Print(Solution(Project("App", await CheckAsync(Compile(Source)))), listsUndecided: true);
 
         Assert.Contains("info MT5001", text);
-        Assert.Contains("adds no undecided place", text);
+        Assert.Matches("Total +0 +0 +1\n", text);
+    }
+
+    [Fact]
+    public async Task Counts_each_holder_once_and_ends_with_the_warnings_of_each_cache()
+    {
+        var result = await SolutionAsync(
+            """
+            public interface IBlobs { [TracksMemory] byte[] Copy(); }
+            public interface ITiles { [LendsMemory] byte[] Get(); [LendsMemory] byte[] Peek(); }
+            public class Sender(IBlobs blobs, ITiles tiles)
+            {
+                private byte[]? _first, _second, _third;
+                public void First() => _first = tiles.Get();
+                public void Second() => _second = tiles.Peek();
+                public void Third() => _third = tiles.Peek().ToArray();
+                public void Drop() => blobs.Copy();
+                public void Leak() => System.Buffers.ArrayPool<byte>.Shared.Rent(1);
+            }
+            """
+        );
+
+        Assert.Matches("Total +0 +5 +0\n\n5 warnings", Print(result));
+        Assert.EndsWith(
+            """
+            Warnings  Cache
+                   3  ITiles (Peek: 2, Get: 1)
+                   1  IBlobs (Copy: 1)
+                   1  (other)
+
+            """,
+            Print(result)
+        );
+        Assert.Contains(
+            "| ITiles (Peek: 2, Get: 1) | 3 |",
+            TextOf(output => MarkdownReport.Write(result, listsUndecided: false, output))
+        );
+    }
+
+    [Fact]
+    public async Task Counts_a_holder_that_only_the_whole_solution_shows()
+    {
+        var core = CacheSources.Load(
+            "public class Outbox { Queue<byte[]> _queue = []; public void Add(byte[] data) => _queue.Enqueue(data); }",
+            "Core"
+        );
+        var app = CacheSources.Load(
+            """
+            public interface ITiles { [LendsMemory] byte[] Get(); }
+            public class Sender(ITiles tiles, Outbox outbox) { public void Send() => outbox.Add(tiles.Get()); }
+            """,
+            "App",
+            core
+        );
+
+        var target = new SolutionHolders([core, app]).AddTo(await TargetResult.CheckAsync(core), core);
+
+        Assert.Matches(
+            @"(?s)warning MT1010.*Total +0 +1 +0\n.* 1  ITiles \(Get: 1\)",
+            Print(Solution(Project("Core", target)))
+        );
     }
 
     private static string Print(SolutionResult result, bool listsUndecided = false, bool hasColors = false) =>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Tool.Commands;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Analyzers.Tests.Tools;
@@ -30,7 +31,8 @@ public sealed class ToolArgumentTests : IDisposable
     [InlineData("test --pools ~", "'--pools' is not an option")]
     [InlineData("explain --stat ~ M", "'--stat' is not an option")]
     [InlineData("explain ~ --stat", "'--stat' is not an option")]
-    [InlineData("explain Frames.Read", "Usage: memtrace explain PATH MEMBER [options]")]
+    [InlineData("explain", "Usage: memtrace explain [PATH] MEMBER [options]")]
+    [InlineData("explain ~/All.slnx", "Usage: memtrace explain [PATH] MEMBER [options]")]
     [InlineData("check ~ --pool", "Usage: memtrace check [PATH] [options]")]
     [InlineData("check ~ --format xml", "--format: ")]
     [InlineData("check ~ --format xml", "'sarif'")]
@@ -96,6 +98,17 @@ public sealed class ToolArgumentTests : IDisposable
         );
         Assert.DoesNotContain("Cost in", await RunAsync("explain ~/Reader.cs Faulty --pools", 0));
     }
+
+    [Theory]
+    [InlineData("explain Sender._outbox", "explain . Sender._outbox")]
+    [InlineData("explain --annotations A.txt Send --brief", "explain . --annotations A.txt Send --brief")]
+    [InlineData("explain Shop Send", "explain Shop Send")]
+    [InlineData("check Shop", "check Shop")]
+    public void Explain_uses_the_current_folder_without_a_path(string line, string completed) =>
+        Assert.Equal(
+            completed.Split(' '),
+            new ExplainMemberCommand(new(TextWriter.Null, TextWriter.Null)).WithDefaultPath(line.Split(' '))
+        );
 
     private Task<string> RunAsync(string line, int exitCode) =>
         ToolRun.OutputAsync(

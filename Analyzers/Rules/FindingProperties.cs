@@ -39,6 +39,9 @@ internal static class FindingProperties
     /// <summary>The name of a <c>HolderKind</c>.</summary>
     public const string HolderKind = "holderKind";
 
+    /// <summary>The name of the annotated member that the bytes of a holder come from.</summary>
+    public const string Lender = "lender";
+
     /// <summary>The name of the lender whose flows have reached a limit.</summary>
     public const string LimitOf = "limitOf";
 

@@ -17,6 +17,8 @@ internal static class Program
         // The parser would take the first argument after '--' for the path.
         var end = args is ["test", ..] && Array.IndexOf(args, "--") is > 0 and var separator ? separator : args.Length;
 
+        var explain = new ExplainMemberCommand(terminal);
+
         // A RootCommand would take the name of the assembly.
         var root = new Command(
             "memtrace",
@@ -26,14 +28,14 @@ internal static class Program
             new MapCommand(terminal),
             new InitCommand(terminal),
             new CheckCommand(terminal),
-            new ExplainMemberCommand(terminal),
+            explain,
             new TestCommand(terminal, [.. args.Skip(end + 1)]),
             new HelpOption(),
             new VersionOption(),
         };
         return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(
             root,
-            args[..end],
+            explain.WithDefaultPath(args[..end]),
             terminal.Output,
             terminal.Error
         );

@@ -29,7 +29,7 @@ public sealed class InitPlanTests : IDisposable
             # Größe
             # No line end
 
-            # 'PageCache' returns 'Page' from '_pages', and is named like a cache.
+            # 'PageCache' returns 'Page' from '_pages', and is named like a cache. Payload: 'byte[] Page.Data'.
             LendsMemory ; PageCache.Get
 
             """.ReplaceLineEndings("\r\n"),
@@ -88,6 +88,17 @@ public sealed class InitPlanTests : IDisposable
             $"memtrace check {shown} --write-baseline",
             string.Concat(InitAdvice.NextCommands(PlanFor(PageCache), [path], isDryRun: false))
         );
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("public class TextCache(string[] texts) { public string Get(int id) => texts[id]; }")]
+    public void WithoutAnActiveLine_NoCheckIsSuggested(string source)
+    {
+        var advice = string.Concat(InitAdvice.NextCommands(PlanFor(source), [], isDryRun: false));
+
+        Assert.Contains("memtrace map", advice);
+        Assert.DoesNotContain("memtrace check", advice);
+    }
 
     private InitPlan PlanFor(params string[] frameworks) =>
         new([.. frameworks.Select(source => Load(source) with { Path = Path.Combine(_folder.Path, "App.csproj") })]);

@@ -6,6 +6,38 @@ namespace MemTrace.Analyzers.Tests.Tools.Init;
 public sealed class InstalledFirstUseTests(InstalledTool tool)
 {
     [Fact]
+    public async Task Init_NamesWhatItLeavesOut_AndTheRemedyWorks()
+    {
+        tool.WriteProject("Parts/nunit.framework");
+        tool.WriteProject(
+            "Parts/Engine",
+            items: """<ProjectReference Include="../nunit.framework/nunit.framework.csproj" />"""
+        );
+        tool.WriteProject("Parts/Demo");
+        tool.Write("Parts/Engine/PageCache.cs", CacheSources.PageCache);
+        tool.Write("Parts/MemTrace.Annotations.txt", "");
+        tool.Write(
+            "Parts/Parts.slnx",
+            """
+            <Solution>
+              <Project Path="Demo/Demo.csproj"><Build Project="false" /></Project>
+              <Project Path="Engine/Engine.csproj" />
+              <Project Path="nunit.framework/nunit.framework.csproj" />
+            </Solution>
+            """
+        );
+
+        Assert.Matches(
+            @"Skipped Demo.*\nTaken for tests.*: Engine\..*\nNo checked project reads",
+            await tool.MemTraceAsync(0, "init", "Parts")
+        );
+        Assert.Contains(
+            "Added 1 line",
+            await tool.MemTraceAsync(0, "init", "Parts", "--no-restore", "-p:IsTestProject=false")
+        );
+    }
+
+    [Fact]
     public async Task TheReadme_LeadsToABuildThatFailsOnlyOnANewQueue()
     {
         tool.WriteProject("First/Core");

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
@@ -41,10 +42,13 @@ public sealed class MapBuilderTests
             ├─ accepted   Sender._last  App.cs(16,11)
             └─ counted    Sender._sent (counter: Sender._bytes)  App.cs(14,28)
 
+            Collections of buffers
+            └─ counted    Sender._sent (counter: Sender._bytes)  App.cs(14,28)
+
             Counters
             └─ Sender._bytes  App.cs(13,25)
 
-            1 cache, 3 holders: 1 uncounted, 1 accepted, 1 counted.
+            1 cache, 3 holders: 1 uncounted, 1 accepted, 1 counted. 1 collection of buffers: 1 counted.
 
             """,
             new TextMap(map, hasColors: false).Render()
@@ -58,16 +62,54 @@ public sealed class MapBuilderTests
 
         var map = MapOf(core, Load(Sender, "App", core));
 
-        Assert.Equal("1 cache, 1 holder: 1 uncounted.", map.Summary);
+        Assert.StartsWith("1 cache, 1 holder: 1 uncounted.", map.Summary);
         Assert.Contains("the 1 line that 'memtrace init' would write", Assert.Single(map.Notes));
     }
 
     [Fact]
     public void WithAnnotations_ItAddsNone() =>
-        Assert.Equal(
+        Assert.StartsWith(
             "1 cache, 0 holders.",
             MapOf(Load(PageCache + Sender + "public interface IOther { [LendsMemory] byte[] Get(); }")).Summary
         );
+
+    [Fact]
+    public void MinorFlowsThatReachALimit_ChangeNoFinding()
+    {
+        var pieces = Enumerable.Range(0, 180).Select(n => $"{n} => cache.Bytes({n}).AsSpan(0, 4).ToArray(),");
+        var moves = Enumerable.Range(0, 180).Select(n => $"var v{n + 1} = v{n};");
+        var project = Load(
+            HolderRun.Cache
+                + $$"""
+                public class Reader(ICache cache)
+                {
+                    byte[]? _last, _tag;
+                    public void Tag() => _tag = cache.Bytes(0).AsSpan(0, 4).ToArray();
+                    byte[] Whole() => cache.Bytes(0);
+                    public void Read(int id)
+                    {
+                        var v0 = id switch { {{string.Concat(pieces)}} _ => Whole() };
+                        {{string.Concat(moves)}}
+                        _last = v180;
+                    }
+                }
+                """
+        );
+
+        Assert.Contains(
+            HolderAnalysis.Run(SolutionHolders.Analyze([project]).NewGraph(HolderRun.Token), listsMinor: true),
+            holder => holder.IsLimit
+        );
+        Assert.Equal("1 cache, 2 holders: 1 uncounted, 1 minor.", MapOf(project).Summary);
+    }
+
+    [Fact]
+    public void HolderInGeneratedCode_IsAccepted_AsInACheck()
+    {
+        const string Reader =
+            "public class Reader(ICache cache) { byte[]? _last; public void Read() => _last = cache.Bytes(1); }";
+        Assert.Equal("1 cache, 1 holder: 1 accepted.", MapOf(Load(HolderRun.Cache + Reader, "App.g")).Summary);
+    }
 
     [Fact]
     public void MistypedLine_IsNamed()
@@ -125,7 +167,7 @@ public sealed class MapBuilderTests
 
         var result = new SolutionHolders([withOption]).AddTo(await TargetResult.CheckAsync(withOption), withOption);
 
-        Assert.Equal("2 caches, 1 holder: 1 uncounted.", MapOf(project).Summary);
+        Assert.StartsWith("2 caches, 1 holder: 1 uncounted.", MapOf(project).Summary);
         Assert.Equal(["IDistributedCache"], new InitPlan([project]).LibraryCaches);
         Assert.Empty(new InitPlan([withOption]).LibraryCaches);
         Assert.True(result.IsAnnotated);

@@ -10,6 +10,15 @@ public sealed class MapFormatTests
     private const string Markup = "</template><b>\"a|b\"`]";
     private const int HolderCount = 200;
 
+    [Theory]
+    [InlineData(0, "Add their size")]
+    [InlineData(HolderCount - 1, "memtrace check")]
+    public void DetailsOfAHolder_GiveTheNextStep(int holder, string step) =>
+        Assert.Matches(
+            $@"<template><h2>Queue {holder}</h2>.*\s*<p><strong>Next:.*{step}",
+            new HtmlMap(MapWith("Queue")).Render()
+        );
+
     [Fact]
     public void Text_HasNoControlCharacterOfTheUser() =>
         Assert.DoesNotContain(new TextMap(MapWith("\e[2J\r"), hasColors: false).Render(), letter =>

@@ -12,7 +12,7 @@ internal static class HolderDiagnostic
 {
     public static Diagnostic Create(Holder holder, Store store)
     {
-        var properties = PropertiesOf(holder)
+        var properties = PropertiesOf(holder, store)
             .Add(FindingProperties.Subject, (store.IsCopy ? SubjectKind.Payload : SubjectKind.Borrow).ToString())
             .Add(
                 FindingProperties.PathKinds,
@@ -79,9 +79,10 @@ internal static class HolderDiagnostic
             Remedies.For(Failures.ReasonFor(reason).Remedy)
         );
 
-    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder)
+    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder, Store store)
     {
-        var properties = PropertiesOf(holder.Kind, holder.Symbol);
+        var properties = PropertiesOf(holder.Kind, holder.Symbol)
+            .Add(FindingProperties.Lender, MemberWords.Of(store.Source));
         return holder.IsLimit ? properties.Add(FindingProperties.LimitOf, holder.Lender) : properties;
     }
 

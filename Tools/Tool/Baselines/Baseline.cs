@@ -39,9 +39,16 @@ internal static class Baseline
         return result with
         {
             Projects = [.. result.Projects.Select(Suppress)],
+            Accepted = Finding.Merge(files.SelectMany(file => WithoutEntry(file.Projects, file.Old))),
             Notes = [.. result.Notes, .. notes.DefaultIfEmpty("No warning needs a baseline.")],
         };
     }
+
+    private static IEnumerable<Finding> WithoutEntry(List<ProjectResult> projects, List<BaselineEntry> old) =>
+        from finding in projects.SelectMany(project => project.Findings).Where(NeedsEntry)
+        let named = TargetOf(finding, old)
+        where !old.Exists(entry => KeyOf(entry) == (named.CheckId, named.Member))
+        select finding;
 
     private static List<BaselineEntry> Update(
         List<BaselineEntry> old,

@@ -32,14 +32,28 @@ internal static partial class BaselineFile
             return [];
 
         var root = SyntaxFactory.ParseCompilationUnit(InputFile.Read(path));
-        var entries = root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>().ToList();
-        var hasOnlyEntries =
-            !root.ContainsDiagnostics && !root.ContainsDirectives && root.ChildNodes().Count() == entries.Count;
-        return hasOnlyEntries
-            ? entries
-            : throw new BadInputException(
-                $"'{path}' has more than SuppressMessage attributes, so no baseline was written. Move the rest to another file, or delete the file."
-            );
+        var conflict = root.DescendantTrivia()
+            .Where(trivia => trivia.IsKind(SyntaxKind.ConflictMarkerTrivia))
+            .Select(marker => marker.GetLocation());
+        Refuse(
+            conflict,
+            "a merge conflict",
+            "Delete the conflict markers, keep the entries of both sides, and run this again."
+        );
+        Refuse(
+            OtherContentOf(root),
+            "more than SuppressMessage attributes",
+            "Move the rest to another file, or delete the file."
+        );
+        return [.. root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>()];
+
+        void Refuse(IEnumerable<Location> places, string cause, string remedy)
+        {
+            if (places.MinBy(place => place.SourceSpan.Start) is { } first)
+                throw new BadInputException(
+                    $"'{path}' has {cause} at line {first.GetLineSpan().StartLinePosition.Line + 1}, so no baseline was written. {remedy}"
+                );
+        }
     }
 
     /// <summary>Deletes the file if there is no entry.</summary>
@@ -56,6 +70,14 @@ internal static partial class BaselineFile
         else
             OutputFile.Write(path, $"{Header}\n\n{string.Join('\n', lines)}\n");
     }
+
+    private static IEnumerable<Location> OtherContentOf(CompilationUnitSyntax root) =>
+        root.ChildNodes()
+            .Where(node => node is not AttributeListSyntax list || EntryOf(list) is null)
+            .Append(root.GetFirstDirective())
+            .OfType<SyntaxNode>()
+            .Select(node => node.GetLocation())
+            .Concat(root.GetDiagnostics().Select(error => error.Location));
 
     private static string Describe(IEnumerable<Build> builds) =>
         string.Join(

@@ -31,6 +31,19 @@ internal sealed record Finding(
     /// <summary>What a baseline accepts for it, if a suppression would accept other holders too.</summary>
     public MemberPart? Part { get; init; }
 
+    /// <summary>The annotated member that its bytes come from, such as <c>PageCache.Get</c>. Null if that is not known.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>It is a reason for the verdict of a <see cref="Copy"/>.</summary>
+    public bool IsAboutCopy { get; init; }
+
+    /// <summary>The verdict with which it counts as a place itself, as a holder does. Null if it does not.</summary>
+    public PlaceVerdict? OwnVerdict =>
+        IsAboutCopy ? null
+        : IsUndecided ? PlaceVerdict.Undecided
+        : IsWarningOrError ? PlaceVerdict.Faulty
+        : null;
+
     /// <summary>The lender whose limits it stands for. Null for any other finding.</summary>
     public string? LimitOf { get; init; }
 
@@ -39,8 +52,10 @@ internal sealed record Finding(
 
     public bool IsWarningOrError => Severity >= DiagnosticSeverity.Warning;
 
+    public bool IsUndecided => Rule.Id == AnalyzerRules.Undecided.Id;
+
     /// <summary>An undecided copy that the project has not turned into a warning or an error.</summary>
-    public bool IsDoubt => Rule.Id == AnalyzerRules.Undecided.Id && !IsWarningOrError;
+    public bool IsDoubt => IsUndecided && !IsWarningOrError;
 
     /// <summary>
     /// Equal for the same finding in two frameworks or projects, whose messages may differ. One place can make several copies
@@ -51,7 +66,7 @@ internal sealed record Finding(
             Rule.Id,
             Place,
             Member is null ? Message
-            : Rule.Id == AnalyzerRules.Undecided.Id && Steps is [var first, ..] ? first.Place
+            : IsUndecided && Steps is [var first, ..] ? first.Place
             : null
         );
 
@@ -73,6 +88,7 @@ internal sealed record Finding(
             IsSuppressed = diagnostic.IsSuppressed,
             Holder = EnclosingMember.IdOfHolder(diagnostic, compilation),
             Part = MemberPart.From(diagnostic),
+            Source = diagnostic.Properties.GetValueOrDefault(FindingProperties.Lender),
             LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
         };
 

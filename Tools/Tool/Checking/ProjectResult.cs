@@ -32,7 +32,9 @@ internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Ta
 
     public List<Copy> Copies => Copy.Merge(Targets.SelectMany(target => target.Copies));
 
-    public int Count(PlaceVerdict verdict) => Copies.Count(copy => copy.Verdict == verdict);
+    /// <summary>The copies and counters with that verdict, and the other places that have such a finding.</summary>
+    public int Count(PlaceVerdict verdict) =>
+        Copies.Count(copy => copy.Verdict == verdict) + Findings.Count(finding => finding.OwnVerdict == verdict);
 
     /// <summary>What to say beside the counts. Empty if there is nothing to say.</summary>
     public string Remark =>

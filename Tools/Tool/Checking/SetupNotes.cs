@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -9,25 +8,13 @@ namespace MemTrace.Tool.Checking;
 /// <summary>Says where the setup of a solution makes a check cover less, or more, than the user may expect.</summary>
 internal sealed class SetupNotes(string solutionFolder)
 {
-    /// <summary>The start of MEMTRACE03. The workspace gives the messages of MSBuild without their codes.</summary>
-    private const string MisnamedFile = "MemTrace does not read";
-
-    private readonly List<string> _notes = [];
     private readonly SortedSet<string> _overridden = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _readFiles = [];
     private readonly List<LoadedProject> _projects = [];
 
     public void Add(LoadedProject project)
     {
-        var (name, files) = (Path.GetFileNameWithoutExtension(project.Path), project.Options.AdditionalFiles);
         if (ProjectSettings.IsModeOverridden(project.Options))
-            _overridden.Add(name);
-        _notes.AddRange(
-            project
-                .BuildMessages.Where(message => message.Contains(MisnamedFile, StringComparison.Ordinal))
-                .Select(message => $"{name}: {message}")
-        );
-        _readFiles.UnionWith(files.Where(AnnotationFile.IsAnnotationFile).Select(file => Path.GetFullPath(file.Path)));
+            _overridden.Add(Path.GetFileNameWithoutExtension(project.Path));
         _projects.Add(project);
     }
 
@@ -38,17 +25,12 @@ internal sealed class SetupNotes(string solutionFolder)
         if (!projects.Exists(project => project.Targets.Count > 0))
             yield break;
 
-        foreach (var note in _notes)
+        foreach (var note in IgnoredInput.AnnotationFiles(_projects, solutionFolder))
             yield return note;
         if (_overridden.Count > 0)
             yield return $"Checked although MemTraceAnalysisMode is None: {string.Join(", ", _overridden)}.";
-        foreach (
-            var file in Directory
-                .GetFiles(solutionFolder, "MemTrace.Annotations*.txt")
-                .Except(_readFiles)
-                .Order(StringComparer.Ordinal)
-        )
-            yield return $"No checked project reads '{Path.GetFileName(file)}'. Pass it with --annotations, or list it in AdditionalFiles.";
+        foreach (var note in isOnlyForPools ? [] : IgnoredInput.TestProjects(_projects))
+            yield return note;
 
         if (!projects.Exists(project => project.IsChecked))
             yield return "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers.";

@@ -8,6 +8,9 @@ namespace MemTrace.Tool.Checking;
 /// <param name="Notes">What the reader should know about the whole run.</param>
 internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult> Projects, IReadOnlyList<string> Notes)
 {
+    /// <summary>The warnings that this run has added to the baseline.</summary>
+    public IReadOnlyList<Finding> Accepted { get; init; } = [];
+
     /// <summary>A check of nothing must not pass for a clean one.</summary>
     public bool IsComplete =>
         Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
@@ -52,8 +53,13 @@ internal sealed record TargetResult(
         List<Diagnostic> errors = [.. all.Where(problem => problem.DefaultSeverity == DiagnosticSeverity.Error)];
         var coverage = ProjectCoverage.Of(compilation, project.Options, errors);
         List<Place> places = [.. coverage?.Copies ?? [], .. coverage?.Counters ?? []];
+        var ofCopies = places
+            .SelectMany(place => place.Findings)
+            .Select(found => (found.Id, found.Location))
+            .ToHashSet();
+        var contracts = SharedAnalysis.Of(compilation, project.Options).Contracts(default);
         var findings = all.Where(diagnostic => s_ruleIds.Contains(diagnostic.Id))
-            .Select(diagnostic => Finding.Of(diagnostic, compilation))
+            .Select(Describe)
             .Concat(
                 places
                     .Where(place => place.Verdict == PlaceVerdict.Undecided)
@@ -73,6 +79,16 @@ internal sealed record TargetResult(
             [.. places.Select(place => Copy.Of(place, compilation, coverage!.Counters.Contains(place))).OfType<Copy>()],
             problems
         );
+
+        Finding Describe(Diagnostic diagnostic)
+        {
+            var finding = Finding.Of(diagnostic, compilation);
+            return finding with
+            {
+                IsAboutCopy = ofCopies.Contains((diagnostic.Id, diagnostic.Location)),
+                Source = finding.Source ?? FindingSource.Of(diagnostic, compilation, contracts),
+            };
+        }
     }
 
     /// <summary>
@@ -88,6 +104,7 @@ internal sealed record TargetResult(
             let finding = Finding.Of(doubt, compilation) with
             {
                 Severity = DiagnosticSeverity.Info,
+                IsAboutCopy = true,
             }
             select place.Findings.Count > 0
                 ? finding

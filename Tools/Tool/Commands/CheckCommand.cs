@@ -15,7 +15,7 @@ internal sealed class CheckCommand : Command
     private readonly SourceRootOption _sourceRoot = new();
     private readonly Option<bool> _undecided = new("--undecided")
     {
-        Description = "List the undecided copies. Otherwise they are only counted.",
+        Description = "List the undecided copies and holders. Otherwise they are only counted.",
         Arity = ArgumentArity.Zero,
     };
     private readonly ChoiceOption<Format> _format = new("--format", "The format of the report.");
@@ -28,7 +28,7 @@ internal sealed class CheckCommand : Command
     };
 
     public CheckCommand(Terminal terminal)
-        : base("check", "Prints the findings of a solution, and how many copies are clean, faulty and undecided.")
+        : base("check", "Prints the findings of a solution, and how many places are clean, faulty and undecided.")
     {
         _terminal = terminal;
         Array.ForEach<Option>(

@@ -7,25 +7,42 @@ namespace MemTrace.Tool.Commands;
 /// <summary><c>memtrace explain</c></summary>
 internal sealed class ExplainMemberCommand : Command
 {
+    private readonly Argument<string> _path = new("path")
+    {
+        Description = "A C# file, a project, a solution, or a folder that has one.",
+        DefaultValueFactory = _ => ".",
+    };
+    private readonly ExplainArguments _arguments = new();
+
     public ExplainMemberCommand(Terminal terminal)
         : base("explain", ExplainCommand.Description)
     {
-        var path = new Argument<string>("path")
-        {
-            Description = "A C# file, a project, a solution, or a folder that has one.",
-        };
-        var (arguments, settings) = (new ExplainArguments(), new SettingsOptions());
-        Array.ForEach<Argument>([path, arguments.Member], Add);
-        Array.ForEach<Option>([.. settings.All, arguments.Brief, arguments.Stats], Add);
+        var settings = new SettingsOptions();
+        Array.ForEach<Argument>([_path, _arguments.Member], Add);
+        Array.ForEach<Option>([.. settings.All, _arguments.Brief, _arguments.Stats], Add);
         SetAction(
             (parsed, _) =>
                 ExplainCommand.ExplainAsync(
-                    parsed.GetRequiredValue(path),
+                    parsed.GetRequiredValue(_path),
                     settings.Read(parsed),
                     new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
-                    arguments.Read(parsed),
+                    _arguments.Read(parsed),
                     terminal.Output
                 )
         );
+    }
+
+    /// <summary>The parser fills arguments from the left, so it would take a member without a path for the path.</summary>
+    /// <param name="args">The whole command line, which may be that of another command.</param>
+    public string[] WithDefaultPath(string[] args)
+    {
+        if (args is not ["explain", .. var rest])
+            return args;
+        var parsed = Parse(rest);
+        var hasOnlyMember =
+            parsed.GetResult(_arguments.Member) is not { Tokens: [_] }
+            && parsed.GetResult(_path) is { Tokens: [var only] }
+            && !Path.Exists(only.Value);
+        return hasOnlyMember ? [Name, ".", .. rest] : args;
     }
 }

@@ -5,7 +5,7 @@ namespace MemTrace.Tool.Explain;
 /// <summary>The part of the command line that this program shares with <c>memtrace explain</c>.</summary>
 internal sealed class ExplainArguments
 {
-    public Argument<string> Member { get; } = new("member") { Description = "Method or Type.Method" };
+    public Argument<string> Member { get; } = new("member") { Description = "Method, Type.Method or Type.Field" };
 
     public Option<bool> Brief { get; } = Flag("--brief", "Leave out the explorations, the raw verdicts and the IR.");
 

@@ -1,8 +1,8 @@
-using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Checking;
+using MemTrace.Tool.Map;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
@@ -19,10 +19,9 @@ internal static class HolderSection
         TextWriter output
     )
     {
-        var holders = HolderAnalysis.Run(
-            new(SolutionHolders.Link(projects), (owner, file) => owner.GetSemanticModel(file), default),
-            listsMinor: true
-        );
+        var holders = AllHolders.Of(SolutionHolders.Analyze([.. projects]), out var failure);
+        if (failure is not null)
+            output.WriteLine($"Holders may be missing: {failure}.");
         var lines = holders
             .SelectMany(holder =>
                 Outline.Under(

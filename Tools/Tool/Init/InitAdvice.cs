@@ -57,12 +57,15 @@ internal static class InitAdvice
     {
         var code = string.Concat(load.Select(word => $" {Quoted(word)}"));
         var arguments = plan.LibraryCaches.Count > 0 ? $"{code} --library-caches" : code;
-        List<(string Command, string Purpose)> steps =
-        [
-            ($"map{arguments}", "See where the cached bytes end up."),
-            ($"check{arguments} --write-baseline", "Accept the current warnings."),
-            ($"check{arguments}", "Fail on each new one, as in CI."),
-        ];
+        var hasCacheToCheck = plan.HasActiveLines || plan.LibraryCaches.Count > 0;
+        List<(string Command, string Purpose)> steps = hasCacheToCheck
+            ?
+            [
+                ($"map{arguments}", "See where the cached bytes end up."),
+                ($"check{arguments} --write-baseline", "Accept the current warnings."),
+                ($"check{arguments}", "Fail on each new one, as in CI."),
+            ]
+            : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
         if (isDryRun && plan.Additions.Count > 0)
             steps.Insert(0, ($"init{code}", "Write these lines."));
         var width = steps.Max(step => step.Command.Length);

@@ -21,7 +21,9 @@ internal sealed class InitPlan
                 .Where(addition => addition.Lines.Count > 0)
                 .OrderBy(addition => addition.Path, StringComparer.Ordinal),
         ];
-        HasEarlierLines = found.Exists(decided.Contains) || targets.Any(project => project.HasOwnAnnotations());
+        var isAnnotated = targets.Any(project => project.HasOwnAnnotations());
+        HasEarlierLines = isAnnotated || found.Exists(decided.Contains);
+        HasActiveLines = isAnnotated || Proposals.Any(proposal => proposal.IsSure);
         LibraryCaches = LibraryCacheFinder.Unchecked(code);
 
         FileAddition AdditionTo(LoadedProject project, IEnumerable<Proposal> proposals)
@@ -42,6 +44,9 @@ internal sealed class InitPlan
     public IEnumerable<Proposal> Proposals => Additions.SelectMany(file => file.Lines).Select(line => line.Proposal);
 
     public bool HasEarlierLines { get; }
+
+    /// <summary>Whether anything is annotated after <see cref="Write"/>.</summary>
+    public bool HasActiveLines { get; }
 
     /// <summary>The library caches in use that no setting covers yet.</summary>
     public IReadOnlyList<string> LibraryCaches { get; }

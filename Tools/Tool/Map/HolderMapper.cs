@@ -54,8 +54,10 @@ internal sealed class HolderMapper(HolderFindings findings)
         );
     }
 
+    /// <summary>No check shows a holder in generated code.</summary>
     private bool IsAccepted(Holder holder, Store store) =>
-        findings.Acceptances.Cover(holder)
+        GeneratedCode.Is(holder.Location.SourceTree!)
+        || findings.Acceptances.Cover(holder)
         || (MayHaveAcceptedBorrow(store) && findings.IsBorrowAccepted(store, default));
 
     /// <summary>The paths are slow, so they run only if something can accept their MT1007.</summary>

@@ -92,9 +92,10 @@ internal sealed class HtmlMap(MemoryMap map)
               <small>{Path.GetFileName(map.PositionOf(holder.Place))}</small>
               {Counter(holder.Counters)}
             </button>
-            <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>{holder.Stores.Select(
-                Store
-            )}</template>
+            <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>
+              <p><strong>Next:</strong> {holder.State.NextStep}</p>
+              {holder.Stores.Select(Store)}
+            </template>
             """;
 
     private static Html? Counter(string? name) =>

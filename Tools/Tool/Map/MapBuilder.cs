@@ -17,10 +17,10 @@ internal static class MapBuilder
     public static MemoryMap Build(CompiledSolution solution, string name, string folder)
     {
         var input = MapInput.Of(solution.Targets);
-        var found = SolutionHolders.Analyze(input.Projects, listsMinor: true);
-        var (linked, failure) = (found.Projects, found.Failure);
+        var found = SolutionHolders.Analyze(input.Projects);
+        var (linked, holders) = (found.Projects, AllHolders.Of(found, out var failure));
         var collections = new CollectionFindings(found, linked.Projects, default);
-        var caches = CachesOf(linked, found.Holders, new(found))
+        var caches = CachesOf(linked, holders, new(found))
             .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))
             .ThenByDescending(cache => cache.Holders.Count)
             .ThenBy(cache => cache.Name, StringComparer.Ordinal)
@@ -30,7 +30,7 @@ internal static class MapBuilder
         if (collections.Failure is { } reason)
             notes.Add($"The map has no collections of buffers: {reason}.");
         if (failure is not null)
-            notes.Add($"The map has no holders: {failure}.");
+            notes.Add($"The map lacks holders: {failure}.");
         else if (caches.Count == 0)
             notes.Add(
                 $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"

@@ -10,14 +10,34 @@ namespace MemTrace.Tool.Map;
 /// <param name="Style">On a terminal.</param>
 internal sealed record MapState(int Rank, string Name, string Meaning, string Color, string Style)
 {
+    private const string CheckDetails = "Run 'memtrace check' to check the amounts and releases.";
+
     public static MapState Uncounted { get; } =
-        new(0, "uncounted", "Nothing counts the bytes here.", "#c62f3b", TextStyle.Red);
+        new(0, "uncounted", "Nothing counts the bytes here.", "#c62f3b", TextStyle.Red)
+        {
+            NextStep =
+                "Add their size to a [CountsMemory] counter or a trace, and subtract it when they leave. To accept the holder, suppress MT1010 at it. If its source is no cache, remove that annotation.",
+        };
 
     public static MapState Undecided { get; } =
-        new(1, "undecided", "MemTrace cannot tell.", "#9a6700", TextStyle.Yellow);
+        new(1, "undecided", "MemTrace cannot tell.", "#9a6700", TextStyle.Yellow)
+        {
+            NextStep =
+                "Read the steps. If the bytes stay here, count them. If not, suppress the MT5001 that 'memtrace check --undecided' shows.",
+        };
 
     public static MapState Accepted { get; } =
-        new(2, "accepted", "A suppression or the baseline allows it.", "#7d55c7", TextStyle.Cyan);
+        new(
+            2,
+            "accepted",
+            "A suppression or the baseline allows it, or it is in generated code.",
+            "#7d55c7",
+            TextStyle.Cyan
+        )
+        {
+            NextStep =
+                "To check it again, remove its suppression or its entry in MemTrace.Baseline.cs. Generated code is never checked.",
+        };
 
     public static MapState Tracked { get; } =
         new(
@@ -26,14 +46,21 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
             "The rules about paths follow the bytes, and find no missing count.",
             "#0f7b8a",
             TextStyle.Green
-        );
+        )
+        {
+            NextStep = CheckDetails,
+        };
 
-    public static MapState Counted { get; } = new(4, "counted", "Their size is counted.", "#25803f", TextStyle.Green);
+    public static MapState Counted { get; } =
+        new(4, "counted", "Their size is counted.", "#25803f", TextStyle.Green) { NextStep = CheckDetails };
 
     public static MapState Cache { get; } = new(5, "cache", "It is a part of a cache.", "#336fc2", TextStyle.Faint);
 
     public static MapState Minor { get; } =
         new(6, "minor", "It keeps little, or only for a moment.", "#68717c", TextStyle.Faint);
+
+    /// <summary>What the user can do about such a holder.</summary>
+    public string NextStep { get; private init; } = "There is nothing to do.";
 
     public bool NeedsAttention => Rank <= Undecided.Rank;
 }

@@ -41,7 +41,17 @@ internal sealed record CompiledSolution(
                 $"Read with the libraries of this .NET in place of their own: {string.Join(", ", guessed)}. 'memtrace check' needs them to load."
             );
 
-        return new(targets, [.. problems.Prepend(solution.Sdk.Substitution).OfType<string>()], problems.Count == 0);
+        string?[] notes =
+        [
+            solution.Sdk.Substitution,
+            .. problems,
+            .. solution
+                .Projects.Where(project => project.SkipReason is not null)
+                .Select(project => $"Skipped {project.Name}: {project.SkipReason}."),
+            .. IgnoredInput.TestProjects(targets),
+            .. IgnoredInput.AnnotationFiles(targets, solution.File.Folder),
+        ];
+        return new(targets, [.. notes.OfType<string>()], problems.Count == 0);
     }
 
     private static IEnumerable<ProjectProblem> ErrorsOf(LoadedProject project)

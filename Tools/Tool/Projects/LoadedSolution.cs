@@ -35,6 +35,8 @@ internal sealed class LoadedSolution : IDisposable
     {
         var file = await SolutionFile.ReadAsync(path);
         var projects = Select(file, options.Projects);
+        if (options.Projects.Count == 0)
+            SkipUnbuilt(file, projects, options);
         var solution = new LoadedSolution(file, projects, await Sdk.FindAsync(file, options.Properties), options);
         try
         {
@@ -85,6 +87,21 @@ internal sealed class LoadedSolution : IDisposable
 
         static bool HasName(SolutionProject project, string name) =>
             new[] { project.Name, Path.GetFileName(project.Path) }.Contains(name, StringComparer.OrdinalIgnoreCase);
+    }
+
+    private static void SkipUnbuilt(SolutionFile file, List<SolutionProject> projects, LoadOptions options)
+    {
+        var unbuilt = file.UnbuiltProjects(options.Properties);
+        foreach (var project in projects.Where(project => unbuilt.Contains(project.Path)))
+        {
+            project.SkipReason ??= "the solution does not build it (--project includes it)";
+            project.Problems.Clear();
+        }
+
+        if (projects.TrueForAll(project => project.SkipReason is not null))
+            throw new BadInputException(
+                $"'{file.Path}' builds no C# project in this configuration. Choose another with --configuration, or name a project."
+            );
     }
 
     private async Task LoadAsync()
@@ -232,7 +249,7 @@ internal sealed class LoadedSolution : IDisposable
         }
 
         if (project is { HasStandIns: true, Problems: [] })
-            project.Problems.Add(new("it does not load", project.BuildMessages));
+            project.Problems.Add(new("it does not load", project.LoadErrors));
     }
 
     private IReadOnlyList<string> MessagesAbout(string project) =>

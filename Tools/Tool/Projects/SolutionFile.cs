@@ -21,6 +21,9 @@ internal sealed record SolutionFile(string Path, string? Solution, IReadOnlyList
 
     public string Folder => System.IO.Path.GetDirectoryName(Path)!;
 
+    /// <summary>Null for a project.</summary>
+    private SolutionModel? Model { get; init; }
+
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
     /// <exception cref="BadInputException">There is no such file, or it cannot be read.</exception>
     public static async Task<SolutionFile> ReadAsync(string path)
@@ -32,9 +35,9 @@ internal sealed record SolutionFile(string Path, string? Solution, IReadOnlyList
         try
         {
             if (SolutionSerializers.GetSerializerByMoniker(file) is not { } serializer)
-                return ReadFilter(file);
+                return await ReadFilterAsync(file);
             var model = await serializer.OpenAsync(file, CancellationToken.None);
-            return Of(file, file, model.SolutionProjects.Select(project => project.FilePath));
+            return Of(file, file, model.SolutionProjects.Select(project => project.FilePath)) with { Model = model };
         }
         catch (Exception failure)
             when (failure
@@ -49,6 +52,17 @@ internal sealed record SolutionFile(string Path, string? Solution, IReadOnlyList
         }
     }
 
+    /// <summary>The projects that a build with these global properties leaves out.</summary>
+    public HashSet<string> UnbuiltProjects(IReadOnlyDictionary<string, string> properties) =>
+        Model is null
+            ? []
+            :
+            [
+                .. SolutionConfiguration
+                    .UnbuiltProjects(Model, properties)
+                    .Select(project => Beside(Solution!, project)),
+            ];
+
     /// <summary>Writes a solution filter that has only these projects.</summary>
     public void WriteFilter(string filter, IEnumerable<string> projects)
     {
@@ -60,14 +74,19 @@ internal sealed record SolutionFile(string Path, string? Solution, IReadOnlyList
         File.WriteAllText(filter, JsonSerializer.Serialize(new Filter(content), s_filterFormat));
     }
 
-    private static SolutionFile ReadFilter(string file)
+    private static async Task<SolutionFile> ReadFilterAsync(string file)
     {
         var content = JsonSerializer.Deserialize<Filter>(InputFile.Read(file), s_filterFormat)?.Solution
             ?? throw new JsonException("It names no solution.");
         var solution = Beside(file, content.Path);
-        return File.Exists(solution)
-            ? Of(file, solution, content.Projects.OfType<string>())
-            : throw new BadInputException($"'{file}' names the solution '{solution}', which does not exist.");
+        if (!File.Exists(solution))
+            throw new BadInputException($"'{file}' names the solution '{solution}', which does not exist.");
+        var serializer = SolutionSerializers.GetSerializerByMoniker(solution)
+            ?? throw new BadInputException($"'{file}' names '{solution}', which is not a solution.");
+        return Of(file, solution, content.Projects.OfType<string>()) with
+        {
+            Model = await serializer.OpenAsync(solution, CancellationToken.None),
+        };
     }
 
     private static SolutionFile Of(string file, string solution, IEnumerable<string> projects) =>

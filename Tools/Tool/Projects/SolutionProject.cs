@@ -30,6 +30,12 @@ internal sealed class SolutionProject(string path)
 
     internal IReadOnlyList<string> BuildMessages { get; set; } = [];
 
+    /// <summary>Why it has not loaded. MSBuild gives no message for a project that is not restored.</summary>
+    internal IReadOnlyList<string> LoadErrors =>
+        BuildMessages is []
+            ? [$"It may not be restored. Run 'dotnet build' on '{path}' to see the cause."]
+            : BuildMessages;
+
     /// <summary>Compiles the project for each target framework. Those that have not loaded are in <see cref="Problems"/> afterwards.</summary>
     public async IAsyncEnumerable<LoadedProject> CompileAsync(AddedSettings settings)
     {
@@ -52,7 +58,7 @@ internal sealed class SolutionProject(string path)
         }
 
         // MSBuild would only repeat the errors of a restore that has failed.
-        var details = Problems.Count == 0 ? BuildMessages : [];
+        var details = Problems.Count == 0 ? LoadErrors : [];
         if (failed.Count > 0 && failed.Count < Targets.Count)
             Problems.Add(new($"it does not load ({string.Join(", ", failed)})", details));
         else if (failed.Count == Targets.Count && this is { SkipReason: null, Problems: [] })

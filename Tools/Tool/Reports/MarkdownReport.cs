@@ -9,7 +9,7 @@ internal static partial class MarkdownReport
     public static void Write(SolutionResult result, bool listsUndecided, TextWriter output)
     {
         output.WriteLine($"# MemTrace\n\n{Words.Total(result)}\n");
-        foreach (var note in result.Notes.Prepend(Words.CountRemark(result)).OfType<string>())
+        foreach (var note in Words.CountRemarks(result).Concat(result.Notes))
             output.WriteLine($"{Escape(note)}\n");
 
         output.WriteLine("| Project | Clean | Faulty | Undecided | Remark |\n|---|--:|--:|--:|---|");
@@ -18,6 +18,17 @@ internal static partial class MarkdownReport
                 $"| {Escape(project.Name)} | {string.Join(" | ", Words.CountsOf(project))} | {Escape(project.Remark)} |"
             );
         output.WriteLine($"| **Total** | {string.Join(" | ", Words.CountsOf(result))} | |");
+
+        var caches = CacheWarnings.In(result);
+        if (caches.Count > 0)
+            output.WriteLine("\n| Cache | Warnings |\n|---|--:|");
+        foreach (var row in caches)
+            output.WriteLine($"| {Escape(row.Cache)} | {row.Count} |");
+
+        if (result.Accepted.Count > 0)
+            output.WriteLine("\n## Added to the baseline\n");
+        foreach (var finding in result.Accepted)
+            output.WriteLine($"- {Escape(Words.Brief(finding, result.Folder))}");
 
         foreach (var section in result.Shown(listsUndecided).GroupBy(finding => finding.IsDoubt))
         {

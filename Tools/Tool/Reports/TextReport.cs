@@ -20,15 +20,17 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
     public void Finish(SolutionResult result, bool listsUndecided)
     {
         Print(result.Shown(listsUndecided));
+        PrintAccepted(result);
         PrintProblems(result);
         PrintCounts(result);
         output.WriteLine();
         output.WriteLine(Paint(Bold, Words.Total(result)));
-        if (Words.CountRemark(result) is { } remark)
+        foreach (var remark in Words.CountRemarks(result))
             output.WriteLine(remark);
         if (!listsUndecided && result.Shown(listsUndecided: true).Exists(finding => finding.IsDoubt))
-            output.WriteLine("Add --undecided to list the undecided copies.");
+            output.WriteLine("Add --undecided to list the undecided places.");
         PrintNotes(result);
+        PrintCaches(CacheWarnings.In(result));
     }
 
     public void PrintProblems(SolutionResult result)
@@ -93,6 +95,26 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
 
             output.WriteLine();
         }
+    }
+
+    private void PrintAccepted(SolutionResult result)
+    {
+        if (result.Accepted.Count == 0)
+            return;
+        output.WriteLine(Paint(Bold, "Added to the baseline:"));
+        foreach (var finding in result.Accepted)
+            output.WriteLine($"  {Words.Printable(Words.Brief(finding, folder))}");
+        output.WriteLine();
+    }
+
+    private void PrintCaches(List<CacheWarnings> rows)
+    {
+        if (rows.Count == 0)
+            return;
+        output.WriteLine();
+        output.WriteLine(Paint(Bold, "Warnings  Cache"));
+        foreach (var row in rows)
+            output.WriteLine($"{row.Count, 8}  {Words.Printable(row.Cache)}");
     }
 
     private void PrintCounts(SolutionResult result)

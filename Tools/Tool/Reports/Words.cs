@@ -26,7 +26,7 @@ internal static class Words
             : first;
     }
 
-    /// <summary>The counts of clean, faulty and undecided copies. Empty cells for a project that was not checked.</summary>
+    /// <summary>The counts of clean, faulty and undecided places. Empty cells for a project that was not checked.</summary>
     public static string[] CountsOf(ProjectResult project) =>
         [.. Enum.GetValues<PlaceVerdict>().Select(verdict => project.IsChecked ? $"{project.Count(verdict)}" : "-")];
 
@@ -51,12 +51,20 @@ internal static class Words
             + (inPart > 0 ? $", and {inPart} in part." : ".");
     }
 
-    /// <summary>Explains a count of places that the findings do not add up to. Null if they do.</summary>
-    public static string? CountRemark(SolutionResult result) =>
-        result.Count(PlaceVerdict.Faulty) > result.Findings.Count(finding => !finding.IsDoubt) ? FaultyRemark(result)
-        : result.Count(PlaceVerdict.Undecided) == 0 && result.Findings.Any(finding => finding.IsDoubt)
-            ? "An MT5001 about a trace, a plain number or a copy that is faulty too adds no undecided place."
-        : null;
+    /// <summary>Explains the counts of places that the findings do not add up to.</summary>
+    public static IEnumerable<string> CountRemarks(SolutionResult result)
+    {
+        var findings = result.Findings;
+        var undecided = findings.Count(finding => finding.IsUndecided);
+        if (result.Count(PlaceVerdict.Faulty) > findings.Count - undecided)
+            yield return FaultyRemark(result);
+        if (result.Count(PlaceVerdict.Undecided) < undecided)
+            yield return $"'Undecided' stands for {undecided} MT5001. A copy with several findings counts once, with its worst verdict.";
+    }
+
+    /// <summary>A finding on one line, without its steps.</summary>
+    public static string Brief(Finding finding, string folder) =>
+        $"{finding.Place?.PositionFrom(folder)}: {finding.Rule.Id}: {finding.Message}";
 
     /// <summary>One line, without characters that a terminal or a viewer would act on.</summary>
     public static string Printable(string text) =>
