@@ -94,12 +94,16 @@ internal sealed class Payloads(SolutionCode code)
 
     /// <summary>The kinds of objects that it keeps to itself. A record exposes its parts.</summary>
     private IEnumerable<Shape> CollaboratorsOf(Shape value) =>
-        DataOf(value.Type)
+        value
+            .Type.SelfAndBases()
+            .Where(code.Shapes.HasSource)
+            .SelectMany(type => type.GetMembers())
             .OfType<IFieldSymbol>()
             .Where(field =>
                 field
                     is {
                         DeclaredAccessibility: not Accessibility.Public,
+                        IsStatic: false,
                         AssociatedSymbol: null,
                         Type.IsReferenceType: true
                     }
