@@ -186,9 +186,9 @@ public sealed class ImportedAnnotationTests
     }
 
     [Theory]
-[InlineData("LendsMemory")]
-[InlineData("TracksMemory")]
-public Task An_accepted_holder_above_gets_no_other_warning(string attribute) =>
+    [InlineData("LendsMemory")]
+    [InlineData("TracksMemory")]
+    public Task An_accepted_holder_above_gets_no_other_warning(string attribute) =>
         AssertFindsAsync(
             "",
             new(
@@ -203,9 +203,12 @@ public Task An_accepted_holder_above_gets_no_other_warning(string attribute) =>
                 """,
                 Storage with
                 {
-                    Annotations = $"{attribute} ; Cache.Copy", } ) );
+                    Annotations = $"{attribute} ; Cache.Copy",
+                }
+            )
+        );
 
- private static async Task AssertFindsAsync(string expected, TestProject project)
+    private static async Task AssertFindsAsync(string expected, TestProject project)
     {
         Assert.Equal(expected, await project.FindingsAsync(Host.Build));
         Assert.Equal(expected, await project.FindingsAsync(Host.Editor));

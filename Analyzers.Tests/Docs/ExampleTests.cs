@@ -20,7 +20,7 @@ public sealed class ExampleTests
         if (source.Contains("// .editorconfig: memtrace.exceptions = all", StringComparison.Ordinal))
             options["memtrace.exceptions"] = "all";
         if (source.Contains("// With MemTraceBufferCollections", StringComparison.Ordinal))
- options["build_property.MemTraceBufferCollections"] = "true";
+            options["build_property.MemTraceBufferCollections"] = "true";
 
         var findings = await AllAnalyzers.RunAsync(
             CodeBlock.Compile(source),

@@ -5,9 +5,10 @@ namespace MemTrace.Analyzers.Tests.Holders;
 /// <summary>What is a part of a cache, and what only stands beside one.</summary>
 public sealed class CacheStorageTests
 {
-[Fact]
-public Task FieldsOfAReadThroughWrapper_AreNoStorage() => CheckAsync(
-"""
+    [Fact]
+    public Task FieldsOfAReadThroughWrapper_AreNoStorage() =>
+        CheckAsync(
+            """
 public class Disk { public Page Read(int id) => new("", new byte[id]); }
 public class ReadThrough(ICache inner, Disk disk)
 {
@@ -18,11 +19,13 @@ public class ReadThrough(ICache inner, Disk disk)
     public void Keep(int id) => _pages.Enqueue(inner.Get(id)); // MT1007
     public void Forget() => _pages.Dequeue();
 }
-""");
-
-[Fact]
-public Task InjectedService_IsAPartOnlyIfTheCacheTakesEntriesOutOfIt() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task InjectedService_IsAPartOnlyIfTheCacheTakesEntriesOutOfIt() =>
+        CheckAsync(
+            """
 public class Bus
 {
     private readonly Queue<object> _history = [];
@@ -43,11 +46,13 @@ public class Pages(Bus bus, Policy policy)
     public void Evict() => _pages.Remove(policy.Victim());
     public void Announce(string key) => bus.Publish(Get(key)); // MT1007
 }
-""");
-
-[Fact]
-public Task CollectionThatAHelperReads_IsStorage() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task CollectionThatAHelperReads_IsStorage() =>
+        CheckAsync(
+            """
 public void Refresh(Pages pages) => pages.Add(pages.Get(""));
 private static T Find<T>(Dictionary<string, T> map, string key) => map[key];
 public class Pages
@@ -56,6 +61,6 @@ public class Pages
     [LendsMemory] public Page Get(string key) => Find(_pages, key);
     public void Add(Page page) => _pages[page.Key] = page;
 }
-""");
-
+"""
+        );
 }

@@ -1,10 +1,9 @@
-
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A way in which one stage of a generated program passes a value to the next.</summary>
 internal sealed record Carrier(string Body, string Type = "TYPE", string Unwrap = "@")
-    {
-/// <summary>In the templates, <c>TYPE</c> is the type that a stage gets, <c>#</c> its number, and <c>@</c> a value of the type that it passes on.</summary>
+{
+    /// <summary>In the templates, <c>TYPE</c> is the type that a stage gets, <c>#</c> its number, and <c>@</c> a value of the type that it passes on.</summary>
     public static readonly Carrier[] All =
     [
         new("NEXT(new Box#(1, value));", "Box#", "@.Item")
@@ -36,11 +35,11 @@ internal sealed record Carrier(string Body, string Type = "TYPE", string Unwrap 
         new("NEXT(value);") { EndsProject = true },
     ];
 
-        public string Members { get; init; } = "";
+    public string Members { get; init; } = "";
 
-        public string SharedType { get; init; } = "";
+    public string SharedType { get; init; } = "";
 
-        public bool Copies { get; init; }
+    public bool Copies { get; init; }
 
-        public bool EndsProject { get; init; }
-    }
+    public bool EndsProject { get; init; }
+}

@@ -8,8 +8,6 @@ internal sealed class CarrierChain
 {
     private const int MaxCarriers = 6;
 
-    
-
     /// <summary>The source of each project, from the top one down.</summary>
     private readonly List<string> _projects =
     [
@@ -64,6 +62,4 @@ internal sealed class CarrierChain
             );
 
     public override string ToString() => string.Join("\n// The next project\n", _projects);
-
-    
 }

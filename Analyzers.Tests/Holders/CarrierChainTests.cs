@@ -33,7 +33,9 @@ public sealed class CarrierChainTests
     public async Task EachUncountedCollection_GetsOneWarning_WhateverTheOtherHoldersAre(int seed)
     {
         var tree = new CarrierTree(seed);
-        var uncounted = tree.Places.Where(place => place.Treatment == CarrierTree.Treatment.Uncounted).ToLookup(place => place.IsCollection, place => place.DocumentationId);
+        var uncounted = tree
+            .Places.Where(place => place.Treatment == CarrierTree.Treatment.Uncounted)
+            .ToLookup(place => place.IsCollection, place => place.DocumentationId);
 
         var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", $"{tree}"), new([]));
 
@@ -45,6 +47,7 @@ public sealed class CarrierChainTests
             .Order();
         Assert.True(
             warned.SequenceEqual(uncounted[true].Order()),
-            $"Expected [{string.Join(", ", uncounted[true].Order())}], found [{string.Join(", ", warned)}].\n{string.Join('\n', findings)}\n{tree}");
+            $"Expected [{string.Join(", ", uncounted[true].Order())}], found [{string.Join(", ", warned)}].\n{string.Join('\n', findings)}\n{tree}"
+        );
     }
 }

@@ -17,14 +17,19 @@ internal sealed class CarrierTree
         var (count, isDeep) = (random.Next(2, MaxHolders + 1), random.Next(3) == 0);
         Places =
         [
-            .. Enumerable.Range(0, count).Select(id => new Place(
-                id,
-                Parent: random.Next(isDeep ? Math.Max(Cache, id - 2) : Cache, id),
-                (Treatment)random.Next(3),
-                IsCollection: random.Next(4) > 0))
+            .. Enumerable
+                .Range(0, count)
+                .Select(id => new Place(
+                    id,
+                    Parent: random.Next(isDeep ? Math.Max(Cache, id - 2) : Cache, id),
+                    (Treatment)random.Next(3),
+                    IsCollection: random.Next(4) > 0
+                )),
         ];
         var lent = random.Next(2) == 0 ? "cache.Get(1).Data" : "cache.Bytes(1)";
-        _source.AppendLine($"public class Start(ICache cache) {{ public void Run() {{\nvar bytes = {lent};\n{CallsBehind(Cache)} }} }}");
+        _source.AppendLine(
+            $"public class Start(ICache cache) {{ public void Run() {{\nvar bytes = {lent};\n{CallsBehind(Cache)} }} }}"
+        );
         foreach (var place in Places)
             Add(place, Carrier.All[random.Next(Carrier.All.Length)], copies: random.Next(2) == 0);
     }
@@ -46,12 +51,19 @@ internal sealed class CarrierTree
     private void Add(Place place, Carrier carrier, bool copies)
     {
         var (field, store, read, drop) = place.IsCollection
-            ? ("readonly Queue<byte[]> Kept = new()", "Kept.Enqueue(bytes);", "Kept.Peek()", "var old = Kept.Dequeue();")
+            ? (
+                "readonly Queue<byte[]> Kept = new()",
+                "Kept.Enqueue(bytes);",
+                "Kept.Peek()",
+                "var old = Kept.Dequeue();"
+            )
             : ("byte[] Kept = []", "Drop(); Kept = bytes;", "Kept", "var old = Kept; Kept = [];");
-        var (counter, addition, subtraction) = place.Treatment == Treatment.Counted
-            ? ("[CountsMemory] private static long Total;", "Total += bytes.Length;", "Total -= old.Length;")
-            : ("", "", "");
-        var acceptance = place.Treatment == Treatment.Accepted ? """[SuppressMessage("MemTrace.Reporting", "MT1010")]""" : "";
+        var (counter, addition, subtraction) =
+            place.Treatment == Treatment.Counted
+                ? ("[CountsMemory] private static long Total;", "Total += bytes.Length;", "Total -= old.Length;")
+                : ("", "", "");
+        var acceptance =
+            place.Treatment == Treatment.Accepted ? """[SuppressMessage("MemTrace.Reporting", "MT1010")]""" : "";
         var template = $$"""
             {{carrier.SharedType}}
             internal static class Stage# { public static void Run(TYPE value) { {{carrier.Body}} } {{carrier.Members}} }
@@ -68,7 +80,13 @@ internal sealed class CarrierTree
                 public static void PassOn() { var bytes = {{read}}; {{CallsBehind(place.Id)}} }
             }
             """;
-        _source.AppendLine(template.Replace("NEXT", "Holder#.Put").Replace("#", $"{place.Id}").Replace("TYPE", "byte[]").Replace("BYTES", "value"));
+        _source.AppendLine(
+            template
+                .Replace("NEXT", "Holder#.Put")
+                .Replace("#", $"{place.Id}")
+                .Replace("TYPE", "byte[]")
+                .Replace("BYTES", "value")
+        );
     }
 
     public sealed record Place(int Id, int Parent, Treatment Treatment, bool IsCollection)

@@ -5,9 +5,10 @@ namespace MemTrace.Analyzers.Tests.Holders;
 /// <summary>No holder, suppression or warning hides another holder.</summary>
 public sealed class HiddenHolderTests
 {
-[Fact]
-public Task BehindAnAcceptedField_OnlyHoldersThatCanGrowAreShown() => CheckAsync(
-"""
+    [Fact]
+    public Task BehindAnAcceptedField_OnlyHoldersThatCanGrowAreShown() =>
+        CheckAsync(
+            """
 [SuppressMessage("MemTrace.Reporting", "MT1010")]
 private Page _current = null!;
 public void Seek() => _current = cache.Get(1);
@@ -21,11 +22,13 @@ public void Rotate(int slot) => _ring[slot] = _previous;
 public void Append() => _log.Write(_previous);
 public void Start(Stream peer) => _ = peer.WriteAsync(_current.Data.ToArray()); // MT1010
 public async Task SendAsync(Stream peer) => await peer.WriteAsync(_current.Data.ToArray()); // MT1010
-""");
-
-[Fact]
-public Task PersistentAndLinkedLists_CanGrow() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task PersistentAndLinkedLists_CanGrow() =>
+        CheckAsync(
+            """
 [SuppressMessage("MemTrace.Reporting", "MT1010")]
 private Page _current = null!;
 public void Seek() => _current = cache.Get(1);
@@ -34,11 +37,13 @@ private Link? _head; // MT1010
 private System.Collections.Immutable.ImmutableList<Page> _seen = []; // MT1010
 public void Push() => _head = new(_current.Data, _head);
 public void Remember() => _seen = _seen.Add(_current);
-""");
-
-[Fact]
-public Task SecondNameOfACollection_IsTheSameHolder() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task SecondNameOfACollection_IsTheSameHolder() =>
+        CheckAsync(
+            """
 [SuppressMessage("MemTrace.Reporting", "MT1010")]
 private List<Page> _pending = [];
 private List<Page> _flushing = [];
@@ -46,30 +51,36 @@ private List<Page> _snapshot = []; // MT1010
 public void Add() => _pending.Add(cache.Get(1));
 public void Swap() => (_flushing, _pending) = (_pending, []);
 public void Save() => _snapshot = _flushing.ToList();
-""");
-
-[Fact]
-public Task ElementThatGoesBack_IsNoNewStore() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task ElementThatGoesBack_IsNoNewStore() =>
+        CheckAsync(
+            """
 private readonly Queue<byte[]> _queue = [];
 [SuppressMessage("MemTrace.Reporting", "MT1007")]
 public void Add() => _queue.Enqueue(cache.Bytes(1));
 public void Retry() => _queue.Enqueue(_queue.Dequeue());
-""");
-
-[Fact]
-public Task BehindAnUndecidedStep_ACollectionIsUndecided() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task BehindAnUndecidedStep_ACollectionIsUndecided() =>
+        CheckAsync(
+            """
 private byte[] _token = []; // MT5001
 private byte[] _lastToken = [];
 private readonly List<byte[]> _tokens = []; // MT5001
 public void Read(int tag) => _token = cache.Get(1).Data[..(tag & 15)];
 public void Keep() => _tokens.Add(_lastToken = _token);
-""");
-
-[Fact]
-public Task FieldThatIsEmptiedAtOnce_PassesOnNoCount() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task FieldThatIsEmptiedAtOnce_PassesOnNoCount() =>
+        CheckAsync(
+            """
 private readonly List<byte[]> _batch = []; // MT5001
 private readonly List<byte[]> _sent = []; // MT1010
 public void Send()
@@ -79,11 +90,13 @@ public void Send()
     _batch.Clear();
 }
 private void Flush() => _sent.AddRange(_batch);
-""");
-
-[Fact]
-public Task SuppressedAwait_HidesNoListInAnotherClass() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task SuppressedAwait_HidesNoListInAnotherClass() =>
+        CheckAsync(
+            """
 [SuppressMessage("MemTrace.Reporting", "MT1007")]
 public async Task SendAsync(IPeer peer) => await peer.SendAsync(cache.Bytes(1));
 public interface IPeer { Task SendAsync(byte[] data); }
@@ -96,11 +109,13 @@ public class History
     private readonly List<byte[]> _all = []; // MT1010
     public IPeer Connect() => new Peer(data => _all.Add(data.ToArray()));
 }
-""");
-
-[Fact]
-public Task CallThatFillsAnAcceptedField_HidesNoOtherField() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task CallThatFillsAnAcceptedField_HidesNoOtherField() =>
+        CheckAsync(
+            """
 public void Read(Outbox outbox) => outbox.Add(cache.Bytes(1));
 public sealed class Outbox
 {
@@ -109,11 +124,13 @@ public sealed class Outbox
     private readonly List<byte[]> _audit = []; // MT1010
     public void Add(byte[] data) { _queue.Add(data); _audit.Add(data); }
 }
-""");
-
-[Fact]
-public Task MissingReport_HidesNoFurtherCopy() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task MissingReport_HidesNoFurtherCopy() =>
+        CheckAsync(
+            """
 public interface ICopies { [TracksMemory] byte[] Take(); }
 private readonly List<string> _texts = []; // MT1010
 public void Read(ICopies copies)
@@ -121,31 +138,39 @@ public void Read(ICopies copies)
     var copy = copies.Take(); // MT1001
     _texts.Add(Convert.ToBase64String(copy));
 }
-""");
-
-[Fact]
-public Task ManyHandlers_HideNoneOfEachOther()
-{
-    var handlers = Enumerable.Range(0, 12).Select(id => $$"""
-        public sealed class Handler{{id}} : IHandler
-        {
-            private readonly Queue<Frame> _queue = []; // MT1010
-            public void Handle(Page page) => _queue.Enqueue(new(page.Data.ToArray()));
-        }
-
-        """);
-    return CheckAsync("""
-        public sealed record Frame(byte[] Body);
-        public interface IHandler { void Handle(Page page); }
-        public required IHandler Handler;
-        public void Dispatch() => Handler.Handle(cache.Get(1));
-
-        """ + string.Concat(handlers));
-}
-
-[Fact]
-public Task AcceptedFieldOfAMessage_HidesNoQueueOfOtherMessages() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task ManyHandlers_HideNoneOfEachOther()
+    {
+        var handlers = Enumerable
+            .Range(0, 12)
+            .Select(id =>
+                $$"""
+                    public sealed class Handler{{id}} : IHandler
+                    {
+                        private readonly Queue<Frame> _queue = []; // MT1010
+                        public void Handle(Page page) => _queue.Enqueue(new(page.Data.ToArray()));
+                    }
+
+                    """
+            );
+        return CheckAsync(
+            """
+            public sealed record Frame(byte[] Body);
+            public interface IHandler { void Handle(Page page); }
+            public required IHandler Handler;
+            public void Dispatch() => Handler.Handle(cache.Get(1));
+
+            """ + string.Concat(handlers)
+        );
+    }
+
+    [Fact]
+    public Task AcceptedFieldOfAMessage_HidesNoQueueOfOtherMessages() =>
+        CheckAsync(
+            """
 public class Message
 {
     [SuppressMessage("MemTrace.Reporting", "MT1010")]
@@ -161,5 +186,6 @@ public void Send()
     message.Fill(cache.Get(2).Data.ToArray());
     _outbox.Enqueue(message);
 }
-""");
+"""
+        );
 }

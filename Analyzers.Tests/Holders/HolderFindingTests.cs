@@ -155,10 +155,7 @@ public sealed class HolderFindingTests
     [InlineData("session.Body = cache.Get(1).Data;", false)]
     public async Task StoreInAReferencedProject_IsShownByExactlyOneBuild(string store, bool isShownBelow)
     {
-        var core = Project(
-            "Core",
-            Cache + "public class Session { public byte[]? Body { get; set; } }"
-        );
+        var core = Project("Core", Cache + "public class Session { public byte[]? Body { get; set; } }");
         var feature = Project(
             "Feature",
             $"public class Reader(ICache cache, Session session) {{ byte[]? _own; public void Read() {{ {store} }} }}",
@@ -177,11 +174,10 @@ public sealed class HolderFindingTests
         );
     }
 
-    
-
-[Fact]
-public Task MemberOfAnAbstractType_HasTheBuffersOfItsSubclasses() => CheckAsync(
-"""
+    [Fact]
+    public Task MemberOfAnAbstractType_HasTheBuffersOfItsSubclasses() =>
+        CheckAsync(
+            """
 public abstract record Part;
 public sealed record Number(int Value) : Part;
 public sealed record Image(byte[] Pixels) : Part;
@@ -197,11 +193,13 @@ public void Read(IDocuments documents)
     if (root is Image image)
         _images.Add(image.Pixels.ToArray());
 }
-""");
-
-[Fact]
-public Task BuffersOfAFixedSize_AreShownIfEachStoreAddsANewOne() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task BuffersOfAFixedSize_AreShownIfEachStoreAddsANewOne() =>
+        CheckAsync(
+            """
 private readonly List<byte[]> _drafts = []; // MT1010
 private readonly Stack<byte[]> _free = []; // MT5001
 private byte[]? _last; // MT5001
@@ -209,7 +207,6 @@ public void Edit() => _drafts.Add(Fill(new byte[4096]));
 public void Look() => _last = Fill(new byte[4096]);
 public void Use() => _free.Push(Fill(_free.TryPop(out var old) ? old : new byte[4096]));
 private byte[] Fill(byte[] buffer) { cache.Get(1).Data.CopyTo(buffer, 0); return buffer; }
-""");
-
-
+"""
+        );
 }

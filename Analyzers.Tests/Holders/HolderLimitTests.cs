@@ -184,13 +184,18 @@ public sealed class HolderLimitTests
     [Theory]
     [InlineData("", "// MT5001")]
     [InlineData("""[SuppressMessage("MemTrace.Undecided", "MT5001")]""", "")]
-    public Task LimitsOfOneLender_GiveOneFinding_WhichASuppressionAtAnyCallAccepts(string suppression, string expected) =>
-        CheckAsync($$"""
+    public Task LimitsOfOneLender_GiveOneFinding_WhichASuppressionAtAnyCallAccepts(
+        string suppression,
+        string expected
+    ) =>
+        CheckAsync(
+            $$"""
             public void First() => Pass0(cache.Get(1).Data); {{expected}}
             {{suppression}} public void Second() => Pass0(cache.Get(2).Data);
             {{Repeat(WorkList.MaxCalls, call => $"void Pass{call}(byte[] data) => Pass{call + 1}(data);")}}
             void Pass{{WorkList.MaxCalls}}(byte[] data) { }
-            """);
+            """
+        );
 
     private static string Repeat(int times, Func<int, string> code) =>
         string.Concat(Enumerable.Range(0, times).Select(code));

@@ -50,8 +50,8 @@ internal static class HolderRun
         return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
     }
 
-/// <summary>Runs all rules on the members of a class that has a <c>cache</c>, and compares the findings with the comments.</summary>
-public static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
+    /// <summary>Runs all rules on the members of a class that has a <c>cache</c>, and compares the findings with the comments.</summary>
+    public static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
     {
         var source = $"{Cache}public class Reader(ICache cache) {{\n{members}\n}}";
         var findings = await AllAnalyzers.RunAsync(Project("App", source), new([]));

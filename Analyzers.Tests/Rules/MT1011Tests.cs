@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Tests.Rules;
 
 public sealed class MT1011Tests
 {
-private const string Types = """
+    private const string Types = """
 public abstract record Message;
 public record Frame(byte[] Body) : Message;
 public record Derived() : Frame([1]);
@@ -20,7 +20,7 @@ public interface IBody { ReadOnlyMemory<byte> Bytes { get; } }
 public class Frames : List<Frame>;
 """;
 
-private const string Inbox = """
+    private const string Inbox = """
 public class Inbox
 {
     private readonly Queue<byte[]> _frames = [];
@@ -31,49 +31,51 @@ public class Inbox
 }
 """;
 
-[Theory]
-[InlineData("Queue<byte[]>")]
-[InlineData("IList<ReadOnlyMemory<float>>")]
-[InlineData("Dictionary<byte[], int>")]
-[InlineData("ConcurrentDictionary<string, MemoryStream>")]
-[InlineData("PriorityQueue<Frame, int>")]
-[InlineData("Channel<Derived>")]
-[InlineData("ChannelWriter<ArraySegment<byte>>")]
-[InlineData("System.Threading.Tasks.Dataflow.ActionBlock<byte[]>")]
-[InlineData("System.Collections.Immutable.ImmutableQueue<byte[]>")]
-[InlineData("Queue<byte[]>[]")]
-[InlineData("Lazy<List<byte[]>>")]
-[InlineData("List<(int, Task<byte[][]>)>")]
-[InlineData("List<IBody>")]
-[InlineData("Frames")]
-[InlineData("MemoryStream")]
-[InlineData("List<byte>")]
-[InlineData("System.Buffers.ArrayBufferWriter<byte>")]
-public Task TypeThatCanGrowAndHasBuffers_IsListed(string type) => CheckAsync($"class C {{ {type} _field; }} // MT1011\n{Types}");
+    [Theory]
+    [InlineData("Queue<byte[]>")]
+    [InlineData("IList<ReadOnlyMemory<float>>")]
+    [InlineData("Dictionary<byte[], int>")]
+    [InlineData("ConcurrentDictionary<string, MemoryStream>")]
+    [InlineData("PriorityQueue<Frame, int>")]
+    [InlineData("Channel<Derived>")]
+    [InlineData("ChannelWriter<ArraySegment<byte>>")]
+    [InlineData("System.Threading.Tasks.Dataflow.ActionBlock<byte[]>")]
+    [InlineData("System.Collections.Immutable.ImmutableQueue<byte[]>")]
+    [InlineData("Queue<byte[]>[]")]
+    [InlineData("Lazy<List<byte[]>>")]
+    [InlineData("List<(int, Task<byte[][]>)>")]
+    [InlineData("List<IBody>")]
+    [InlineData("Frames")]
+    [InlineData("MemoryStream")]
+    [InlineData("List<byte>")]
+    [InlineData("System.Buffers.ArrayBufferWriter<byte>")]
+    public Task TypeThatCanGrowAndHasBuffers_IsListed(string type) =>
+        CheckAsync($"class C {{ {type} _field; }} // MT1011\n{Types}");
 
-[Theory]
-[InlineData("byte[]")]
-[InlineData("byte[][]")]
-[InlineData("IReadOnlyList<byte[]>")]
-[InlineData("System.Collections.ObjectModel.ReadOnlyCollection<byte[]>")]
-[InlineData("System.Collections.Frozen.FrozenSet<byte[]>")]
-[InlineData("ChannelReader<byte[]>")]
-[InlineData("List<int>")]
-[InlineData("List<string>")]
-[InlineData("List<object>")]
-[InlineData("List<Message>")]
-[InlineData("List<Envelope>")]
-[InlineData("List<Histogram>")]
-[InlineData("List<Action<byte[]>>")]
-[InlineData("List<IComparer<byte[]>>")]
-[InlineData("List<WeakReference<byte[]>>")]
-[InlineData("Func<List<byte[]>>")]
-[InlineData("Stream")]
-public Task OtherType_IsNotListed(string type) => CheckAsync($"class C {{ {type} _field; }}\n{Types}");
+    [Theory]
+    [InlineData("byte[]")]
+    [InlineData("byte[][]")]
+    [InlineData("IReadOnlyList<byte[]>")]
+    [InlineData("System.Collections.ObjectModel.ReadOnlyCollection<byte[]>")]
+    [InlineData("System.Collections.Frozen.FrozenSet<byte[]>")]
+    [InlineData("ChannelReader<byte[]>")]
+    [InlineData("List<int>")]
+    [InlineData("List<string>")]
+    [InlineData("List<object>")]
+    [InlineData("List<Message>")]
+    [InlineData("List<Envelope>")]
+    [InlineData("List<Histogram>")]
+    [InlineData("List<Action<byte[]>>")]
+    [InlineData("List<IComparer<byte[]>>")]
+    [InlineData("List<WeakReference<byte[]>>")]
+    [InlineData("Func<List<byte[]>>")]
+    [InlineData("Stream")]
+    public Task OtherType_IsNotListed(string type) => CheckAsync($"class C {{ {type} _field; }}\n{Types}");
 
-[Fact]
-public Task FieldsAutomaticPropertiesAndCapturedParameters_AreThePlaces() => CheckAsync(
-"""
+    [Fact]
+    public Task FieldsAutomaticPropertiesAndCapturedParameters_AreThePlaces() =>
+        CheckAsync(
+            """
 record Batch(List<byte[]> Items); // MT1011
 class C(
     Queue<byte[]> captured, // MT1011
@@ -83,11 +85,13 @@ class C(
     public List<byte[]> Stored { get; } = [.. onlyRead]; // MT1011
     public Queue<byte[]> Computed => captured;
 }
-""");
-
-[Fact]
-public Task Count_ExcusesOnlyTheCollectionsThatItMeasures() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task Count_ExcusesOnlyTheCollectionsThatItMeasures() =>
+        CheckAsync(
+            """
 class C(MemoryTrace trace)
 {
     private readonly Queue<byte[]> _queue = [];
@@ -99,11 +103,13 @@ class C(MemoryTrace trace)
     public void Drop() { var old = _queue.Dequeue(); _index.Remove(old); trace.Subtract(old.Length); _dropped.Add(old); }
     public void Append(ReadOnlySpan<byte> record) { _log.Write(record); trace.Add(record.Length); }
 }
-""");
-
-[Fact]
-public Task CounterOfAnotherCollection_IsNoExcuse() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task CounterOfAnotherCollection_IsNoExcuse() =>
+        CheckAsync(
+            """
 class C(MemoryTrace trace)
 {
     private readonly Queue<byte[]> _inbox = []; // MT1011
@@ -111,22 +117,26 @@ class C(MemoryTrace trace)
     public void Start() { var next = _inbox.Dequeue(); trace.Add(next.Length); _work.Enqueue(next); }
     public void End() => trace.Subtract(_work.Dequeue().Length);
 }
-""");
-
-[Fact]
-public Task ReservationBesideTheBuffer_IsACount() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task ReservationBesideTheBuffer_IsACount() =>
+        CheckAsync(
+            """
 class C(MemoryTrace trace)
 {
     private readonly Queue<(byte[] Body, MemoryReservation Room)> _queue = [];
     public async Task AddAsync(byte[] body) => _queue.Enqueue((body, await trace.ReserveAsync(body.Length)));
     public void Drop() => _queue.Dequeue().Room.Dispose();
 }
-""");
-
-[Fact]
-public Task Cache_ExcusesItsStorageAndTheLinksOfItsEntries() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task Cache_ExcusesItsStorageAndTheLinksOfItsEntries() =>
+        CheckAsync(
+            """
 class Pages
 {
     private readonly Dictionary<string, Page> _pages = [];
@@ -137,11 +147,13 @@ class Pages
     public void Evict() { var old = _order.Dequeue(); _pages.Remove(old.Key); _evicted.Add(old); }
     public void Flush() => _writes.Clear();
 }
-""");
-
-[Fact]
-public Task Holder_GetsNoSecondWarning_EvenIfTheFirstIsSuppressed() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task Holder_GetsNoSecondWarning_EvenIfTheFirstIsSuppressed() =>
+        CheckAsync(
+            """
 class C(ICache cache)
 {
     private readonly List<byte[]> _copies = []; // MT1010
@@ -152,70 +164,84 @@ class C(ICache cache)
     [SuppressMessage("MemTrace.Reporting", "MT1007")]
     public void Borrow() => _borrows.Add(cache.Bytes(1));
 }
-""");
-
-[Fact]
-public Task GeneratedCode_IsNotListed() => CheckAsync(
 """
+        );
+
+    [Fact]
+    public Task GeneratedCode_IsNotListed() =>
+        CheckAsync(
+            """
 // <auto-generated/>
 class C { List<byte[]> _field; }
-""");
+"""
+        );
 
+    [Fact]
+    public async Task Rule_NeedsNoAnnotation_ButItsProperty_AndSkipsTests()
+    {
+        var project = CacheSources.Load(Inbox).Compilation;
 
-[Fact]
-public async Task Rule_NeedsNoAnnotation_ButItsProperty_AndSkipsTests()
-{
-    var project = CacheSources.Load(Inbox).Compilation;
+        var finding = Assert.Single(await RunAsync(project, BuildProperties.BufferCollections));
 
-    var finding = Assert.Single(await RunAsync(project, BuildProperties.BufferCollections));
+        Assert.StartsWith(
+            "'Inbox._frames' (Queue<byte[]>) can grow, and nothing counts its bytes.",
+            finding.GetMessage(CultureInfo.InvariantCulture)
+        );
+        Assert.Empty(await RunAsync(project));
+        Assert.Empty(await RunAsync(project, BuildProperties.BufferCollections, "build_property.IsTestProject"));
+    }
 
-    Assert.StartsWith("'Inbox._frames' (Queue<byte[]>) can grow, and nothing counts its bytes.", finding.GetMessage(CultureInfo.InvariantCulture));
-    Assert.Empty(await RunAsync(project));
-    Assert.Empty(await RunAsync(project, BuildProperties.BufferCollections, "build_property.IsTestProject"));
-}
+    [Fact]
+    public async Task Fix_CountsEachElement()
+    {
+        var workspace = await OpenAsync();
 
-[Fact]
-public async Task Fix_CountsEachElement()
-{
-    var workspace = await OpenAsync();
+        Assert.True(await workspace.FormatAsync("MT1011"));
 
-    Assert.True(await workspace.FormatAsync("MT1011"));
+        Assert.Empty(await workspace.FindingsAsync());
+        var type = (await workspace.LoadAsync()).GetType("Inbox")!;
+        var counter = type.GetField(
+            "_framesBytes",
+            System.Reflection.BindingFlags.NonPublic | System.Reflection.BindingFlags.Instance
+        )!;
+        var inbox = Activator.CreateInstance(type);
+        type.GetMethod("Add")!.Invoke(inbox, [new byte[100]]);
+        Assert.Equal(100L, counter.GetValue(inbox));
+        type.GetMethod("Drop")!.Invoke(inbox, []);
+        Assert.Equal(0L, counter.GetValue(inbox));
+    }
 
-    Assert.Empty(await workspace.FindingsAsync());
-    var type = (await workspace.LoadAsync()).GetType("Inbox")!;
-    var counter = type.GetField("_framesBytes", System.Reflection.BindingFlags.NonPublic | System.Reflection.BindingFlags.Instance)!;
-    var inbox = Activator.CreateInstance(type);
-    type.GetMethod("Add")!.Invoke(inbox, [new byte[100]]);
-    Assert.Equal(100L, counter.GetValue(inbox));
-    type.GetMethod("Drop")!.Invoke(inbox, []);
-    Assert.Equal(0L, counter.GetValue(inbox));
-}
+    [Fact]
+    public async Task Accept_SuppressesThisRule()
+    {
+        var workspace = await OpenAsync();
+        var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
 
-[Fact]
-public async Task Accept_SuppressesThisRule()
-{
-    var workspace = await OpenAsync();
-    var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
+        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == Acceptance.Key));
 
-    await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == Acceptance.Key));
+        Assert.Contains("MT1011:", await workspace.TextAsync());
+        Assert.Empty(await workspace.FindingsAsync());
+    }
 
-    Assert.Contains("MT1011:", await workspace.TextAsync());
-    Assert.Empty(await workspace.FindingsAsync());
-}
+    private static async Task<FixWorkspace> OpenAsync()
+    {
+        var workspace = await FixWorkspace.CreateAsync([Inbox]);
+        workspace.Set("MemTraceBufferCollections", "true");
+        return workspace;
+    }
 
-private static async Task<FixWorkspace> OpenAsync()
-{
-    var workspace = await FixWorkspace.CreateAsync([Inbox]);
-    workspace.Set("MemTraceBufferCollections", "true");
-    return workspace;
-}
+    private static async Task CheckAsync(string source) =>
+        ExpectedFindings.AssertMatch(
+            source,
+            await RunAsync(HolderRun.Project("App", $"{source}\n{HolderRun.Cache}"), BuildProperties.BufferCollections)
+        );
 
-private static async Task CheckAsync(string source) =>
-    ExpectedFindings.AssertMatch(source, await RunAsync(HolderRun.Project("App", $"{source}\n{HolderRun.Cache}"), BuildProperties.BufferCollections));
-
-private static async Task<List<Diagnostic>> RunAsync(Compilation project, params string[] properties)
-{
-    var findings = await AllAnalyzers.RunAsync(project, new([], new TestOptions(properties.ToDictionary(name => name, _ => "true"))));
-    return [.. findings.Where(finding => finding.DefaultSeverity == DiagnosticSeverity.Warning)];
-}
+    private static async Task<List<Diagnostic>> RunAsync(Compilation project, params string[] properties)
+    {
+        var findings = await AllAnalyzers.RunAsync(
+            project,
+            new([], new TestOptions(properties.ToDictionary(name => name, _ => "true")))
+        );
+        return [.. findings.Where(finding => finding.DefaultSeverity == DiagnosticSeverity.Warning)];
+    }
 }

@@ -99,14 +99,21 @@ public sealed class SolutionHolderTests : IDisposable
 
     [Theory]
     [InlineData("MT1010/await", "public async Task M(Stream peer) { MORE await peer.WriteAsync(cache.Bytes(1)); }")]
-    [InlineData("MT1010/await", "public Func<Task> M(Stream peer) => async () => { MORE await peer.WriteAsync(cache.Get(1).Data.ToArray()); };")]
+    [InlineData(
+        "MT1010/await",
+        "public Func<Task> M(Stream peer) => async () => { MORE await peer.WriteAsync(cache.Get(1).Data.ToArray()); };"
+    )]
     [InlineData("MT1010/task", "public void M(Stream peer) { MORE _ = peer.WriteAsync(cache.Bytes(1)); }")]
-    [InlineData("MT1010/task", "partial void M(Stream peer); partial void M(Stream peer) { MORE _ = peer.WriteAsync(cache.Get(1).Data); }")]
+    [InlineData(
+        "MT1010/task",
+        "partial void M(Stream peer); partial void M(Stream peer) { MORE _ = peer.WriteAsync(cache.Get(1).Data); }"
+    )]
     [InlineData("MT1010/return", "public byte[] P { get { MORE return cache.Bytes(1).ToArray(); } }")]
     [InlineData("MT1010/#old", "public void M() { MORE old.Add(cache.Bytes(1)); }")]
     public async Task EntryForAPart_AcceptsNoNewStoreIntoAField(string checkId, string member)
     {
-        var source = $"{HolderRun.Cache}public partial class C(ICache cache, List<byte[]> old) {{ List<byte[]> _new = []; {member} }}";
+        var source =
+            $"{HolderRun.Cache}public partial class C(ICache cache, List<byte[]> old) {{ List<byte[]> _new = []; {member} }}";
         Baseline.Write(await CheckAsync(Load("App", source.Replace("MORE", ""))));
 
         var same = await CheckAsync(Load("App", source.Replace("MORE", "")));
@@ -120,18 +127,20 @@ public sealed class SolutionHolderTests : IDisposable
     [Fact]
     public async Task EntriesForWholeMembersAndTypes_KeepTheirMeaningAndTheirText()
     {
-        var source = HolderRun.Cache + """
-            public class Sender(ICache cache, Stream peer, Outbox outbox)
-            {
-                public async Task Borrow() => await peer.WriteAsync(cache.Bytes(1));
-                public async Task Copy() => await peer.WriteAsync(cache.Get(1).Data.ToArray());
-                public async Task Queue() => await outbox.AddAsync(cache.Bytes(1));
-            }
-            public class Outbox(List<byte[]> items)
-            {
-                public async Task AddAsync(byte[] data) { await Task.Yield(); items.Add(data); }
-            }
-            """;
+        var source =
+            HolderRun.Cache
+            + """
+                public class Sender(ICache cache, Stream peer, Outbox outbox)
+                {
+                    public async Task Borrow() => await peer.WriteAsync(cache.Bytes(1));
+                    public async Task Copy() => await peer.WriteAsync(cache.Get(1).Data.ToArray());
+                    public async Task Queue() => await outbox.AddAsync(cache.Bytes(1));
+                }
+                public class Outbox(List<byte[]> items)
+                {
+                    public async Task AddAsync(byte[] data) { await Task.Yield(); items.Add(data); }
+                }
+                """;
         var withoutBaseline = Load("App", source);
         string[] entries =
         [
@@ -149,12 +158,18 @@ public sealed class SolutionHolderTests : IDisposable
     [Fact]
     public async Task Baseline_HasAnEntryForEachCollection()
     {
-        const string Inbox = "public class Inbox(List<byte[]> old) { Queue<byte[]> _old = []; public int Count => old.Count; /* More */ }";
+        const string Inbox =
+            "public class Inbox(List<byte[]> old) { Queue<byte[]> _old = []; public int Count => old.Count; /* More */ }";
         Baseline.Write(await CheckAsync(WithCollections(Load("App", Inbox))));
 
-        var after = await CheckAsync(WithCollections(Load("App", Inbox.Replace("/* More */", "Queue<byte[]> _new = [];"))));
+        var after = await CheckAsync(
+            WithCollections(Load("App", Inbox.Replace("/* More */", "Queue<byte[]> _new = [];")))
+        );
 
-        Assert.Equal([("MT1011/#old", "T:Inbox"), ("MT1011", "F:Inbox._old")], BaselineFile.Read(BaselineOf("App")).Select(entry => (entry.Rule, entry.Member)));
+        Assert.Equal(
+            [("MT1011/#old", "T:Inbox"), ("MT1011", "F:Inbox._old")],
+            BaselineFile.Read(BaselineOf("App")).Select(entry => (entry.Rule, entry.Member))
+        );
         Assert.Contains("'Inbox._new'", Assert.Single(after.Shown(listsUndecided: true)).Message);
     }
 
@@ -163,7 +178,14 @@ public sealed class SolutionHolderTests : IDisposable
     {
         const string Core = HolderRun.Cache + "public class Outbox { public Queue<byte[]> Items = []; }";
         var core = WithCollections(Load("Core", Core));
-        var result = await CheckAsync(core, Load("App", "class C { void M(ICache cache, Outbox outbox) => outbox.Items.Enqueue(cache.Get(1).Data); }", core));
+        var result = await CheckAsync(
+            core,
+            Load(
+                "App",
+                "class C { void M(ICache cache, Outbox outbox) => outbox.Items.Enqueue(cache.Get(1).Data); }",
+                core
+            )
+        );
 
         Baseline.Write(result);
 
@@ -174,24 +196,35 @@ public sealed class SolutionHolderTests : IDisposable
     [Fact]
     public void CheckAndMap_NameLendersWithoutPayloadOrAtALimit()
     {
-        var project = Load("App", HolderRun.Cache + """
-            public class Row { public long Address; }
-            public interface IRows { [LendsMemory] Row Find(); }
-            public class Reader(ICache cache)
-            {
-                public void Read() => Nest(cache.Get(1).Data);
-                private void Nest<T>(T value) => Nest((value, 1));
-            }
-            """);
+        var project = Load(
+            "App",
+            HolderRun.Cache
+                + """
+                public class Row { public long Address; }
+                public interface IRows { [LendsMemory] Row Find(); }
+                public class Reader(ICache cache)
+                {
+                    public void Read() => Nest(cache.Get(1).Data);
+                    private void Nest<T>(T value) => Nest((value, 1));
+                }
+                """
+        );
 
         var notes = new SolutionHolders([project]).Notes;
 
-        Assert.Collection(notes, note => Assert.StartsWith("'IRows.Find' lends 'Row', which has no buffer", note), note => Assert.Contains("missing for 'ICache.Get'.", note));
+        Assert.Collection(
+            notes,
+            note => Assert.StartsWith("'IRows.Find' lends 'Row', which has no buffer", note),
+            note => Assert.Contains("missing for 'ICache.Get'.", note)
+        );
         Assert.Empty(notes.Except(CacheSources.MapOf(project).Notes));
     }
 
     private static LoadedProject WithCollections(LoadedProject project) =>
-        project with { Options = new AddedSettings(checksPools: false, [], checksBufferCollections: true).AddTo(project.Options) };
+        project with
+        {
+            Options = new AddedSettings(checksPools: false, [], checksBufferCollections: true).AddTo(project.Options),
+        };
 
     private LoadedProject[] Siblings(string sent = "cache.Get(1).Data")
     {

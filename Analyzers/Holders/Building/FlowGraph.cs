@@ -13,7 +13,7 @@ internal sealed class FlowGraph
     private readonly Dictionary<ISymbol, List<FlowCall>> _callsByName = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, List<FlowCall>> _callers = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<IMethodSymbol, IMethodSymbol[]> _names = new(SymbolEqualityComparer.Default);
- private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
+    private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
     private readonly HashSet<ISymbol> _searchedForWrites = new(SymbolEqualityComparer.Default);
@@ -91,7 +91,11 @@ internal sealed class FlowGraph
     public void Register(FlowCall call)
     {
         call.Caller.Calls.Add(call);
-        foreach (var name in _names.GetOrCompute(call.Method.OriginalDefinition, static method => [.. method.SelfAndOverridden()]))
+        foreach (
+            var name in _names.GetOrCompute(call.Method.OriginalDefinition, static method =>
+                [.. method.SelfAndOverridden()]
+            )
+        )
             _callsByName.ListAt(name).Add(call);
     }
 

@@ -11,8 +11,9 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     public int Length { get; } = 1 + (Rest?.Length ?? 0);
 
     /// <summary>The innermost field that a class declares for its own use, with the slots below it.</summary>
-    public AccessPath? OwnField => field ??=
-        Rest?.OwnField ?? (Head is { IsOwnField: true, Field.ContainingType.IsValueType: false } ? this : null);
+    public AccessPath? OwnField =>
+        field ??= Rest?.OwnField
+            ?? (Head is { IsOwnField: true, Field.ContainingType.IsValueType: false } ? this : null);
 
     /// <summary>The first field refers to an object of a derived class, as a stage of a pipeline does to the next stage.</summary>
     public bool LeadsToPeer =>
@@ -22,9 +23,9 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
             .Any(parent => SymbolFacts.Same(parent, Head.Field!.ContainingType)) == true;
 
     /// <summary>It leads through the result of a delegate.</summary>
- public bool HasReturned { get; } = Head == Slot.Returned || Rest?.HasReturned == true;
+    public bool HasReturned { get; } = Head == Slot.Returned || Rest?.HasReturned == true;
 
- public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
+    public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
 
     public IEnumerable<AccessPath> Suffixes
     {
@@ -50,9 +51,10 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     public static AccessPath? Concat(AccessPath? outer, AccessPath? inner) =>
         outer is null || inner is null ? outer ?? inner : Prepend(outer.Head, Concat(outer.Rest, inner));
 
-    public bool Equals(AccessPath? other) => other is not null && _hash == other._hash && Head == other.Head && Rest == other.Rest;
+    public bool Equals(AccessPath? other) =>
+        other is not null && _hash == other._hash && Head == other.Head && Rest == other.Rest;
 
- public override int GetHashCode() => _hash;
+    public override int GetHashCode() => _hash;
 }
 
 /// <summary>A part of a value: a field, a position in a tuple or pair, or a part of a delegate or task.</summary>
@@ -68,7 +70,7 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
 
     private readonly int _hash = SymbolEqualityComparer.Default.GetHashCode(Field) + Position;
 
- public ITypeSymbol? Type => TypeOf(Field);
+    public ITypeSymbol? Type => TypeOf(Field);
 
     /// <summary>It is a field, and its class chose what it holds. The <c>T[]</c> of a collection class is none.</summary>
     public bool IsOwnField { get; } = TypeOf(Field) is { } type && !HoldsTypeParameter(type);
@@ -109,7 +111,11 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
             _ => null,
         };
 
-    public bool Equals(Slot? other) => other is not null && _hash == other._hash && Position == other.Position && SymbolEqualityComparer.Default.Equals(Field, other.Field);
+    public bool Equals(Slot? other) =>
+        other is not null
+        && _hash == other._hash
+        && Position == other.Position
+        && SymbolEqualityComparer.Default.Equals(Field, other.Field);
 
     public override int GetHashCode() => _hash;
 

@@ -150,7 +150,8 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
 
     private bool HasTag(string tag) => _tags.TryGetValue(tag, out var known) ? known : _tags[tag] = InheritsTag(tag);
 
-    private bool InheritsTag(string tag) => Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
+    private bool InheritsTag(string tag) =>
+        Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
 
     private static bool IsTuple(ITypeSymbol type) =>
         type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);

@@ -9,7 +9,7 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
 {
     private readonly Dictionary<(Slot, Shape), Growth> _growth = [];
 
- /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
+    /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
     public static bool IsGenericCopy(Step step) =>
         step
             is {

@@ -15,9 +15,9 @@ internal sealed class CountCoverage(
 )
 {
     private readonly Dictionary<Slot, bool> _isSubtracted = [];
- private readonly Dictionary<(Slot, Slot), bool> _isEmptiedWith = [];
+    private readonly Dictionary<(Slot, Slot), bool> _isEmptiedWith = [];
 
- /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
+    /// <summary><c>_bytes += copy.Length; _queue.Enqueue(copy);</c></summary>
     public Count? CountOf(Chain chain)
     {
         var along = counts.Along(chain);
@@ -116,11 +116,12 @@ internal sealed class CountCoverage(
     public Chain? OwnerOf(Count count, Chain chain)
     {
         var (field, isOnOtherBranch) = (chain.Arrival.Field, CountTiming.IsOnOtherBranch(count, chain));
- return stores
+        return stores
             .Beside(field, count.Bytes)
             .Where(other => !SharesInsertion(other))
             .FirstOrDefault(other =>
-                isOnOtherBranch || IsMadeByCallee(other)
+                isOnOtherBranch
+                || IsMadeByCallee(other)
                 || (IsSubtractedAlone(other.Arrival.Field!) && !HaveOwnCounts(other))
             );
 
@@ -206,8 +207,9 @@ internal sealed class CountCoverage(
 
     private bool IsSubtracted(Slot field) => _isSubtracted.GetOrCompute(field, HasSubtraction);
 
- /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
-    private bool HasSubtraction(Slot field) => counts
+    /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
+    private bool HasSubtraction(Slot field) =>
+        counts
             .OfContent(field)
             .GroupBy(count => count.Syntax)
             .Any(call =>
@@ -217,9 +219,10 @@ internal sealed class CountCoverage(
             );
 
     /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
-    public bool IsEmptiedWith(Slot field, Slot counted) => _isEmptiedWith.GetOrCompute((field, counted), _ => HasRemoversOf(field, counted));
+    public bool IsEmptiedWith(Slot field, Slot counted) =>
+        _isEmptiedWith.GetOrCompute((field, counted), _ => HasRemoversOf(field, counted));
 
- private bool HasRemoversOf(Slot field, Slot counted) =>
+    private bool HasRemoversOf(Slot field, Slot counted) =>
         removals.Of(counted).Where(counts.Subtracts).ToList() is { Count: > 0 } removers
         && removers.TrueForAll(remover =>
             removals

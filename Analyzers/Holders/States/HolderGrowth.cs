@@ -40,5 +40,6 @@ internal sealed class HolderGrowth(ShapeTable shapes)
 
     /// <summary>A field of its own class's type, such as <c>Node.Next</c>, makes a linked list.</summary>
     private bool HasCollection(AccessPath? path) =>
-        path is not null && path.Slots.Any(slot => slot.Type is { } type && (shapes.Of(type).HasCollection || slot.Continues(slot)));
+        path is not null
+        && path.Slots.Any(slot => slot.Type is { } type && (shapes.Of(type).HasCollection || slot.Continues(slot)));
 }

@@ -76,8 +76,8 @@ internal sealed class HolderList(PassedFields passed)
             StatementsOfCopy = StatementsOf(chain, chain.LinksOfCopy),
             Fields = [.. fields.SelectMany(slot => slot.Field?.Locations ?? [])],
             IsCaptured = fields.Contains(Slot.Captured),
- Start = chain.Links[0].Syntax,
- Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
+            Start = chain.Links[0].Syntax,
+            Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };
     }
 

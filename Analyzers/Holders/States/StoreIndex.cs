@@ -31,7 +31,9 @@ internal sealed class StoreIndex
         _cached.UnionWith(
             stores.FindAll(chain => caches.IsInCache(chain.Arrival.Field!) && chain.Origins.Any(entries.Contains))
         );
-        _byLastWrite = stores.Except(_cached).ToLookup(chain => (chain.Arrival.Field, chain.Start, (Edge?)chain.Writes.LastOrDefault()));
+        _byLastWrite = stores
+            .Except(_cached)
+            .ToLookup(chain => (chain.Arrival.Field, chain.Start, (Edge?)chain.Writes.LastOrDefault()));
     }
 
     public bool IsCached(Chain chain) => _cached.Contains(chain);

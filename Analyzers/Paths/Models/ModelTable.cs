@@ -24,7 +24,9 @@ internal sealed class ModelTable
     private readonly Dictionary<string, string[]> _groups = [];
     private readonly Dictionary<string, List<Model>> _models = [];
     private readonly Dictionary<string, Interval> _ranges = [];
-    private readonly Dictionary<string, TaggedMembers> _tags = s_tags.Distinct().ToDictionary(tag => tag, _ => new TaggedMembers());
+    private readonly Dictionary<string, TaggedMembers> _tags = s_tags
+        .Distinct()
+        .ToDictionary(tag => tag, _ => new TaggedMembers());
 
     public ModelTable(string text)
     {
@@ -115,7 +117,7 @@ internal sealed class ModelTable
                 break;
             case var tag when s_tags.Contains(tag):
                 foreach (var name in Members(words.Skip(1)).Select(member => member.Split('.')))
- _tags[tag].Add(name[0], name[^1]);
+                    _tags[tag].Add(name[0], name[^1]);
                 break;
             case "model" or "counted" or "cancelable" when parts.Length == 2 && words.Length > 1:
                 var parameters = Words(parts[1]).Select(parameter => parameter.Split(':')).ToList();

@@ -1,4 +1,3 @@
-
 namespace MemTrace.Analyzers.Paths.Models;
 
 /// <summary>The members that the rows of one tag name. Most tags use only one of the three forms, and an empty set costs no lookup.</summary>
@@ -19,5 +18,6 @@ internal sealed class TaggedMembers
             _members.Add((type, member));
     }
 
-    public bool Contains(string type, string member) => _wholeTypes.Contains(type) || _inAnyType.Contains(member) || _members.Contains((type, member));
+    public bool Contains(string type, string member) =>
+        _wholeTypes.Contains(type) || _inAnyType.Contains(member) || _members.Contains((type, member));
 }

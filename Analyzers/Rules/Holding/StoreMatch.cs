@@ -38,7 +38,9 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     /// <summary>The stores that an MT1007 is about. One call can lead to several holders, and the finding names only one.</summary>
     public List<(Holder Holder, Store Store)> StoresOf(Finding kept)
     {
-        var ofSameKind = StoresThrough(kept).Where(match => IsOfKind(kept.Kept!.Kind, match.Holder, match.Store)).ToList();
+        var ofSameKind = StoresThrough(kept)
+            .Where(match => IsOfKind(kept.Kept!.Kind, match.Holder, match.Store))
+            .ToList();
         var ofSameField = ofSameKind.FindAll(match =>
             kept.Kept!.Field?.Locations.Any(match.Store.Fields.Contains) == true
         );
@@ -49,7 +51,8 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
 
     /// <summary>The stores of the copy that is acquired at a finding.</summary>
     public IEnumerable<(Holder Holder, Store Store)> StoresOfCopy(Finding finding) =>
-        _byStatement[StatementAt(finding.Location)].Where(match => match.Store.Verdict.State != HolderState.Minor && IsAbout(finding, match.Store));
+        _byStatement[StatementAt(finding.Location)]
+            .Where(match => match.Store.Verdict.State != HolderState.Minor && IsAbout(finding, match.Store));
 
     /// <summary>All stores whose bytes pass the statement at which an MT1007 says that they are kept.</summary>
     public IEnumerable<(Holder Holder, Store Store)> StoresThrough(Finding kept) =>
@@ -65,7 +68,9 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
 
     /// <summary>A task that is stored has that field as its holder. One that is awaited later has that <c>await</c>.</summary>
     private static bool IsOfKind(HolderKind kept, Holder holder, Store store) =>
-        holder.Kind == HolderKind.Field ? kept == HolderKind.Field || (kept == HolderKind.Task && store.IsCaptured) : kept != HolderKind.Field;
+        holder.Kind == HolderKind.Field
+            ? kept == HolderKind.Field || (kept == HolderKind.Task && store.IsCaptured)
+            : kept != HolderKind.Field;
 
     private static SyntaxNode? StatementAt(Location? location) =>
         location?.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code

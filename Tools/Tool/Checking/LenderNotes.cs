@@ -12,7 +12,12 @@ internal static class LenderNotes
     /// <param name="found">The holders of the whole solution.</param>
     /// <param name="limitedAlone">The lenders that reach a limit in the check of a single project.</param>
     public static IEnumerable<string> Of(HolderFindings found, params IEnumerable<string> limitedAlone) =>
-        WithoutPayload(found).Concat(AtLimits(found.Holders.Where(holder => holder.IsLimit).Select(limit => limit.Lender).Union(limitedAlone)));
+        WithoutPayload(found)
+            .Concat(
+                AtLimits(
+                    found.Holders.Where(holder => holder.IsLimit).Select(limit => limit.Lender).Union(limitedAlone)
+                )
+            );
 
     private static IEnumerable<string> WithoutPayload(HolderFindings found)
     {

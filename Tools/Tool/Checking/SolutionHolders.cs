@@ -12,8 +12,8 @@ internal sealed class SolutionHolders
 {
     private readonly List<LoadedProject> _projects;
     private readonly LinkedProjects _linked;
- private readonly HolderFindings _found;
- private readonly HashSet<string> _limitedAlone = [];
+    private readonly HolderFindings _found;
+    private readonly HashSet<string> _limitedAlone = [];
     private readonly ILookup<LoadedProject?, Finding> _findings;
 
     /// <param name="targets">The checked projects. Of a project's frameworks, the first stands for it.</param>
@@ -21,7 +21,7 @@ internal sealed class SolutionHolders
     {
         _projects = [.. targets.DistinctBy(project => project.Path)];
         _found = Analyze(_projects);
- _linked = _found.Projects;
+        _linked = _found.Projects;
 
         // The check of a single project shows its holders itself.
         var shown = _linked.Projects.Length > 1 ? _found.In(_ => true, default) : [];
@@ -31,7 +31,7 @@ internal sealed class SolutionHolders
     /// <inheritdoc cref="LenderNotes"/>
     public IEnumerable<string> Notes => LenderNotes.Of(_found, _limitedAlone);
 
-    public static HolderFindings Analyze(IReadOnlyList<LoadedProject> projects, bool listsMinor = false) =>
+    public static HolderFindings Analyze(IReadOnlyList<LoadedProject> projects) =>
         new(
             Link(projects),
             (owner, file) => owner.GetSemanticModel(file),
@@ -40,8 +40,7 @@ internal sealed class SolutionHolders
                     .FirstOrDefault(project => project.Compilation.ContainsSyntaxTree(file))
                     ?.PathFindings(file, cancellation)
                 ?? [],
-            default,
-            listsMinor
+            default
         );
 
     public static LinkedProjects Link(IEnumerable<LoadedProject> targets) =>
@@ -56,7 +55,7 @@ internal sealed class SolutionHolders
         // A build of the project alone shows its own finding about a lender's limits, so a baseline must have that one.
         var limited = own.Findings.Select(finding => finding.LimitOf).OfType<string>().ToHashSet();
         _limitedAlone.UnionWith(limited);
- var added = _findings[project]
+        var added = _findings[project]
             .Where(finding => finding.LimitOf is null || !limited.Contains(finding.LimitOf))
             .ToList();
         var warned = added
