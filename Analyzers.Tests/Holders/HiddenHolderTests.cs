@@ -89,7 +89,8 @@ public void Send()
     Flush();
     _batch.Clear();
 }
-private void Flush() => _sent.AddRange(_batch);
+private byte[]? _first; // MT1010
+            private void Flush() { _sent.AddRange(_batch); _first = _batch[0].ToArray(); }
 """
         );
 
@@ -185,6 +186,26 @@ public void Send()
     var message = new Message();
     message.Fill(cache.Get(2).Data.ToArray());
     _outbox.Enqueue(message);
+}
+"""
+        );
+
+    [Fact]
+    public Task TwoObjectsOfAGenericClass_AreTwoHolders() =>
+        CheckAsync(
+            """
+public void Read(Outbox outbox) => outbox.Add(cache.Bytes(1));
+public sealed class Log<T>
+{
+    private readonly List<T> _items = [];
+    public void Add(T item) => _items.Add(item);
+}
+public sealed class Outbox
+{
+    [SuppressMessage("MemTrace.Reporting", "MT1010")]
+    private readonly Log<byte[]> _queue = new();
+    private readonly Log<byte[]> _audit = new(); // MT1010
+    public void Add(byte[] data) { _queue.Add(data); _audit.Add(data); }
 }
 """
         );

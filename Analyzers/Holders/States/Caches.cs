@@ -39,9 +39,8 @@ internal sealed class Caches(
             from stored in Storage
             let owner = stored.Key.Field!.ContainingType
             where DeclaresSource(owner)
-            where
-                !stored.All(source => _search.Forwards(source.Method, source.Port))
-                || (HasData(stored.Key) && !IsInjected(stored.Key))
+            let isOfWrapper = stored.All(source => _search.Forwards(source.Method, source.Port))
+            where !isOfWrapper || (HasData(stored.Key) && !IsInjected(stored.Key))
             select owner,
             SymbolEqualityComparer.Default
         );
@@ -62,12 +61,7 @@ internal sealed class Caches(
     public Slot? ServiceOf(Arrival arrival) =>
         Storage.Contains(arrival.Field!) || IsInEntry(arrival.Field!)
             ? null
-            : arrival.Step.Fact.Write!.Place!.Slots.FirstOrDefault(slot =>
-                slot.Field is { } field
-                && Classes.Contains(field.ContainingType)
-                && !(Storage.Contains(slot) && HasData(slot))
-                && IsInjected(slot)
-            );
+            : arrival.Step.Fact.Write!.Place!.Slots.FirstOrDefault(IsService);
 
     /// <summary>For an insertion into a .NET collection of a cache that is not its storage, the collections that the cache lends from.</summary>
     public List<Slot> StorageBeside(Arrival arrival)
@@ -133,6 +127,13 @@ internal sealed class Caches(
             );
 
     private bool IsCollection(Slot slot) => graph.Shapes.Of(slot.Type!).Kind == ShapeKind.Container;
+
+    /// <summary>An injected store that the cache returns its entries from is its storage, and no service.</summary>
+    private bool IsService(Slot slot) =>
+        slot.Field is { } field
+        && Classes.Contains(field.ContainingType)
+        && !(Storage.Contains(slot) && HasData(slot))
+        && IsInjected(slot);
 
     /// <summary>Whether a field that a source returns from can have entries. A loader, or a class that reads a file, only makes them.</summary>
     private bool HasData(Slot stored) =>

@@ -46,7 +46,14 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
         );
 
         // The analyses can name different fields for one store, as for a property with a body.
-        return ofSameField is [] ? ofSameKind : ofSameField;
+        var stores = ofSameField is [] ? ofSameKind : ofSameField;
+
+        // Two objects of a generic class have the same inner field, and are two holders. The finding stands for one of them.
+        var worst = stores
+            .OrderByDescending(match => match.Store.Verdict.State)
+            .Select(match => match.Holder)
+            .FirstOrDefault(holder => holder.Kind == HolderKind.Field);
+        return stores.FindAll(match => match.Holder.Kind != HolderKind.Field || ReferenceEquals(match.Holder, worst));
     }
 
     /// <summary>The stores of the copy that is acquired at a finding.</summary>
