@@ -51,6 +51,24 @@ public sealed class AnnotationParserTests
     }
 
     [Theory]
+    [InlineData("LendsMemory(GrowingOnly = true)", true)]
+    [InlineData("[LendsMemory( growingOnly:True )]", true)]
+    [InlineData("LendsMemory(GrowingOnly=false)", false)]
+    public void GrowingOnly_IsRead(string attribute, bool expected) =>
+        Assert.Equal(new MemoryMark(Lends, GrowingOnly: expected), AnnotationParser.Parse(attribute + " ; C.M", out _)?.Mark);
+
+    [Theory]
+    [InlineData("LendsMemory(GrowingOnly)", "Write 'GrowingOnly = true'")]
+    [InlineData("LendsMemory(GrowingOnly = yes)", "Write 'GrowingOnly = true'")]
+    [InlineData("LendsMemory(GrowingOnly = true, GrowingOnly = false)", "at most one argument")]
+    [InlineData("TracksMemory(GrowingOnly = true)", "is not valid here")]
+    public void GrowingOnly_InAWrongForm_IsRefused(string attribute, string advice)
+    {
+        Assert.Null(AnnotationParser.Parse(attribute + " ; C.M", out var error));
+        Assert.Contains(advice, error);
+    }
+
+    [Theory]
     [InlineData("OwnsMemory(All)", MemoryPortion.All, null)]
     [InlineData("OwnsMemory()", MemoryPortion.All, null)]
     [InlineData("OwnsMemory( None )", MemoryPortion.None, null)]

@@ -30,6 +30,28 @@ public sealed class ImportedAnnotationTests
     [Fact]
     public Task A_line_applies_in_a_project_above() => AssertFindsAsync("MT1001", new("App", Leak, Storage));
 
+    [Theory]
+    [InlineData("LendsMemory", "MT1007")]
+    [InlineData("LendsMemory(GrowingOnly = true)", "MT1010")]
+    public Task A_lender_keeps_its_argument(string attribute, string rule) =>
+        AssertFindsAsync(
+            rule,
+            new(
+                "App",
+                """
+                class Reader
+                {
+                    readonly System.Collections.Generic.List<Shop.Blob> _kept = new();
+                    public void Read(Shop.Cache cache) => _kept.Add(cache.Peek(1));
+                }
+                """,
+                Storage with
+                {
+                    Annotations = $"{attribute} ; Cache.Peek(int)",
+                }
+            )
+        );
+
     [Fact]
     public Task A_line_applies_across_frameworks() =>
         AssertFindsAsync("MT1001", new("App", Leak, Storage with { TargetsNetStandard = true }));

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Docs;
 using MemTrace.Analyzers.Tests.Holders;
@@ -36,7 +37,7 @@ internal static class CacheSources
     public static LoadedProject Load(string source, string name = "App", params LoadedProject[] references)
     {
         // The runtime has annotated members, so only a project that uses an attribute gets it.
-        var usesAttributes = source.Contains("Memory]", StringComparison.Ordinal);
+        var usesAttributes = Regex.IsMatch(source, @"Memory\]|\[\w+Memory\(");
         var bare = ContractCompilation.CreateBare(ImplicitUsings);
         var file = CSharpSyntaxTree.ParseText(
             source,

@@ -58,6 +58,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
             parameters)
         {
             Lends = own.Lends || inherited.Lends,
+            GrowingOnly = own.Lends ? own.GrowingOnly : inherited.GrowingOnly,
             Counts = own.Counts || inherited.Counts,
         };
     }
@@ -76,6 +77,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
             own.Shares || inherited.Shares)
         {
             Lends = own.Lends || inherited.Lends,
+            GrowingOnly = own.Lends ? own.GrowingOnly : inherited.GrowingOnly,
         };
     }
 

@@ -69,7 +69,7 @@ internal static class MarkedMembers
             .Select(static type => type.OriginalDefinition).ToImmutableHashSet<ISymbol>(SymbolEqualityComparer.Default);
 
     /// <summary>The names that decide which bodies can matter.</summary>
-    public static AnnotatedNames Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames, Func<ISymbol, bool> isOfCache)
+    public static AnnotatedNames Names(ImmutableArray<(ISymbol Member, MemberContract Contract)> marked, ImmutableArray<string> attributeNames, Func<ISymbol, bool> startsBorrow)
     {
         var names = new AnnotatedNames();
         foreach (var name in attributeNames)
@@ -86,7 +86,7 @@ internal static class MarkedMembers
             names.AddMember(name, RoleOf(member, contract), member is IMethodSymbol { MethodKind: MethodKind.Constructor });
             if (contract.Reports)
                 names.AddImplicitUses(name, RoleOf(member, contract));
-            if (Borrows(member, contract).Any() && isOfCache(member))
+            if (startsBorrow(member))
                 names.AddMember(name, MentionRole.Copy);
 
             // An assignment to 'this' overwrites the fields of a struct without naming one.

@@ -19,6 +19,9 @@ internal sealed record ParameterContract(
 
     /// <summary>An <c>out</c> parameter returns a borrow.</summary>
     public bool Lends { get; init; }
+
+    /// <summary>Only those holders of the borrow are checked that can grow.</summary>
+    public bool GrowingOnly { get; init; }
 }
 
 /// <summary>What the attributes on one method, property or field say; accessors take part in their property's contract.</summary>
@@ -45,6 +48,9 @@ internal sealed record MemberContract(
 
     /// <summary>The result is a borrow.</summary>
     public bool Lends { get; init; }
+
+    /// <summary>Only those holders of the borrow are checked that can grow.</summary>
+    public bool GrowingOnly { get; init; }
 
     /// <summary>The field or property is a counter of bytes.</summary>
     public bool Counts { get; init; }

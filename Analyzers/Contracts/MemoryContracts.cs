@@ -66,13 +66,13 @@ internal sealed class MemoryContracts
         _releasableByProgram = MarkedMembers.Releasable(compilation, marked.RemoveAll(static one => IsArrayPool(one.member.ContainingType)), _reportable);
         HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
         HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Counts || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
-        HasLenders = marked.Any(static one => MarkedMembers.Borrows(one.member, one.Item2).Any());
         AmountNames = MarkedMembers.AmountNames(marked);
         _returned = MarkedMembers.Returned(marked);
+        HasLenders = markedMembers.Any(HasExactBorrow);
         _rented = MarkedMembers.Rented(marked);
         _annotatedNames = new(() =>
         {
-            var names = MarkedMembers.Names(marked, source.Names, IsOfCache);
+            var names = MarkedMembers.Names(marked, source.Names, member => HasExactBorrow(member) && IsOfCache(member));
             return (checksPools ? MemoryOwners.AddNames(names, compilation) : names).Complete(compilation);
         });
     }
@@ -92,7 +92,7 @@ internal sealed class MemoryContracts
     /// <inheritdoc cref="ProjectAnnotations.ChecksPools"/>
     public bool ChecksPools { get; }
 
-    /// <summary>Some member returns a borrow.</summary>
+    /// <summary>Some member returns a borrow that the path engine follows.</summary>
     public bool HasLenders { get; }
 
     /// <inheritdoc cref="MarkedMembers.AmountNames"/>
@@ -157,6 +157,17 @@ internal sealed class MemoryContracts
         (member is IMethodSymbol { IsExtensionMethod: true, Parameters: [var receiver, ..] } ? receiver.Type : member.IsStatic ? null : member.ContainingType)?.OriginalDefinition is not { } type
         || !(_returned.Contains(type) || _single.Contains(type));
 
+    /// <summary>Whether a cache lends with <c>GrowingOnly</c>. Such a borrow is left to the holder analysis: the path engine never starts it.</summary>
+    /// <param name="member">A method, accessor or property.</param>
+    /// <param name="parameter">The ordinal of an <c>out</c> parameter, or -1 for the result.</param>
+    public bool LendsGrowingOnly(ISymbol member, int parameter = -1) =>
+        (parameter < 0 ? For(member).GrowingOnly : For(member).Parameter(parameter).GrowingOnly) && IsOfCache(member);
+
+    /// <summary>Whether the member lends, and all rules about borrows apply.</summary>
+    /// <inheritdoc cref="LendsGrowingOnly"/>
+    public bool LendsExactly(ISymbol member, int parameter = -1) =>
+        (parameter < 0 ? For(member).Lends : For(member).Parameter(parameter).Lends) && !LendsGrowingOnly(member, parameter);
+
     /// <summary>Whether a trace has a method that releases a number.</summary>
     public bool SubtractsNumbers(ITypeSymbol trace) => trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).Any(method =>
         method.Parameters.Any(parameter => NumericTypes.IsNumeric(parameter.Type) && For(method).Parameter(parameter.Ordinal).Releases));
@@ -212,6 +223,8 @@ internal sealed class MemoryContracts
 
     /// <summary>Some marked member has the name.</summary>
     public bool MayBeMarked(string name) => _names.Contains(name) || _annotations.MayName(name);
+
+    private bool HasExactBorrow(ISymbol member) => Enumerable.Range(-1, For(member).Parameters.Length + 1).Any(parameter => LendsExactly(member, parameter));
 
     private static ISymbol PropertyOrSelf(ISymbol member) => (member as IMethodSymbol)?.AssociatedSymbol ?? member;
 

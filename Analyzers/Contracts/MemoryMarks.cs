@@ -17,6 +17,8 @@ internal sealed record MemoryMarks(
 
     public bool Lends { get; init; }
 
+    public bool GrowingOnly { get; init; }
+
     public bool Counts { get; init; }
 
     public static MemoryMarks Read(ImmutableArray<AttributeData> attributes)
@@ -41,7 +43,7 @@ internal sealed record MemoryMarks(
         MemoryAttributeKind.Shares => this with { Shares = true },
         MemoryAttributeKind.Bytes when Bytes is null => this with { Bytes = mark.Portion },
         MemoryAttributeKind.Changes => this with { Changes = true },
-        MemoryAttributeKind.Lends => this with { Lends = true },
+        MemoryAttributeKind.Lends when !Lends => this with { Lends = true, GrowingOnly = mark.GrowingOnly },
         MemoryAttributeKind.Counts => this with { Counts = true },
         _ => this,
     };
@@ -63,15 +65,16 @@ internal sealed record MemoryMarks(
             Changes || other.Changes)
         {
             Lends = Lends || other.Lends,
+            GrowingOnly = Lends ? GrowingOnly : other.GrowingOnly,
             Counts = Counts || other.Counts,
         };
     }
 
     public ParameterContract ToParameter() =>
-        Equals(None) ? ParameterContract.None : new ParameterContract(Tracks, Reports, Releases, Owns, Shares) { Lends = Lends };
+        Equals(None) ? ParameterContract.None : new ParameterContract(Tracks, Reports, Releases, Owns, Shares) { Lends = Lends, GrowingOnly = GrowingOnly };
 
     public MemberContract ToMember(ImmutableArray<ParameterContract> parameters) =>
         Equals(None) && parameters.All(static parameter => ReferenceEquals(parameter, ParameterContract.None))
             ? MemberContract.None
-            : new MemberContract(Tracks, Reports, Releases, Shares, Changes, Bytes, Owns, parameters) { Lends = Lends, Counts = Counts };
+            : new MemberContract(Tracks, Reports, Releases, Shares, Changes, Bytes, Owns, parameters) { Lends = Lends, GrowingOnly = GrowingOnly, Counts = Counts };
 }

@@ -5,4 +5,11 @@ namespace MemTrace;
 /// pass it to calls. To keep the bytes, the caller needs a reported copy.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method | AttributeTargets.Property | AttributeTargets.Parameter)]
-public sealed class LendsMemoryAttribute : Attribute { }
+public sealed class LendsMemoryAttribute : Attribute
+{
+    /// <summary>
+    /// Whether only holders that can grow are checked: collections, buffers that are appended to, background tasks, and
+    /// waits outside the cache. One value in a field then gets no warning. It has no effect on a member of an entry or a copy.
+    /// </summary>
+    public bool GrowingOnly { get; set; }
+}

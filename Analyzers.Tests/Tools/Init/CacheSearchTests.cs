@@ -89,7 +89,7 @@ public sealed class CacheSearchTests
         var source = $$"""public class IconCache({{value}}[] icons) { public {{value}} Get(int id) => icons[id]; }""";
         var app = ContractCompilation.CreateBare(source).WithAssemblyName("App").AddReferences(graphics);
 
-        var plan = new InitPlan([CacheSources.Load("") with { Compilation = app }]);
+        var plan = new InitPlan([CacheSources.Load("") with { Compilation = app }], isExact: true);
 
         Assert.Equal(lines, plan.Proposals.Count(line => line.IsSure));
     }
@@ -257,7 +257,7 @@ public sealed class CacheSearchTests
 
     private static string[] LinesOf(string source) =>
         [
-            .. new InitPlan([CacheSources.Load(source)])
+            .. new InitPlan([CacheSources.Load(source)], isExact: true)
                 .Additions.SelectMany(file => file.Content)
                 .Where(line => line.Contains(" ; ", StringComparison.Ordinal)),
         ];

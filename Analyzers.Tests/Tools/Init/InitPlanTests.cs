@@ -30,7 +30,7 @@ public sealed class InitPlanTests : IDisposable
             # No line end
 
             # 'PageCache' returns 'Page' from '_pages', and is named like a cache. Payload: 'byte[] Page.Data'.
-            LendsMemory ; PageCache.Get
+            LendsMemory(GrowingOnly = true) ; PageCache.Get
 
             """.ReplaceLineEndings("\r\n"),
             File.ReadAllText(FilePath)
@@ -38,6 +38,8 @@ public sealed class InitPlanTests : IDisposable
     }
 
     [Theory]
+    [InlineData("LendsMemory ; PageCache.Get")]
+    [InlineData("# LendsMemory(GrowingOnly = true) ; PageCache.Get")]
     [InlineData("# LendsMemory ; PageCache.Get")]
     [InlineData("// [LendsMemory]; PageCache.Get(int)")]
     [InlineData("TracksMemory ; M:PageCache.Get(System.Int32)")]
@@ -46,6 +48,34 @@ public sealed class InitPlanTests : IDisposable
         File.WriteAllText(FilePath, line);
         Assert.Empty(PlanFor(PageCache).Additions);
     }
+
+    [Theory]
+    [InlineData("LendsMemory", false)]
+    [InlineData("LendsMemory(GrowingOnly = true)", true)]
+    public void LineForAnInterface_AgreesWithItsAnnotatedImplementation(string attribute, bool isExact)
+    {
+        var source = $$"""
+            public interface IPages { byte[] Get(int id); }
+
+            public class PageCache : IPages
+            {
+                private readonly Dictionary<int, byte[]> _pages = [];
+                public void Put(int id, byte[] page) => _pages[id] = page;
+                [{{attribute}}] public byte[] Get(int id) => _pages[id];
+            }
+            """;
+
+        var file = Assert.Single(new InitPlan([Load(source)], isExact).Additions);
+
+        Assert.Equal($"{attribute} ; IPages.Get", Assert.Single(file.Lines).Text);
+    }
+
+    [Fact]
+    public void NextCommands_RepeatExact() =>
+        Assert.Contains(
+            "memtrace init --exact",
+            string.Concat(InitAdvice.NextCommands(new([Load(PageCache)], isExact: true), [], isDryRun: true))
+        );
 
     [Fact]
     public void AdviceForACheck_PointsToLinesInComments()
@@ -75,7 +105,7 @@ public sealed class InitPlanTests : IDisposable
 
     [Theory]
     [InlineData(PageCache, "PageCache.Get. Run 'memtrace init'")]
-    [InlineData("", "LendsMemory ; ")]
+    [InlineData("", "LendsMemory(GrowingOnly = true) ; ")]
     public void AdviceForACheck_NamesTheCandidates_OrShowsALine(string source, string advice) =>
         Assert.Contains(advice, Assert.Single(InitAdvice.Candidates(PlanFor(source))));
 

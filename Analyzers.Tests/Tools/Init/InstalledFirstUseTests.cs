@@ -52,6 +52,10 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
         );
         Assert.StartsWith("<!doctype html>", File.ReadAllText(tool.PathOf("First/map.html")));
         Assert.Contains("Would add 1 line", await tool.MemTraceAsync(0, "init", "First", "--dry-run", "--no-restore"));
+        Assert.Contains(
+            "LendsMemory ; ",
+            await tool.MemTraceAsync(0, "init", "First", "--dry-run", "--exact", "--no-restore")
+        );
         Assert.Contains("Added 1 line", await tool.MemTraceAsync(0, "init", "First", "--no-restore"));
         await tool.MemTraceAsync(0, "check", "First", "--write-baseline", "--no-restore");
 

@@ -17,6 +17,7 @@ internal static class AnnotationParser
 
     // Neither '; # 0' nor a '#0' on its own line is a comment: that would silently move the attribute to the receiver.
     private static readonly Regex Comment = new(@"//|^#(?!([0-9]+|return)$)|(?!(?<=; ?)#( \w+)?( ?//| #|$))#( |$)");
+    private static readonly Regex GrowingOnly = new("^ ?GrowingOnly ?[=:] ?(true|false) ?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
     /// <summary>Reads a line. Both results are null for an empty line; else exactly one is set.</summary>
     /// <param name="line">The line's text.</param>
@@ -101,6 +102,9 @@ internal static class AnnotationParser
         if (string.IsNullOrWhiteSpace(arguments))
             return mark;
 
+        if (kind == MemoryAttributeKind.Lends && GrowingOnly.Match(arguments) is { Success: true } growing)
+            return mark with { GrowingOnly = bool.Parse(growing.Groups[1].Value) };
+
         var hasPortion = false;
         foreach (var argument in arguments.Split(','))
         {
@@ -125,6 +129,8 @@ internal static class AnnotationParser
                 return mark with { When = when };
             error = $"'{attribute}' has no 'When' argument. Remove it";
         }
+        else if (mark.Kind == MemoryAttributeKind.Lends && ParsePortion(value) is null)
+            error = $"'{attribute}' has at most one argument. Write 'GrowingOnly = true' or 'GrowingOnly = false'";
         else if (hasPortion || !name.Equals("portion", AnyCase))
             error = $"The argument {Quote.Text(argument)} is not valid here. Write at most one portion and one 'When = true' or 'When = false'";
         else if (mark.Kind is MemoryAttributeKind.Releases or MemoryAttributeKind.Shares or MemoryAttributeKind.Changes or MemoryAttributeKind.Lends or MemoryAttributeKind.Counts)

@@ -82,13 +82,13 @@ internal static class ContractChanges
     }
 
     private static ImmutableArray<MemoryMark> MarksOf(MemberContract contract) => Marks(
-        contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver, contract.Bytes, contract.ChangesReceiver, contract.Lends, contract.Counts);
+        contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver, contract.Bytes, contract.ChangesReceiver, contract.Lends, contract.GrowingOnly, contract.Counts);
 
     private static ImmutableArray<MemoryMark> MarksOf(ParameterContract contract) => Marks(
-        contract.Tracks, contract.Reports, contract.Releases, contract.Owns, contract.Shares, null, false, contract.Lends, false);
+        contract.Tracks, contract.Reports, contract.Releases, contract.Owns, contract.Shares, null, false, contract.Lends, contract.GrowingOnly, false);
 
     private static ImmutableArray<MemoryMark> Marks(
-        PortionContract? tracks, PortionContract? reports, bool releases, PortionContract? owns, bool shares, MemoryPortion? bytes, bool changes, bool lends, bool counts)
+        PortionContract? tracks, PortionContract? reports, bool releases, PortionContract? owns, bool shares, MemoryPortion? bytes, bool changes, bool lends, bool growingOnly, bool counts)
     {
         var marks = ImmutableArray.CreateBuilder<MemoryMark>();
         Add(MemoryAttributeKind.Tracks, tracks);
@@ -98,7 +98,8 @@ internal static class ContractChanges
         Add(MemoryAttributeKind.Shares, shares ? new PortionContract(MemoryPortion.All) : null);
         Add(MemoryAttributeKind.Bytes, bytes is { } portion ? new PortionContract(portion) : null);
         Add(MemoryAttributeKind.Changes, changes ? new PortionContract(MemoryPortion.All) : null);
-        Add(MemoryAttributeKind.Lends, lends ? new PortionContract(MemoryPortion.All) : null);
+        if (lends)
+            marks.Add(new MemoryMark(MemoryAttributeKind.Lends, GrowingOnly: growingOnly));
         Add(MemoryAttributeKind.Counts, counts ? new PortionContract(MemoryPortion.All) : null);
         return marks.ToImmutable();
 
@@ -123,6 +124,8 @@ internal static class ContractChanges
             arguments.Add("MemoryPortion." + mark.Portion);
         if (mark.When is { } when)
             arguments.Add(when ? "When = true" : "When = false");
+        if (mark.GrowingOnly)
+            arguments.Add("GrowingOnly = true");
         var name = MemoryAttributeNames.ShortName(mark.Kind);
         return arguments.Count == 0 ? name : name + "(" + string.Join(", ", arguments) + ")";
     }

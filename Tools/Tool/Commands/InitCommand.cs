@@ -15,12 +15,18 @@ internal sealed class InitCommand : Command
         Description = "Print the lines, and write no file.",
         Arity = ArgumentArity.Zero,
     };
+    private readonly Option<bool> _exact = new("--exact")
+    {
+        Description = "Write lines that check every holder, not only those that can grow.",
+        Arity = ArgumentArity.Zero,
+    };
 
     public InitCommand(Terminal terminal)
         : base("init", $"Finds caches and byte counters, and adds their lines to {FileAddition.FileName}.")
     {
         _terminal = terminal;
         Add(_dryRun);
+        Add(_exact);
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
@@ -37,7 +43,7 @@ internal sealed class InitCommand : Command
             allFrameworks: true
         );
         _terminal.ShowProgress("Searching for caches");
-        var plan = new InitPlan(compiled.Targets);
+        var plan = new InitPlan(compiled.Targets, parsed.GetValue(_exact));
         _terminal.HideProgress();
         if (!isDryRun)
             plan.Write();

@@ -1,4 +1,6 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Discovery;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
@@ -26,6 +28,27 @@ internal sealed class DecidedMembers(IEnumerable<LoadedProject> projects)
         return _named.Contains((proposal.Member.GetDocumentationCommentId(), proposal.ParameterIndex))
             || attributes.Any(attribute => MemoryMark.TryRead(attribute) is not null);
     }
+
+    /// <summary>
+    /// What the user chose for a base member or an implementation, or null. A new line with another choice would change
+    /// the meaning of that one, and cause MT3002.
+    /// </summary>
+    public bool? GrowingOnlyFor(Proposal proposal)
+    {
+        var family = IdsWithBases(proposal.Member).ToHashSet();
+        var choices =
+            from project in projects
+            let contracts = SharedAnalysis.Of(project.Compilation, project.Options).Contracts(default)
+            from member in contracts?.Members ?? []
+            let isGrowingOnly = contracts.LendsGrowingOnly(member, proposal.ParameterIndex)
+            where isGrowingOnly || contracts.LendsExactly(member, proposal.ParameterIndex)
+            where family.Overlaps(IdsWithBases(member))
+            select (bool?)isGrowingOnly;
+        return choices.FirstOrDefault();
+    }
+
+    private static IEnumerable<string?> IdsWithBases(ISymbol member) =>
+        BaseMembers.Of(member).SelectMany(IdsWithBases).Prepend(member.GetDocumentationCommentId());
 
     /// <summary>The file beside the project counts even if the project does not read it. Otherwise each run would add to it.</summary>
     private static IEnumerable<string> TextsOf(LoadedProject project) =>

@@ -9,7 +9,7 @@ internal static class InitAdvice
 {
     public const string HowToAnnotate =
         $"To check a cache, name the member that returns its bytes in {FileAddition.FileName} beside the project, "
-        + "with a line such as 'LendsMemory ; Shop.PageCache.Get'.";
+        + "with a line such as 'LendsMemory(GrowingOnly = true) ; Shop.PageCache.Get'.";
 
     private const int MaxCandidates = 5;
 
@@ -67,7 +67,7 @@ internal static class InitAdvice
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
         if (isDryRun && plan.Additions.Count > 0)
-            steps.Insert(0, ($"init{code}", "Write these lines."));
+            steps.Insert(0, ($"init{code}{(plan.IsExact ? " --exact" : "")}", "Write these lines."));
         var width = steps.Max(step => step.Command.Length);
         return ["", "Next:", .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}")];
     }

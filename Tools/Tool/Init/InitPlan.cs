@@ -8,8 +8,10 @@ namespace MemTrace.Tool.Init;
 internal sealed class InitPlan
 {
     /// <param name="targets">The projects, each with all frameworks that its lines must fit.</param>
-    public InitPlan(IReadOnlyList<LoadedProject> targets)
+    /// <param name="isExact">The lenders get no <c>GrowingOnly</c>.</param>
+    public InitPlan(IReadOnlyList<LoadedProject> targets, bool isExact = false)
     {
+        IsExact = isExact;
         var code = new SolutionCode(targets);
         var decided = new DecidedMembers(targets.DistinctBy(project => project.Path));
         var found = CacheSearch.Run(code);
@@ -32,16 +34,18 @@ internal sealed class InitPlan
                 .Where(target => target.Path == project.Path)
                 .Select(target => new AnnotationResolver(target.Compilation, default))
                 .ToList();
-            return new(
-                project,
-                [.. proposals.Select(proposal => ProposedLine.Of(proposal, frameworks)).OfType<ProposedLine>()]
+            var lines = proposals.Select(proposal =>
+                ProposedLine.Of(proposal, frameworks, decided.GrowingOnlyFor(proposal) ?? !isExact)
             );
+            return new(project, [.. lines.OfType<ProposedLine>()]);
         }
     }
 
     public List<FileAddition> Additions { get; }
 
     public IEnumerable<Proposal> Proposals => Additions.SelectMany(file => file.Lines).Select(line => line.Proposal);
+
+    public bool IsExact { get; }
 
     public bool HasEarlierLines { get; }
 

@@ -15,12 +15,17 @@ internal sealed record ProposedLine(Proposal Proposal, string Text)
     /// <summary>The shortest spelling that the analyzer reads as this member alone. Null if it refuses the attribute there.</summary>
     /// <param name="proposal">The attribute.</param>
     /// <param name="frameworks">One for each framework of the project. The first has the member.</param>
-    public static ProposedLine? Of(Proposal proposal, IReadOnlyList<AnnotationResolver> frameworks)
+    /// <param name="isGrowingOnly">The argument of a lender.</param>
+    public static ProposedLine? Of(Proposal proposal, IReadOnlyList<AnnotationResolver> frameworks, bool isGrowingOnly)
     {
         var (member, id) = (proposal.Member, proposal.Member.GetDocumentationCommentId());
-        var attribute =
-            MemoryAttributeNames.ShortName(proposal.Kind)
-            + (proposal.Kind == MemoryAttributeKind.Tracks ? "(None)" : "");
+        var arguments = proposal.Kind switch
+        {
+            MemoryAttributeKind.Tracks => "(None)",
+            MemoryAttributeKind.Lends when isGrowingOnly => "(GrowingOnly = true)",
+            _ => "",
+        };
+        var attribute = MemoryAttributeNames.ShortName(proposal.Kind) + arguments;
         var parameter = proposal.ParameterIndex < 0 ? "" : $" ; #{proposal.Target.Name}";
         string?[] names =
         [

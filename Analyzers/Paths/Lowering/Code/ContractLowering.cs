@@ -153,7 +153,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
         var type = call.IsCreation ? _method.ContainingType : _method.ReturnType;
         if (contract.Tracks is { } tracks && type.SpecialType != SpecialType.System_Void)
             return Acquire(type, _method.OriginalDefinition.ReturnType, tracks, isCertain: call.IsCreation) ?? _result;
-        if (contract.Lends && ResultTypes.Of(_method) is { } lent && !IsOnlyNumbers(lent))
+        if (code.Context.Contracts.LendsExactly(_method) && ResultTypes.Of(_method) is { } lent && !IsOnlyNumbers(lent))
             return AsResult(Lend(lent));
         if (_method.MethodKind == MethodKind.Constructor && !call.IsCreation)
             return code.Unsupported("a chained constructor that wraps a copy", [.. shared.Select(one => one.Value)]);
@@ -245,7 +245,7 @@ internal sealed class ContractLowering(BodyBuilder code, CallSite call, MemberCo
                 code.Emit(OpCode.Input, [], type: code.TypeOf(parameter.Type))
             );
         if (
-            part.Lends
+            code.Context.Contracts.LendsExactly(_method, parameter.Ordinal)
             && parameter.RefKind == RefKind.Out
             && argument?.Value is not IDiscardOperation
             && !IsOnlyNumbers(parameter.Type)

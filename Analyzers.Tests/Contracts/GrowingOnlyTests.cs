@@ -1,0 +1,67 @@
+using MemTrace.Analyzers.Tests.Support;
+
+namespace MemTrace.Analyzers.Tests.Contracts;
+
+/// <summary>The path engine starts no borrow at a lender with <c>GrowingOnly</c>.</summary>
+public sealed class GrowingOnlyTests
+{
+    [Theory]
+    [InlineData("_kept = pages.Get(1);")]
+    [InlineData("_kept = pages[1].ToArray();")]
+    [InlineData("_kept = pages.Last;")]
+    [InlineData("_kept = pages.Find(1).Data;")]
+    [InlineData("_kept = pages.Forward(null);")]
+    [InlineData("if (pages.TryGet(out var page)) _kept = page;")]
+    public void KeptBorrow_IsFoundOnlyForAnExactLender(string statement)
+    {
+        Assert.Single(Engine.Analyze(Program("LendsMemory(GrowingOnly = false)", statement)));
+        Assert.Empty(Engine.Analyze(Program("LendsMemory(GrowingOnly = true)", statement)));
+    }
+
+    [Fact]
+    public void ExactLenderInTheSameMember_IsStillChecked() =>
+        Assert.Single(
+            Engine.Analyze(
+                Program("LendsMemory(GrowingOnly = true)", "_ = pages.Get(1).ToArray(); _kept = pages.Exact();")
+            )
+        );
+
+    [Theory]
+    [InlineData("", "LendsMemory(GrowingOnly = true)", true)]
+    [InlineData("[LendsMemory]", "LendsMemory(GrowingOnly = true)", false)]
+    [InlineData("[LendsMemory(GrowingOnly = true)]", "LendsMemory", true)]
+    public void AttributeWinsOverALine_AndIsInherited(string attribute, string line, bool expected)
+    {
+        var (compilation, _) = TestCompilation.Create(
+            $$"""
+            interface IPages { {{attribute}} byte[] Get(); }
+            class Pages : IPages { public byte[] Get() => []; }
+            """
+        );
+        var member = compilation.GetTypeByMetadataName("Pages")!.GetMembers("Get")[0];
+
+        Assert.Equal(expected, compilation.Contracts($"{line} ; IPages.Get").LendsGrowingOnly(member));
+    }
+
+    private static string Program(string attribute, string statement) =>
+        $$"""
+            public interface IPage { [LendsMemory] byte[] Data { get; } }
+
+            public abstract class Pages
+            {
+                [{{attribute}}] public byte[] Last { get; set; }
+                [{{attribute}}] public abstract byte[] this[int id] { get; }
+                [{{attribute}}] public abstract byte[] Get(int id);
+                [{{attribute}}] public abstract IPage Find(int id);
+                [{{attribute}}] public byte[] Forward(Pages inner) => inner.Exact();
+                public abstract bool TryGet([{{attribute}}] out byte[] page);
+                [LendsMemory] public abstract byte[] Exact();
+            }
+
+            public class Reader(Pages pages)
+            {
+                private byte[] _kept;
+                public void Read() { {{statement}} }
+            }
+            """;
+}
