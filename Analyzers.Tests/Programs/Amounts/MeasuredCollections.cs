@@ -346,3 +346,253 @@ namespace ElementMovesWithItsReport.Correct
         public void Acknowledge() => trace.Subtract(_pending.Dequeue().TotalBytes);
     }
 }
+
+namespace HelperUnlinksTheOldestNode.Correct
+{
+    public sealed record Item(int Key, byte[] Data);
+
+    public sealed class Lru
+    {
+        private readonly Dictionary<int, LinkedListNode<Item>> _index = [];
+        private readonly LinkedList<Item> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(Item item)
+        {
+            _index.Add(item.Key, _order.AddFirst(item));
+            _bytes += item.Data.Length;
+            if (_bytes < 4096 || _order.Last is not { } oldest)
+                return;
+            Unlink();
+            _index.Remove(oldest.Value.Key);
+            _bytes -= oldest.Value.Data.Length;
+        }
+
+        private void Unlink() => _order.RemoveLast();
+    }
+}
+
+namespace HelperUnlinksTheOldestNode.Faulty
+{
+    public sealed record Item(int Key, byte[] Data);
+
+    public sealed class Lru
+    {
+        private readonly Dictionary<int, LinkedListNode<Item>> _index = [];
+        private readonly LinkedList<Item> _order = new();
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Add(Item item)
+        {
+            _index.Add(item.Key, _order.AddFirst(item));
+            _bytes += item.Data.Length;
+            if (_bytes < 4096 || _order.Last is not { } value)
+                return;
+            Unlink();
+            _index.Remove(value.Value.Key); // MT2008
+            Console.WriteLine(value.Value.Data.Length);
+        }
+
+        private void Unlink() => _order.RemoveLast();
+    }
+}
+
+namespace ChannelCreationInParentheses.Correct
+{
+    using System.Threading.Channels;
+
+    public sealed class Outbox
+    {
+        private readonly Channel<byte[]> _frames = (
+            Channel.CreateBounded<byte[]>(new BoundedChannelOptions(4) { FullMode = BoundedChannelFullMode.Wait })
+        );
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(byte[] frame)
+        {
+            if (_frames.Writer.TryWrite(frame))
+                _bytes += frame.Length;
+        }
+
+        public void Take()
+        {
+            if (_frames.Reader.TryRead(out var frame))
+                _bytes -= frame.Length;
+        }
+    }
+}
+
+namespace ChannelCreationInParentheses.Faulty
+{
+    using System.Threading.Channels;
+
+    public sealed class Outbox
+    {
+        private readonly Channel<byte[]> _frames = (
+            Channel.CreateBounded<byte[]>(new BoundedChannelOptions(4) { FullMode = BoundedChannelFullMode.DropWrite })
+        );
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Post(byte[] frame)
+        {
+            if (_frames.Writer.TryWrite(frame))
+                _bytes += frame.Length; // MT2008
+        }
+
+        public void Take()
+        {
+            if (_frames.Reader.TryRead(out var frame))
+                _bytes -= frame.Length;
+        }
+    }
+}
+
+namespace CounterIsReadByReference.Correct
+{
+    using System.Collections.Concurrent;
+
+    public sealed class LogShipper(long limit)
+    {
+        private readonly ConcurrentQueue<string> _lines = new();
+
+        [CountsMemory]
+        private long _queued;
+
+        public void Write(string item)
+        {
+            _lines.Enqueue(item);
+            Interlocked.Add(ref _queued, item.Length);
+        }
+
+        public void Shed()
+        {
+            while (Interlocked.Read(ref _queued) > limit && _lines.TryDequeue(out string? item))
+            {
+                Interlocked.Add(ref _queued, -item.Length);
+            }
+        }
+
+        public async Task ShipAsync(TextWriter output)
+        {
+            while (_lines.TryDequeue(out string? item))
+            {
+                Interlocked.Add(ref _queued, -item.Length);
+                await output.WriteLineAsync(item);
+            }
+        }
+    }
+}
+
+namespace CounterIsReadByReference.Faulty
+{
+    using System.Collections.Concurrent;
+
+    public sealed class LogShipper(long limit)
+    {
+        private readonly ConcurrentQueue<string> _lines = new();
+
+        [CountsMemory]
+        private long _queued;
+
+        public void Write(string item)
+        {
+            _lines.Enqueue(item);
+            Interlocked.Add(ref _queued, item.Length);
+        }
+
+        public void Shed()
+        {
+            while (Interlocked.Read(ref _queued) > limit && _lines.TryDequeue(out string? item)) // MT2008
+            {
+                Console.Error.WriteLine("dropped a line");
+            }
+        }
+
+        public async Task ShipAsync(TextWriter output)
+        {
+            while (_lines.TryDequeue(out string? item))
+            {
+                Interlocked.Add(ref _queued, -item.Length);
+                await output.WriteLineAsync(item);
+            }
+        }
+    }
+}
+
+namespace CalleeCountsBothCopies.Correct
+{
+    public sealed record Page(string Key, byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Service(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _kept = new();
+        private readonly Queue<byte[]> _primary = new();
+
+        private void Admit(byte[] first, byte[] second)
+        {
+            _primary.Enqueue(first);
+            trace.Add(first.Length + second.Length);
+        }
+
+        public void Put(int id)
+        {
+            byte[] copy = cache.Get(id).Data.ToArray();
+            byte[] spare = copy.ToArray();
+            Admit(copy, spare);
+            _kept.Enqueue(spare);
+        }
+
+        public void DropPrimary() => trace.Subtract(_primary.Dequeue().Length);
+
+        public void Drop() => trace.Subtract(_kept.Dequeue().Length);
+    }
+}
+
+namespace CalleeCountsBothCopies.Faulty
+{
+    public sealed record Page(string Key, byte[] Data);
+
+    public interface ICache
+    {
+        [LendsMemory]
+        Page Get(int id);
+    }
+
+    public sealed class Service(ICache cache, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _kept = new();
+        private readonly Queue<byte[]> _primary = new();
+
+        private void Admit(byte[] first, byte[] second)
+        {
+            _primary.Enqueue(first);
+            trace.Add(first.Length);
+        }
+
+        public void Put(int id)
+        {
+            byte[] copy = cache.Get(id).Data.ToArray();
+            byte[] spare = copy.ToArray();
+            Admit(copy, spare);
+            _kept.Enqueue(spare); // MT2008
+        }
+
+        public void DropPrimary() => trace.Subtract(_primary.Dequeue().Length);
+
+        public void Drop() => trace.Subtract(_kept.Dequeue().Length);
+    }
+}

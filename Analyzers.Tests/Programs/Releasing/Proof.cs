@@ -1308,3 +1308,273 @@ namespace ListOfBuffersComesFromTheCaller.Faulty
         public void Grow() => _rented.Add(ArrayPool<byte>.Shared.Rent(8)); // MT2001
     }
 }
+
+namespace ComputedPropertyAndItsField.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Request(int size)
+    {
+        public int Size { get; } = size;
+        public bool IsLarge => Size > 1024;
+    }
+
+    public static class Handler
+    {
+        public static int Run(Stream from, Request request)
+        {
+            byte[] chunk = request.IsLarge ? ArrayPool<byte>.Shared.Rent(request.Size) : new byte[request.Size];
+            int read = from.Read(chunk, 0, request.Size);
+            if (request.Size > 1024) // MT5001
+                ArrayPool<byte>.Shared.Return(chunk);
+            return read;
+        }
+    }
+}
+
+namespace ComputedPropertyAndItsField.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public sealed class Request(int size)
+    {
+        public int Size { get; } = size;
+        public bool IsLarge => Parts > 1;
+        public int Parts { get; set; }
+    }
+
+    public static class Handler
+    {
+        public static int Run(Stream from, Request request)
+        {
+            byte[] chunk = request.IsLarge ? ArrayPool<byte>.Shared.Rent(request.Size) : new byte[request.Size]; // MT2001
+            int read = from.Read(chunk, 0, request.Size);
+            if (request.Size > 1024)
+                ArrayPool<byte>.Shared.Return(chunk);
+            return read;
+        }
+    }
+}
+
+namespace DisposalAcknowledgesUpToALimit.Correct
+{
+    public sealed class FollowerSession(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _unacknowledged = new();
+        private long _next = cache.LastIndex + 1;
+
+        public void Pump(Action<CachedEntries> send)
+        {
+            while (
+                _unacknowledged.Count < 8
+                && cache.TryCopyRange(_next, cache.LastIndex + 1, out CachedEntries? batch, 256 << 10)
+            )
+            {
+                trace.Report(batch);
+                _unacknowledged.Enqueue(batch);
+                _next = batch.EndIndex;
+                send(batch);
+            }
+        }
+
+        public void Acknowledge(long index)
+        {
+            while (_unacknowledged.TryPeek(out CachedEntries? oldest) && oldest.EndIndex <= index + 1) // MT5001
+                _unacknowledged.Dequeue().Dispose();
+        }
+
+        public void Dispose() => Acknowledge(long.MaxValue - 1);
+    }
+}
+
+namespace DisposalAcknowledgesUpToALimit.Faulty
+{
+    public sealed class FollowerSession(EntryCache cache, MemoryTrace trace) : IDisposable
+    {
+        [OwnsMemory(MemoryPortion.None)]
+        private readonly Queue<CachedEntries> _unacknowledged = new();
+        private long _next = cache.LastIndex + 1;
+
+        public void Pump(Action<CachedEntries> send)
+        {
+            while (
+                _unacknowledged.Count < 8
+                && cache.TryCopyRange(_next, cache.LastIndex + 1, out CachedEntries? batch, 256 << 10)
+            )
+            {
+                trace.Report(batch);
+                _unacknowledged.Enqueue(batch);
+                _next = batch.EndIndex;
+                send(batch);
+            }
+        }
+
+        public void Acknowledge(long index)
+        {
+            while (_unacknowledged.TryPeek(out CachedEntries? oldest) && oldest.EndIndex <= index + 1)
+                _unacknowledged.Dequeue().Dispose();
+        }
+
+        public void Dispose() => Acknowledge(100); // MT3004
+    }
+}
+
+namespace CallersResetAfterAHelperReleases.Correct
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public struct Slab(int size) : IDisposable
+    {
+        private readonly byte[]? _bytes = ArrayPool<byte>.Shared.Rent(size);
+
+        internal readonly void GiveBack(bool wipe)
+        {
+            if (_bytes is not null)
+                ArrayPool<byte>.Shared.Return(_bytes, wipe); // MT5001
+        }
+
+        public void Dispose()
+        {
+            GiveBack(wipe: false);
+            this = default;
+        }
+    }
+
+    public struct SecretSlab(int size) : IDisposable
+    {
+        private Slab _slab = new(size);
+
+        public void Wipe()
+        {
+            _slab.GiveBack(wipe: true);
+            _slab = default;
+        }
+
+        public void Dispose()
+        {
+            _slab.GiveBack(wipe: true);
+            this = default;
+        }
+    }
+}
+
+namespace CallersResetAfterAHelperReleases.Faulty
+{
+    // option: build_property.MemTracePools = true
+    using System.Buffers;
+
+    public struct Slab(int size) : IDisposable
+    {
+        private readonly byte[]? _bytes = ArrayPool<byte>.Shared.Rent(size);
+
+        internal readonly void GiveBack(bool wipe)
+        {
+            if (_bytes is not null)
+                ArrayPool<byte>.Shared.Return(_bytes, wipe); // MT2003
+        }
+
+        public void Dispose()
+        {
+            GiveBack(wipe: false);
+            this = default;
+        }
+    }
+
+    public struct SecretSlab(int size) : IDisposable
+    {
+        private Slab _slab = new(size);
+
+        public void Wipe()
+        {
+            _slab.GiveBack(wipe: true);
+        }
+
+        public void Dispose()
+        {
+            _slab.GiveBack(wipe: true);
+            this = default;
+        }
+    }
+}
+
+namespace WorkerForwardsOrReleases.Correct
+{
+    using System.Threading.Channels;
+
+    public static class Stages
+    {
+        public static async Task FilterAsync(ChannelReader<CachedEntries> input, ChannelWriter<CachedEntries> output) // MT5001
+        {
+            await foreach (CachedEntries batch in input.ReadAllAsync())
+            {
+                if (batch.Count == 0 || !output.TryWrite(batch))
+                    batch.Dispose();
+            }
+        }
+
+        public static async Task DrainAsync(ChannelReader<CachedEntries> input)
+        {
+            await foreach (CachedEntries batch in input.ReadAllAsync())
+                batch.Dispose();
+        }
+
+        public static async Task RunAsync(EntryCache cache, MemoryTrace trace)
+        {
+            var first = Channel.CreateUnbounded<CachedEntries>();
+            var second = Channel.CreateUnbounded<CachedEntries>();
+            Task filter = FilterAsync(first.Reader, second.Writer),
+                drain = DrainAsync(second.Reader);
+            var batch = cache.CopyRange(1, 9); // MT2002
+            trace.Report(batch);
+            if (!first.Writer.TryWrite(batch))
+                batch.Dispose();
+            first.Writer.Complete();
+            await filter;
+            second.Writer.Complete();
+            await drain;
+        }
+    }
+}
+
+namespace WorkerForwardsOrReleases.Faulty
+{
+    using System.Threading.Channels;
+
+    public static class Stages
+    {
+        public static async Task FilterAsync(ChannelReader<CachedEntries> input, ChannelWriter<CachedEntries> output)
+        {
+            await foreach (CachedEntries batch in input.ReadAllAsync()) // MT2001
+            {
+                if (batch.Count == 0)
+                    batch.Dispose();
+            }
+        }
+
+        public static async Task DrainAsync(ChannelReader<CachedEntries> input)
+        {
+            await foreach (CachedEntries batch in input.ReadAllAsync())
+                batch.Dispose();
+        }
+
+        public static async Task RunAsync(EntryCache cache, MemoryTrace trace)
+        {
+            var first = Channel.CreateUnbounded<CachedEntries>();
+            var second = Channel.CreateUnbounded<CachedEntries>();
+            Task filter = FilterAsync(first.Reader, second.Writer),
+                drain = DrainAsync(second.Reader);
+            var batch = cache.CopyRange(1, 9); // MT2002
+            trace.Report(batch);
+            if (!first.Writer.TryWrite(batch))
+                batch.Dispose();
+            first.Writer.Complete();
+            await filter;
+            second.Writer.Complete();
+            await drain;
+        }
+    }
+}

@@ -62,11 +62,14 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
         return Results[method] = new(shown, IsLeftToCallers: own.Count == 0);
     }
 
-    /// <summary>A helper may get an element that its caller has removed, or a nested collection.</summary>
+    /// <summary>A helper may get an element that its caller has removed or will insert, or a nested collection.</summary>
     private bool MayBeHalfOfMove(IMethodSymbol helper, Mismatch mismatch) =>
         !helper.Parameters.IsEmpty
         && (
-            mismatch is { Uncounted: ChangeKind.Inserted, IsOfArgument: true } or { Kind: MismatchKind.InFlight }
+            mismatch
+                is { Uncounted: ChangeKind.Inserted, IsOfArgument: true }
+                    or { Kind: MismatchKind.InFlight }
+                    or { Kind: MismatchKind.Unclear, HasUpdate: true }
             || _users.Nestings is not []
         );
 
@@ -123,7 +126,15 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
     private bool IsPartial(Callee callee) =>
         callee is MethodCallee { Method: var method, Body: not null }
         && ResultOf(method.Definition()) is var result
-        && (result.IsLeftToCallers || result.Shown.Exists(mismatch => mismatch.Kind == MismatchKind.OtherAmount));
+        && (
+            result.IsLeftToCallers
+            || result.Shown.Exists(mismatch => mismatch.Kind == MismatchKind.OtherAmount)
+            || (result.Shown is [] && MayChangeOneMirror(callee))
+        );
+
+    /// <summary>A helper that changes one of two mirrors is right by the other one. Its caller may be right only by the first.</summary>
+    private bool MayChangeOneMirror(Callee callee) =>
+        model.Measures.Count > 1 && _users.Collections.Count > 1 && !callee.MayAccess(_users.Counter);
 
     /// <summary>The members, and in turn the callers in this type of those that need them.</summary>
     public List<IMethodSymbol> WithCallers(IEnumerable<IMethodSymbol> first, Func<IMethodSymbol, bool> needsCallers) =>

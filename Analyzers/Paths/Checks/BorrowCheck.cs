@@ -14,13 +14,17 @@ internal sealed class BorrowCheck : Check
         var added = path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount;
         var terms = added.Terms.Where(term => term.Factor > 0 && !IsExactSize(path.State, term));
         NoteCounted(path, [.. terms, .. LengthsUpTo(path, added)], isReservation: false);
+        if (path.Instruction.Op != OpCode.Release)
+            NotePossibleSize(path, amount);
     }
 
     public override void OnReserve(PathRun path, Value amount)
     {
         var ignoresRefusal = path.Instruction.Data is true && Ledger.IsRefused(path);
-        if (!ignoresRefusal)
-            NoteCounted(path, [.. amount.Terms, .. LengthsUpTo(path, amount)], isReservation: true);
+        if (ignoresRefusal)
+            return;
+        NoteCounted(path, [.. amount.Terms, .. LengthsUpTo(path, amount)], isReservation: true);
+        NotePossibleSize(path, amount);
     }
 
     /// <summary>What becomes of the borrows is not known. A copy that has lent them is still checked.</summary>
@@ -207,6 +211,33 @@ internal sealed class BorrowCheck : Check
         }
     }
 
+    /// <summary>The size of a borrow may be a constant that its type has chosen, or a number that an object around it computes.</summary>
+    private static void NotePossibleSize(PathRun path, Value amount)
+    {
+        var state = path.State;
+        var measured = amount.IsConstant
+            ? state.Copies.Where(copy => TypeTestsOf(state, copy).Any())
+            : PayloadCopies
+                .SourcesOf(state, amount.Terms)
+                .Where(part => part.Source == SymbolSource.Created && !part.MayHave(TypeTraits.Library))
+                .SelectMany(wrapper => Borrows.LendersIn(state, wrapper));
+        foreach (var borrow in measured.Where(copy => state[copy].Obligation!.IsBorrow).ToList())
+            state.Flag(borrow, AmountFlags.MayBeCounted);
+    }
+
+    private static IEnumerable<(IrType Type, bool HasPassed)> TypeTestsOf(State state, Symbol value) =>
+        from test in state.Facts.All.Keys.OfType<Symbol>()
+        where test.Formula is { Function: IrType, Operands: [var tested] } && tested == value
+        select ((IrType)test.Formula!.Function, state.Facts.Is(test, 1));
+
+    /// <summary>Why it may be right to keep a borrow.</summary>
+    private static Reason? DoubtAbout(State state, Symbol borrow) =>
+        state[borrow].Obligation!.Has(AmountFlags.MayBeCounted)
+            ? Remedy.KeepAmount.For("the amount that is reported may be its size")
+        : TypeTestsOf(state, borrow).Any(test => test is { HasPassed: true, Type.HasOnlyNumbers: true })
+            ? Remedy.CopyBorrow.For("an entry of this type may have no payload")
+        : null;
+
     /// <summary>Only the reservations of the analyzed member are watched. A callee that reserves has a check of its own.</summary>
     private static BorrowFlags FlagsForCounted(State state, Symbol lender, bool isReservation)
     {
@@ -247,7 +278,10 @@ internal sealed class BorrowCheck : Check
         var (holder, field) = OuterPlaceOf(state, lender);
         var hasUnknownLifetime =
             holder is { Root.Role: InputRole.Result or InputRole.Captured } or { Root.Source: SymbolSource.Computed };
-        if (hasUnknownLifetime && holder!.OwnerField is null)
+        var hasLeftItsCollection = holder?.Holders.Any(part =>
+            part is { Field: null, Parent: { } list } && state[list].Items?.Contains(part) == false
+        );
+        if ((hasUnknownLifetime && holder!.OwnerField is null) || hasLeftItsCollection == true)
         {
             path.Abandon(
                 [lender],
@@ -355,6 +389,12 @@ internal sealed class BorrowCheck : Check
     {
         var obligation = path.State[lender].Obligation!;
         kept = obligation.Kept ?? kept;
+        if (obligation.IsBorrow && DoubtAbout(path.State, lender) is { } reason)
+        {
+            path.Abandon([lender], new(kept.Site, reason));
+            return;
+        }
+
         path.Record(
             path.Violation(ViolationKind.BorrowKept, obligation with { Kept = kept }, kept.Site) with
             {

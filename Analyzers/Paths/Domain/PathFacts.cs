@@ -117,7 +117,7 @@ internal sealed class PathFacts(Dictionary<Value, Fact> facts)
 
     /// <summary>Whether a linear fact has another input that can adapt to any value of the symbol.</summary>
     private bool IsLoose(Value key, Symbol symbol) =>
-        key.Terms.All(term => term.Symbol.Source != SymbolSource.Computed)
+        key.Terms.All(term => term.Symbol.Source != SymbolSource.Computed && !AreTiedByGetter(term.Symbol, symbol))
         && symbol.Source != SymbolSource.Computed
         && key.Terms.Any(term => term.Symbol != symbol && ConstraintsOn(term.Symbol).Count <= 1);
 
@@ -150,7 +150,18 @@ internal sealed class PathFacts(Dictionary<Value, Fact> facts)
     private static bool ShareInput(Symbol one, Symbol other) =>
         (one.Field == Field.Count && other.Field == Field.Count && one.Parent == other.Parent)
         || DependsOn(one, other)
-        || DependsOn(other, one);
+        || DependsOn(other, one)
+        || AreTiedByGetter(one, other);
+
+    private static bool AreTiedByGetter(Symbol one, Symbol other) =>
+        IsPropertyOver(one, other) || IsPropertyOver(other, one);
+
+    /// <summary>A getter that is not followed, such as <c>IsLarge =&gt; Size &gt; 1024</c>, is no free input beside what it reads.</summary>
+    private static bool IsPropertyOver(Symbol property, Symbol other) =>
+        property.Field is { Reads: not null } getter
+        && other
+            .Inputs.SelectMany(input => input.Holders)
+            .Any(part => part.Parent == property.Parent && part.Field is { } read && getter.DependsOn(read));
 
     // A function of a library object, such as a string, may also depend on that object's properties.
     private static bool DependsOn(Symbol computed, Symbol other)

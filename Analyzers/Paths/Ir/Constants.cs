@@ -15,6 +15,9 @@ internal static class Constants
 
     public static double Number(double value) => Math.Max(-Largest, Math.Min(Largest, value));
 
+    /// <summary>Whether a magnitude may come from a clamped number, also after some arithmetic. Its true value is not known.</summary>
+    public static bool IsClamped(double magnitude) => magnitude is > Largest / 2 and < Largest * 2;
+
     /// <summary>A code for a string. It lies above all numbers.</summary>
     public static double Text(string text) => (1L << 49) + (long)(Hash(text) >> 20);
 

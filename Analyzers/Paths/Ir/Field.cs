@@ -58,6 +58,9 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Whether it is one of a cache's own references to entries of a type. Such a link keeps nothing.</summary>
     public Func<IrType, bool>? IsLinkTo { get; init; }
 
+    /// <summary>The <see cref="Id"/>s of the program's fields that its getter reads. Null if it has no getter in source.</summary>
+    public Lazy<HashSet<ulong>>? Reads { get; init; }
+
     /// <summary>How its objects are made. Empty if it may get an object from elsewhere.</summary>
     public Lazy<List<Creation>>? Creations { get; init; }
 
@@ -84,6 +87,10 @@ internal sealed class Field(string name, IrType? type = null)
 
     /// <summary>The content of a <c>ref</c> or <c>out</c> argument.</summary>
     public static Field Variable(IrType? type) => new(Value.Name, type) { Kind = FieldKind.Reference };
+
+    /// <summary>Whether it is computed from another member of its object, or from the same fields as that one.</summary>
+    public bool DependsOn(Field other) =>
+        Reads?.Value is { } reads && Id != other.Id && reads.Overlaps(other.Reads?.Value ?? [other.Id]);
 
     public override string ToString() => Name;
 }

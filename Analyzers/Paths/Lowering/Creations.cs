@@ -64,5 +64,5 @@ internal static class Creations
     }
 
     private static IOperation? Bind(LoweringContext context, ExpressionSyntax value) =>
-        context.ModelOf(value.SyntaxTree).GetOperation(value, context.Cancellation);
+        context.ModelOf(value.SyntaxTree).GetOperation(value.Meant, context.Cancellation);
 }

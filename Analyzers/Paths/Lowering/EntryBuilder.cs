@@ -161,6 +161,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             exception =>
             {
                 Summarize(method, environment, inputs, exception, hasThrown: true);
+                DoubtForwardedElements(inputs);
                 if (isInSight)
                     Do(OpCode.Check, visible, Boundary.Visible);
                 if (method.MethodKind == MethodKind.Constructor)
@@ -169,6 +170,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             }
         );
 
+        DoubtForwardedElements(inputs);
         foreach (var input in inputs)
             CheckAfterCall(method, input, ResultTypes.IsBoolean(method) ? result : null, exit);
         if (isResultLast)
@@ -183,6 +185,18 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 ResultTypes.Of(method),
                 contract.Tracks,
                 IsAllocator(method) ? [Boundary.Returned] : BoundariesOf(method, exit, contract.Lends)
+            );
+    }
+
+    /// <summary>A worker is checked without its callers, and only they know who empties the other collections that it gets.</summary>
+    private void DoubtForwardedElements(List<Input> inputs)
+    {
+        var others = inputs.FindAll(input => ChannelReaders.FieldFor(input.Parameter, context) is null);
+        if (others.Count < inputs.Count)
+            Do(
+                OpCode.Abandon,
+                [.. others.Select(input => input.Value)],
+                Remedy.OwnField.For("it is stored in an object whose other users are not followed")
             );
     }
 

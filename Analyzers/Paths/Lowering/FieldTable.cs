@@ -83,6 +83,7 @@ internal sealed class FieldTable(LoweringContext context)
                     ? null
                     : member.OriginalDefinition,
             Creations = new(() => Creations.ConstructorsFor(context, member).ConvertAll(CreationBy)),
+            Reads = kind == FieldKind.Computed && context.Project.HasSource(member) ? new(() => ReadBy(member)) : null,
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
             Lends = context.Contracts.For(member).Lends,
@@ -96,6 +97,16 @@ internal sealed class FieldTable(LoweringContext context)
         SetOwnership(field, member, use);
         return field;
     }
+
+    private HashSet<ulong> ReadBy(ISymbol property) =>
+        property is IPropertySymbol { GetMethod: { } getter } && context.Callees.TryLower(getter) is { } code
+            ?
+            [
+                .. from step in CallTree.Reachable(code.Body, callee => callee.IsFollowable && callee.IsSmall)
+                where step.Data is Field { Member: not null }
+                select step.Get<Field>().Id,
+            ]
+            : [];
 
     private Creation CreationBy(IMethodSymbol constructor) =>
         new(context.TypeOf(constructor.ContainingType), Creations.IsOverFixedBytes(constructor));

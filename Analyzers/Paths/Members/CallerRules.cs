@@ -28,6 +28,11 @@ internal sealed class CallerRules(MemberChecks members)
                 AtCallers
             ),
             (
+                "each caller is a disposal or may overwrite the owner, so the released copy may not stay",
+                MayBeResetByOtherTypes,
+                suspect => suspect.Verdict.Doubted(Remedy.ClearField.For("it depends on who calls this member"))
+            ),
+            (
                 "other types of the project call the member, and each may know that the field is empty by then",
                 IsCalledByOtherTypes,
                 ForAnyCaller
@@ -106,6 +111,24 @@ internal sealed class CallerRules(MemberChecks members)
                 && CallersOf(suspect)
                     .Exists(caller => !SymbolFacts.Same(caller.OutermostType(), suspect.Method.OutermostType()))
             : suspect.Method.DeclaredAccessibility == Accessibility.Internal;
+
+    private bool MayBeResetByOtherTypes(Suspect suspect)
+    {
+        return suspect.Verdict is { Doubt: null, Example.StaysInOwner: true }
+            && IsCalledByOtherTypes(suspect)
+            && CallersOf(suspect) is [_, ..] callers
+            && callers.TrueForAll(caller =>
+                caller.EndsOwner(members.Context)
+                || members.Context.Callees.TryLower(caller)?.Body.Code.Any(Overwrites) == true
+            );
+
+        bool Overwrites(Instruction step) =>
+            step is { Op: OpCode.Store, Data: Field { Member: ISymbol member } field }
+            && (
+                field.Owned == suspect.Verdict.Origin!.Source
+                || SymbolFacts.Same(member.HeldType(), suspect.Method.ContainingType)
+            );
+    }
 
     /// <summary>Recycled objects are prepared by overwriting a field without a look at it.</summary>
     private static Verdict ForAnyCaller(Suspect suspect) =>

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
@@ -45,6 +47,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                 ),
             verdict => ("its caller may own the collection", InUnknownField(verdict, IsParameterThatIsKept)),
             verdict => ("an implementation has storage of its own", InImplementation(verdict)),
+            verdict => ("an enumerator passes its current element on", InEnumerator(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
         ];
         foreach (var rule in rules)
@@ -174,6 +177,15 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             ? verdict.Doubted(
                 Remedy.CountInCallee.For("an implementation of the callee copies the bytes and may keep it")
             )
+            : verdict;
+
+    /// <summary>Like <c>yield return</c>, an enumerator holds one borrow for its consumer, and the paths do not see for how long.</summary>
+    private static Verdict InEnumerator(Verdict verdict) =>
+        verdict is { Doubt: null, Kind: FindingKind.BorrowKept, Example.Copy: { IsBorrow: true } borrow }
+        && borrow.Kept?.Field?.Member is ISymbol { IsStatic: false } field
+        && TypeShapes.IsEnumerator(field.ContainingType)
+        && SymbolEqualityComparer.Default.Equals(TypeShapes.ElementOf(field.ContainingType), field.HeldType())
+            ? verdict.Doubted(Remedy.CopyBorrow.For("it may be only the current element of an enumerator"))
             : verdict;
 
     /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>

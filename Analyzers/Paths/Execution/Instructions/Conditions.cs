@@ -256,7 +256,7 @@ internal static class Conditions
     {
         var bound = Math.Abs(value.Offset);
         if (
-            bound == Constants.Largest
+            Constants.IsClamped(bound)
             || (bound is int.MaxValue or -(double)int.MinValue && value.Terms[0].Symbol.Source != SymbolSource.Size)
         )
             return path.DoubtHere(Remedy.TestOnce.For("the bound is the limit of its type"));

@@ -67,7 +67,8 @@ internal sealed class CallLowering(BodyBuilder code)
                     parameter.Type,
                     parameter.RefKind == RefKind.Out ? code.Default(parameter.Type) : place.Read()
                 );
-                copyBack?.Add(() => place.Write(code.Load(cell, Field.Value)));
+                if (!OnlyReads(method))
+                    copyBack?.Add(() => place.Write(code.Load(cell, Field.Value)));
                 continue;
             }
 
@@ -99,6 +100,12 @@ internal sealed class CallLowering(BodyBuilder code)
 
         return operands;
     }
+
+    /// <summary>Such as <c>Volatile.Read</c>. A store after it would look like a counter that is restored, which excuses any mismatch.</summary>
+    private bool OnlyReads(IMethodSymbol? method) =>
+        method is not null
+        && LibraryCalls.Find(code, new(method, []))?.Callee.Body is { } model
+        && model.Code.All(step => step.Op is OpCode.Load or OpCode.Move or OpCode.Const or OpCode.Return);
 
     /// <summary>The cell that stands for a <c>ref</c> or <c>out</c> argument during the call.</summary>
     public int Cell(ITypeSymbol? type, int value) => code.Box(Field.Variable(code.TypeOf(type)), value);

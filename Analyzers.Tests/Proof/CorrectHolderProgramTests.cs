@@ -1,0 +1,39 @@
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Programs;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Proof;
+
+/// <summary>Runs the correct programs of the holder analysis through all rules, as a user's build does.</summary>
+public sealed class CorrectHolderProgramTests
+{
+    private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Holders", "Programs");
+
+    private static readonly Dictionary<string, StoredProgram> Programs = Directory
+        .GetFiles(Folder)
+        .SelectMany(path => StoredProgram.Read(path, Folder))
+        .Where(program => program.Name.EndsWith(".Correct", StringComparison.Ordinal))
+        .ToDictionary(program => program.Name);
+
+    /// <summary>These have no uncounted holder, but a fault of another kind.</summary>
+    private static readonly Dictionary<string, string[]> OtherFaults = new()
+    {
+        // The second cache neither counts nor evicts, so it keeps what the first one has dropped.
+        ["Caches/NearCacheLendsWhatItStores.Correct"] = ["MT1007"],
+
+        // No member reports the batches that the dictionary owns.
+        ["Counts/IndexBesideAnOwnedDictionary.Correct"] = ["MT3004"],
+    };
+
+    public static TheoryData<string> Names => [.. Programs.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Program_GetsNoFalseWarning(string name) =>
+        Assert.Equal(
+            OtherFaults.GetValueOrDefault(name, []),
+            from finding in await Programs[name].AnalyzeAsync()
+            where finding.DefaultSeverity >= DiagnosticSeverity.Warning
+            select finding.Id
+        );
+}
