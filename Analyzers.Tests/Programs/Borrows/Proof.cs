@@ -378,3 +378,30 @@ namespace EnumeratorHasCurrentBorrow.Faulty
         public void Dispose() => _current = null;
     }
 }
+
+namespace PooledObjectGetsTheBorrow.Faulty
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        byte[] Get(int id);
+    }
+
+    public sealed class Packet
+    {
+        public byte[]? Body { get; set; }
+    }
+
+    public sealed class Sender(ICache cache)
+    {
+        private readonly Stack<Packet> _free = new();
+
+        public void Send(int id, Stream output)
+        {
+            var packet = _free.Pop();
+            packet.Body = cache.Get(id); // MT1007
+            output.Write(packet.Body);
+            _free.Push(packet);
+        }
+    }
+}

@@ -9,6 +9,10 @@ internal sealed class BorrowCheck : Check
 {
     private const string Held = "held across an await or yield";
 
+    private static readonly Reason s_unknownLifetime = Remedy.CopyBorrow.For(
+        "it is not known how long the object that holds its bytes lives"
+    );
+
     public override void OnCount(PathRun path, Value amount, Accounting how)
     {
         var added = path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount;
@@ -232,7 +236,8 @@ internal sealed class BorrowCheck : Check
 
     /// <summary>Why it may be right to keep a borrow.</summary>
     private static Reason? DoubtAbout(State state, Symbol borrow) =>
-        state[borrow].Obligation!.Has(AmountFlags.MayBeCounted)
+        state[borrow].Obligation!.Kept is { IsDetached: true } ? s_unknownLifetime
+        : state[borrow].Obligation!.Has(AmountFlags.MayBeCounted)
             ? Remedy.KeepAmount.For("the amount that is reported may be its size")
         : TypeTestsOf(state, borrow).Any(test => test is { HasPassed: true, Type.HasOnlyNumbers: true })
             ? Remedy.CopyBorrow.For("an entry of this type may have no payload")
@@ -278,24 +283,27 @@ internal sealed class BorrowCheck : Check
         var (holder, field) = OuterPlaceOf(state, lender);
         var hasUnknownLifetime =
             holder is { Root.Role: InputRole.Result or InputRole.Captured } or { Root.Source: SymbolSource.Computed };
-        var hasLeftItsCollection = holder?.Holders.Any(part =>
-            part is { Field: null, Parent: { } list } && state[list].Items?.Contains(part) == false
-        );
-        if ((hasUnknownLifetime && holder!.OwnerField is null) || hasLeftItsCollection == true)
+        if (hasUnknownLifetime && holder!.OwnerField is null)
         {
-            path.Abandon(
-                [lender],
-                path.DoubtHere(Remedy.CopyBorrow.For("it is not known how long the object that holds its bytes lives"))
-            );
+            path.Abandon([lender], path.DoubtHere(s_unknownLifetime));
             return;
         }
 
+        var isDetached = holder is not null && holder.Holders.Any(HasLeftItsCollection);
         state.Update(lender, copy =>
             copy with
             {
-                Kept = holder is null ? null : copy.Kept ?? KeptIn(path, lender, field),
+                Kept = holder is null
+                    ? null
+                    : (copy.Kept ?? KeptIn(path, lender, field)) with
+                    {
+                        IsDetached = isDetached,
+                    },
             }
         );
+
+        bool HasLeftItsCollection(Symbol part) =>
+            part is { Field: null, Parent: { } list } && state[list].Items?.Contains(part) == false;
     }
 
     public static Retention KeptIn(PathRun path, Symbol lender, Field? field) =>

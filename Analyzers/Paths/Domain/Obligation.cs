@@ -154,6 +154,9 @@ internal sealed record Retention(Site Site, string How, RetainedBy By = Retained
 
     /// <summary>The field that it is stored in, if that is known.</summary>
     public Field? Field { get; init; }
+
+    /// <summary>The object that has it has left the collection in that field, and may end with the call.</summary>
+    public bool IsDetached { get; init; }
 }
 
 internal enum RetainedBy
