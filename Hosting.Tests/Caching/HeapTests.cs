@@ -17,10 +17,10 @@ public sealed class HeapTests : CacheTest
         using var source = new CancellationTokenSource();
         Cache.Set("first", 0);
 
-        // What an earlier test has left may be freed during one of the batches.
+        // What an earlier test has left may be freed during one of the batches. A wrong constant shows in all of them.
         double median = Enumerable.Range(0, 5).Select(HeapToTraceRatioOf).Order().ElementAt(2);
 
-        Assert.InRange(median, 0.8, 1.15);
+        Assert.InRange(median, 0.92, 1.05);
 
         double HeapToTraceRatioOf(int batch)
         {

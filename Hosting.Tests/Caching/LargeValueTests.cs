@@ -85,6 +85,56 @@ public sealed class LargeValueTests : CacheTest
         Assert.InRange(Root.PeakBytes, 2_400_000, 5_000_000);
     }
 
+    [Theory]
+    [InlineData(16, CacheItemPriority.Normal, 4)]
+    [InlineData(16, CacheItemPriority.NeverRemove, 8)]
+    [InlineData(64, CacheItemPriority.Normal, 8)]
+    public async Task LateResultsBehindABusyPool_WaitWhileTheyMayFit_AndNoWriterFinishesTheirWalks(
+        int limitMiB,
+        CacheItemPriority priority,
+        int kept
+    )
+    {
+        (TaskCompletionSource busy, TaskCompletionSource done, int calls) = (
+            new(TaskCreationOptions.RunContinuationsAsynchronously),
+            new(),
+            0
+        );
+        var timeout = TimeSpan.FromMinutes(1);
+        Services.AddTracedMemoryCache(options =>
+            options.SizeOf = (key, _) =>
+            {
+                // The second call is for the long walk.
+                if (key is "blocker" && Interlocked.Increment(ref calls) == 2)
+                {
+                    busy.SetResult();
+                    done.Task.Wait(timeout);
+                }
+
+                return null;
+            }
+        );
+        Root.LimitBytes = limitMiB << 20;
+        Cache.Set("blocker", NewChain());
+        await busy.Task.WaitAsync(timeout, TestContext.Current.CancellationToken);
+        Cache.Remove("blocker");
+
+        for (int key = 0; key < 8; key++)
+        {
+            _ = Cache.Set(key, new Lazy<object>(NewChain), new MemoryCacheEntryOptions { Priority = priority }).Value;
+            for (int write = 0; write < 4; write++)
+                Cache.Set("other", "small");
+        }
+
+        (int Kept, long Unsized) seen = (Cache.Keys.OfType<int>().Count(), CountUnsized());
+        done.SetResult();
+        Assert.Equal((kept, kept), seen);
+        TickUntil(() => CountUnsized() == 0);
+
+        static object NewChain() => new LinkedList<int>(Enumerable.Range(0, 20_000));
+        long CountUnsized() => ((TracedMemoryCache)Cache).Ledger.ReadCounts().UnsizedEntries;
+    }
+
     [Fact]
     public void LargeListUnderTwoKeys_NeedsItsRoomOnce()
     {

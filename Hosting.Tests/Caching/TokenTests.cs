@@ -4,7 +4,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>Each entry is watched through a token, and evicted by its key. Neither must show.</summary>
+/// <summary>Each entry is watched and evicted through a token. That must not show.</summary>
 public sealed class TokenTests : CacheTest
 {
     [Fact]
@@ -105,6 +105,102 @@ public sealed class TokenTests : CacheTest
         Assert.Equal("new", Cache.Get("second"));
     }
 
+    [Theory]
+    [InlineData(false, "new")]
+    [InlineData(true, null)]
+    public void EvictionThatARewriteOvertakes_SparesTheNewValue_UnlessLookupsCount(bool tracksStatistics, string? left)
+    {
+        Services.AddMemoryCache(options => options.TrackStatistics = tracksStatistics);
+        var key = new Key();
+        Cache.Set(key, "old");
+        key.OnNextHash = () =>
+        {
+            Cache.Remove(key);
+            Cache.Set(key, "new");
+        };
+
+        ((IEvictable)Cache).Evict(1);
+
+        Assert.Equal((left, left is null), (Cache.Get<string>(key), Root.TotalBytes == 0));
+    }
+
+    [Fact]
+    public void EvictionOfAnEntryThatClearHasNotReached_SparesTheNewValue()
+    {
+        var pinned = new MemoryCacheEntryOptions { Priority = CacheItemPriority.NeverRemove };
+        var token = new Token
+        {
+            OnDispose = () =>
+            {
+                Cache.Set(2, "new", pinned);
+                ((IEvictable)Cache).Evict(long.MaxValue);
+            },
+        };
+        Cache.Set(1, "first", token);
+        Cache.Set(2, "old");
+
+        Cache.Clear();
+
+        Assert.Equal("new", Cache.Get(2));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void EntryThatARivalSupersedesUnseen_IsReleasedAtOnce(bool tracksStatistics)
+    {
+        Services.AddMemoryCache(options => options.TrackStatistics = tracksStatistics);
+        var token = new Token
+        {
+            OnNextPoll = () =>
+            {
+                Cache.Clear();
+                Cache.Set("key", new byte[5000]);
+            },
+        };
+
+        Cache.Set("key", new byte[50_000], token);
+
+        Assert.InRange(Root.TotalBytes, 5000, 6000);
+    }
+
+    [Fact]
+    public void RivalThatOvertakesAWriter_GetsTheRoomOfTheOldValue()
+    {
+        Services.AddTracedMemoryCache(WholeCost.IsArrayLength);
+        Root.LimitBytes = 100_000;
+        byte[] rival = new byte[60_000];
+        Cache.Set("key", new byte[60_000]);
+
+        Cache.Set("key", new byte[60_000], new Token { OnNextPoll = () => Cache.Set("key", rival) });
+
+        Assert.Same(rival, Cache.Get("key"));
+        Assert.Equal((60_000, 60_000), (Root.TotalBytes, Root.PeakBytes));
+    }
+
+    [Fact]
+    public void RoomThatASlowWriterKeeps_GoesToARequest()
+    {
+        Root.LimitBytes = 100_000;
+        Cache.Set("key", new byte[60_000]);
+
+        Cache.Set("key", "small", new Token { OnNextPoll = () => Assert.True(Root.TryAdd(70_000)) });
+
+        Assert.InRange(Root.TotalBytes, 70_001, 71_000);
+    }
+
+    [Fact]
+    public void LinkedParentInAnotherCache_OutlivesTheEvictionOfItsChild()
+    {
+        Services.AddMemoryCache(options => options.TrackLinkedCacheEntries = true);
+        using var other = new MemoryCache(new MemoryCacheOptions { TrackLinkedCacheEntries = true });
+        other.GetOrCreate("parent", _ => Cache.Set("child", "value"));
+
+        ((IEvictable)Cache).Evict(long.MaxValue);
+
+        Assert.Equal((0, "value"), (Cache.Count, other.Get<string>("parent")));
+    }
+
     [Fact]
     public void WritesAndEvictions_AreNeitherHitsNorMisses()
     {
@@ -118,22 +214,36 @@ public sealed class TokenTests : CacheTest
     }
 
     [Fact]
-    public void MetricsOfTheCache_BelongToTheHost()
+    public void MetricsOfTheCache_ArePublishedOnce()
     {
         Services.AddMemoryCache(options => options.TrackStatistics = true);
-        (int thread, List<object?> scopes) = (Environment.CurrentManagedThreadId, []);
+        (int thread, List<int> counts) = (Environment.CurrentManagedThreadId, []);
         using var listener = new MeterListener();
+        listener.SetMeasurementEventCallback<long>((_, count, _, _) => counts.Add((int)count));
         listener.Start();
         listener.InstrumentPublished = (instrument, _) =>
         {
             if (instrument.Name == "dotnet.cache.entries" && Environment.CurrentManagedThreadId == thread)
-                scopes.Add(instrument.Meter.Scope);
+                listener.EnableMeasurementEvents(instrument);
         };
 
         Cache.Set("key", 1);
+        listener.RecordObservableInstruments();
 
         bool hasMetrics = typeof(MemoryCache).Assembly.GetName().Version!.Major >= 11;
-        Assert.Equal(hasMetrics ? [Provider.GetRequiredService<IMeterFactory>()] : [], scopes);
+        Assert.Equal(hasMetrics ? [1] : [], counts);
+    }
+
+    private sealed class Key
+    {
+        public Action? OnNextHash { get; set; }
+
+        public override int GetHashCode()
+        {
+            (Action? action, OnNextHash) = (OnNextHash, null);
+            action?.Invoke();
+            return 0;
+        }
     }
 
     private sealed class Token : IChangeToken, IDisposable

@@ -4,8 +4,12 @@ using Microsoft.Extensions.Logging;
 namespace MemTrace.Hosting;
 
 /// <summary>Measures and charges stored entries, and keeps their charges up to date. Thread-safe.</summary>
-/// <remarks>Writes make short walks. The long ones run on the timer, or on the thread pool if they are urgent.</remarks>
+/// <remarks>
+/// Writes make short walks. The long ones run on the timer, or on the thread pool if they are urgent. A value is charged far
+/// too little while its urgent walk waits, so that backlog is bounded. No writer makes the long walk of another key.
+/// </remarks>
 internal sealed class EntryCharger(
+    MemoryTrace trace,
     MemoryCacheLedger ledger,
     EntryStore store,
     EntrySizer sizer,
@@ -23,10 +27,11 @@ internal sealed class EntryCharger(
     // A cache without writes must count its late results too.
     private const int WritesPerTick = 4096;
 
-    // Values are charged far too little while their urgent walks wait, so writers must not outrun the thread pool. At this
-    // backlog a writer makes the long walk of its own value, and at the larger one also that of a late result.
-    private const int MaxBacklogForNewValue = 2;
-    private const int MaxBacklogForChangedValue = 4;
+    // If so many urgent walks wait, a writer makes that of its own value.
+    private const int MaxBacklogForNewValue = 1;
+
+    // So many changed values may wait, however low the limit is.
+    private const int MinBacklogForChangedValue = 4;
 
     // A smaller error is not worth a second walk.
     private const int CostToErrorRatio = 16;
@@ -40,7 +45,10 @@ internal sealed class EntryCharger(
 
     private readonly RemeasureQueue _shortWalks = new(shapes);
     private readonly RemeasureQueue _longWalks = new(shapes);
-    private int _urgentWalks;
+    private readonly UrgentWalks _urgentWalks = new();
+
+    // What a waiting value is taken to cost: at first a tree of about 100,000 objects, and then the last long walk's result.
+    private long _presumedBytes = 4 << 20;
 
     /// <summary>Charges a value that has just entered the cache, or drops its entry.</summary>
     public void ChargeNew(TracedEntry traced, in Declaration declaration)
@@ -53,7 +61,8 @@ internal sealed class EntryCharger(
         Charge(traced, declaration.Value, measurement);
         if (measurement.Sampler is { } sampler && measurement.Cost.Bytes <= MaxBytesToWatch && sampler.ChooseNext())
             _shortWalks.Add(new(traced, Sampler: sampler));
-        FollowUp(traced, measurement.Confidence, MaxBacklogForNewValue);
+        if (measurement.Confidence == Confidence.Doubtful && !TryPlanUrgentWalk(traced, MaxBacklogForNewValue))
+            RunUrgentWalk(traced, StepsPerWrite);
     }
 
     /// <summary>Measures entries again whose cost may have changed, with the effort that is due for so many writes.</summary>
@@ -83,7 +92,7 @@ internal sealed class EntryCharger(
         for (int steps = StepsPerTick; steps > 0 && _longWalks.TakeReady() is { } item; )
         {
             item.Traced.AwaitsLongWalk = false;
-            steps -= Remeasure(item.Traced, WalkBudget.Long()).Steps;
+            steps -= Remeasure(item.Traced, WalkBudget.Long(), StepsPerTick).Steps;
         }
     }
 
@@ -115,7 +124,12 @@ internal sealed class EntryCharger(
         }
     }
 
-    private (int Steps, bool HasDrifted) Remeasure(TracedEntry traced, WalkBudget budget, bool awaitsResult = true)
+    private (int Steps, bool HasDrifted) Remeasure(
+        TracedEntry traced,
+        WalkBudget budget,
+        int stepsForOthers = 0,
+        bool awaitsResult = true
+    )
     {
         EntryCost before = traced.Cost;
         if (before.Bytes == 0 || traced.Entry is not { } entry)
@@ -123,8 +137,9 @@ internal sealed class EntryCharger(
 
         Declaration declaration = sizer.DeclareAgain(entry);
         Measurement measurement = sizer.Measure(traced, entry, declaration, budget);
-        traced.HadLongWalk |= budget.IsLong;
-        Correct(measurement.Overcharged, budget.IsLong ? StepsPerTick : 0);
+        if (budget.IsLong)
+            (traced.HadLongWalk, _presumedBytes) = (true, measurement.Cost.ExclusiveBytes);
+        Correct(measurement.Overcharged, stepsForOthers);
         if (traced.HadLongWalk && measurement.Confidence != Confidence.Final)
         {
             PlanLongWalk(traced);
@@ -136,7 +151,8 @@ internal sealed class EntryCharger(
             measurement.Cost.ExclusiveBytes - before.ExclusiveBytes
         );
         Charge(traced, declaration.Value, awaitsResult ? measurement : measurement with { Unfinished = null });
-        FollowUp(traced, measurement.Confidence, MaxBacklogForChangedValue);
+        if (measurement.Confidence == Confidence.Doubtful && !TryPlanUrgentWalk(traced, MaxBacklogForChanged(traced)))
+            Drop(traced, EvictionReason.Capacity);
         return (measurement.Steps, drift > before.ExclusiveBytes / CostToErrorRatio);
     }
 
@@ -146,20 +162,18 @@ internal sealed class EntryCharger(
             Drop(traced, EvictionReason.Capacity);
         else if (measurement.Unfinished is { } unfinished)
             _shortWalks.Add(new(traced, Unfinished: new WeakReference(unfinished)));
-    }
-
-    private void FollowUp(TracedEntry traced, Confidence confidence, int maxBacklog)
-    {
-        if (confidence == Confidence.Sampled)
+        if (measurement.Confidence == Confidence.Sampled)
             PlanLongWalk(traced);
-        if (confidence != Confidence.Doubtful)
-            return;
-
-        if (Interlocked.Increment(ref _urgentWalks) <= maxBacklog)
-            ThreadPool.UnsafeQueueUserWorkItem(RunUrgentWalk, traced, preferLocal: false);
-        else
-            RunUrgentWalk(traced);
     }
+
+    // A late result has no writer to hold up. If the values that wait would fill the limit, the cache has no room for it.
+    private long MaxBacklogForChanged(TracedEntry traced) =>
+        traced.IsPinned
+            ? long.MaxValue
+            : Math.Max(MinBacklogForChangedValue, trace.LowestLimit() / Math.Max(1, _presumedBytes));
+
+    private bool TryPlanUrgentWalk(TracedEntry traced, long maxBacklog) =>
+        _urgentWalks.TryAdd(traced, maxBacklog, next => RunUrgentWalk(next, StepsPerTick));
 
     private void PlanLongWalk(TracedEntry traced)
     {
@@ -170,19 +184,15 @@ internal sealed class EntryCharger(
         _longWalks.Add(new(traced));
     }
 
-    private void RunUrgentWalk(TracedEntry traced)
+    private void RunUrgentWalk(TracedEntry traced, int stepsForOthers)
     {
         try
         {
-            Remeasure(traced, WalkBudget.Long());
+            Remeasure(traced, WalkBudget.Long(), stepsForOthers);
         }
         catch (Exception exception)
         {
             logger.CheckFailed(exception);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref _urgentWalks);
         }
     }
 }

@@ -14,6 +14,7 @@ internal sealed class EntryWriter(
     /// <summary>Sets an entry. One without room is removed at once, so the old value is gone and its callbacks run.</summary>
     public void Commit(TracedEntry traced, ICacheEntry entry, object? value)
     {
+        cache.Ledger.BeginWrite();
         try
         {
             Declaration declaration = sizer.Declare(entry.Key, value);
@@ -35,6 +36,10 @@ internal sealed class EntryWriter(
             else
                 cache.Ledger.Release(traced);
             throw;
+        }
+        finally
+        {
+            cache.Ledger.EndWrite();
         }
     }
 

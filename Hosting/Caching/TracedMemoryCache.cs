@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
@@ -8,7 +7,7 @@ namespace MemTrace.Hosting;
 
 /// <summary>The real <see cref="MemoryCache"/>, with its entries charged to the trace. Thread-safe.</summary>
 /// <remarks>It is a subclass, because applications cast their cache to call <c>Clear</c> or <c>Compact</c>.</remarks>
-internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvictable
+internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 {
     // To ask the trace for room costs as much as several writes. So a small eviction goes on for the next writers, up to
     // so many entries and this part of the cache.
@@ -26,7 +25,6 @@ internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvi
         IOptions<MemoryCacheOptions> options,
         IOptions<TracedMemoryCacheOptions> tracing,
         ILoggerFactory loggers,
-        IMeterFactory meters,
         IServiceProvider services,
         EarlyChecks checks,
         MemoryTrace root,
@@ -34,7 +32,7 @@ internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvi
         MemoryCacheRegistration registration,
         CachePlatform platform
     )
-        : base(options.Value, loggers, meters)
+        : base(options, loggers)
     {
         (_options, _pressure) = (options.Value, pressure);
         var logger = new GuardedLogger(loggers);
@@ -46,7 +44,7 @@ internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvi
         var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
         var singletons = new Singletons(services, registration, shapes);
         var sizer = new EntrySizer(shapes, singletons, tracing.Value.SizeOf, Trace, logger);
-        _charger = new EntryCharger(Ledger, _store, sizer, shapes, logger);
+        _charger = new EntryCharger(Trace, Ledger, _store, sizer, shapes, logger);
         Writer = new EntryWriter(this, _store, sizer, _charger, checks);
         registration.Cache = this;
         pressure.Register(this);
@@ -57,6 +55,8 @@ internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvi
     public MemoryCacheLedger Ledger { get; }
 
     public EntryWriter Writer { get; }
+
+    public bool IsDisposed { get; private set; }
 
     public TimeSpan ScanInterval => _options.ExpirationScanFrequency;
 
@@ -125,6 +125,7 @@ internal sealed class TracedMemoryCache : MeteredMemoryCache, IMemoryCache, IEvi
 
     protected override void Dispose(bool disposing)
     {
+        IsDisposed = true;
         if (disposing)
         {
             _pressure.Unregister(this);

@@ -7,7 +7,7 @@ namespace MemTrace.Hosting;
 /// An entry is charged after it has entered the real cache, and released when it leaves. Its token reports that, so
 /// the ledger needs no index by key.
 /// <para>
-/// Invariant: the trace holds the totals, the inherited bytes, and the bytes that running calls are about to use or subtract.
+/// Invariant: the trace holds the totals, the spare bytes, and the bytes that running calls are about to use or subtract.
 /// The trace is changed outside of the lock, because that can run user code.
 /// </para>
 /// </remarks>
@@ -20,8 +20,26 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
     private long _grownBytes;
     private bool _isClosed;
 
+    // The room of replaced entries, kept for new ones while writes are under way. It is not given to the writer that has
+    // freed it, because a rival's value may be the one that stays. It is evictable, so a slow writer holds up no request.
+    private long _spareBytes;
+    private int _writers;
+
     /// <summary>The sum of all new room that charges have taken. Releases do not lower it.</summary>
     public long GrownBytes => Volatile.Read(ref _grownBytes);
+
+    public void BeginWrite() => Interlocked.Increment(ref _writers);
+
+    public void EndWrite()
+    {
+        if (Interlocked.Decrement(ref _writers) > 0 || Volatile.Read(ref _spareBytes) == 0)
+            return;
+
+        long freed;
+        lock (_lock)
+            freed = _writers == 0 ? TakeSpare(long.MaxValue) : 0;
+        trace.Subtract(freed);
+    }
 
     public List<TracedEntry> ListEntries()
     {
@@ -42,7 +60,7 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
         {
             while (_order.FindExpiredPinned(now) is { } expired)
                 Move(expired, CacheItemPriority.Low);
-            return _all.Bytes - _pinned.Bytes;
+            return _all.Bytes - _pinned.Bytes + _spareBytes;
         }
     }
 
@@ -82,8 +100,8 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
         }
     }
 
-    /// <summary>Releases an entry that leaves the cache, or passes its room to its successor. A second call does nothing.</summary>
-    public void Release(TracedEntry entry, TracedEntry? successor = null)
+    /// <summary>Releases an entry that leaves the cache. Only a write may keep the room. A second call does nothing.</summary>
+    public void Release(TracedEntry entry, bool keepsRoom = false)
     {
         if (entry.Entry is null)
             return;
@@ -92,9 +110,9 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
         lock (_lock)
         {
             freed = Forget(entry);
-            if (successor is { Entry: not null, IsCharged: false })
+            if (keepsRoom)
             {
-                successor.InheritedBytes += freed;
+                _spareBytes += freed;
                 return;
             }
         }
@@ -109,6 +127,7 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
         (int count, long freed) = (0, 0);
         lock (_lock)
         {
+            freed += TakeSpare(neededBytes);
             while (count < victims.Length && _order.ChooseVictim(now) is ({ } victim, EvictionReason reason))
             {
                 if (freed >= neededBytes && freed + victim.Cost.ExclusiveBytes > maxBytes)
@@ -147,7 +166,9 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
                 return 0;
 
             _order.EnsureRoom();
-            long price = Exchange(_all, entry.Cost, cost) - entry.InheritedBytes;
+            long price = Exchange(_all, entry.Cost, cost);
+            long reused = entry.IsCharged ? 0 : TakeSpare(price - paid);
+            paid += reused;
             if (paid < price)
             {
                 Exchange(_all, cost, entry.Cost);
@@ -155,10 +176,17 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
             }
 
             paid -= price;
-            _grownBytes += Math.Max(0, price);
+            _grownBytes += Math.Max(0, price - reused);
             NoteCharged(entry, cost);
             return 0;
         }
+    }
+
+    private long TakeSpare(long maxBytes)
+    {
+        long taken = Math.Clamp(maxBytes, 0, _spareBytes);
+        _spareBytes -= taken;
+        return taken;
     }
 
     private static long Exchange(CostTotals totals, in EntryCost oldCost, in EntryCost newCost)
@@ -175,14 +203,14 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
             Enqueue(entry, entry.Entry!.Priority);
         if (entry.IsPinned)
             Exchange(_pinned, entry.Cost, cost);
-        (entry.Cost, entry.InheritedBytes) = (cost, 0);
+        entry.Cost = cost;
         foreach (SharedObject shared in cost.Shared.AsSpan())
             shared.WasCharged = true;
     }
 
     private long Forget(TracedEntry entry)
     {
-        long freed = entry.InheritedBytes - Exchange(_all, entry.Cost, default);
+        long freed = -Exchange(_all, entry.Cost, default);
         if (entry.IsCharged)
             Dequeue(entry);
         entry.NoteReleased();

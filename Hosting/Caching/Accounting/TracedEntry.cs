@@ -27,9 +27,6 @@ internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : 
 
     public override bool IsCharged => _bytesAndSource != 0;
 
-    /// <summary>The room of the entry that it has replaced. It stays in the trace until this one is charged.</summary>
-    public long InheritedBytes { get; set; }
-
     public CacheItemPriority Priority
     {
         get => (CacheItemPriority)_priority;
@@ -61,7 +58,9 @@ internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : 
         }
     }
 
-    public void NoteReleased() => (_entry, Cost, InheritedBytes) = (null, default, 0);
+    protected override bool IsReleased => _entry is null;
 
-    protected override void OnLeft(EntryToken? successor) => Cache.Ledger.Release(this, (TracedEntry?)successor);
+    public void NoteReleased() => (_entry, Cost) = (null, default);
+
+    protected override void OnLeft(bool isReplaced) => Cache.Ledger.Release(this, keepsRoom: isReplaced);
 }

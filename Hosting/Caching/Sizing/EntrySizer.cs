@@ -13,11 +13,11 @@ internal sealed class EntrySizer(
 )
 {
     /// <summary>
-    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 268 for the
+    /// In a 64-bit process: 168 bytes for the real entry and its place in the dictionary, 260 for the
     /// <see cref="TracedEntry"/>, its row and its subscription, and a part of the 12 that an entry with an expiry has in an
     /// <see cref="ExpiryHeap"/>. A test compares these constants with the heap.
     /// </summary>
-    public const int OverheadBytes = 440;
+    public const int OverheadBytes = 432;
 
     /// <summary>More than any machine has, and small enough that sums do not overflow.</summary>
     public const long MaxBytes = 1L << 56;

@@ -4,63 +4,64 @@ namespace MemTrace.Hosting;
 
 /// <summary>Puts entries into the real cache, and evicts them from it. Thread-safe.</summary>
 /// <remarks>
-/// The commits and evictions of a key take turns. Otherwise an eviction, which can only name the key, could remove a newer
-/// value, and a rival writer could replace an entry before the cache has subscribed to its token.
+/// The cache calls the user's tokens, so no lock is held. A lookup settles races instead: it polls the tokens of the entry
+/// that the key has now, and removes just that entry if it has expired. With <c>TrackStatistics</c>, a lookup counts as a
+/// hit or a miss, so only rival writers make one.
 /// </remarks>
-internal sealed class EntryStore(MemoryCache cache, LinkFilter? links, bool countsLookups)
+internal sealed class EntryStore(TracedMemoryCache cache, LinkFilter? links, bool countsLookups)
 {
-    private const int GateBits = 8;
-
-    // The cache calls the user's tokens during a turn, and they may block. To go out of turn is better than a deadlock: it
-    // risks a miss, or a record that stays until it is evicted.
-    private const int MaxWaitMilliseconds = 1000;
-
-    private readonly Lock[] _gates = [.. Enumerable.Range(0, 1 << GateBits).Select(_ => new Lock())];
+    private readonly RivalWrites? _rivals = countsLookups ? new() : null;
 
     /// <returns>Whether the cache has kept the entry.</returns>
     public bool Commit(TracedEntry traced, ICacheEntry entry)
     {
-        Lock? gate = EnterGateOf(entry.Key);
+        int keyHash = _rivals is null ? 0 : entry.Key.GetHashCode();
+        bool needsLookup;
+        using EntryToken.Scope scope = traced.MakeCurrent();
+        _rivals?.Begin(keyHash);
         try
         {
-            traced.Commit(entry);
-
-            // The token misses a removal that overlaps the commit. If a lookup would count as a hit, that is left to the
-            // LostEntrySearch.
-            return traced.WasStored && (countsLookups || Contains(entry.Key));
+            entry.Dispose();
         }
         finally
         {
-            gate?.Exit();
+            needsLookup = _rivals?.End(keyHash) ?? true;
         }
+
+        if (!traced.WasStored || !needsLookup)
+            return traced.WasStored;
+
+        // The token misses a removal or a replacement that comes before the cache has subscribed to it.
+        traced.WasPolled = false;
+        LookUp(entry.Key);
+        return traced.WasPolled;
     }
 
     /// <summary>Removes an entry, unless it has left. A user's token may throw afterwards.</summary>
     public void Remove(in Victim victim)
     {
-        Lock? gate = EnterGateOf(victim.Entry.Key);
+        if (victim.Traced.HasLeft)
+            return;
+
+        using EntryToken.Scope scope = victim.Traced.MakeCurrent();
         try
         {
-            if (victim.Traced.HasLeft)
-                return;
-
-            try
-            {
-                if (victim.Traced.HasCallbacks)
-                    ReplaceReason(victim.Entry.PostEvictionCallbacks, victim.Reason);
-            }
-            finally
-            {
+            if (victim.Traced.HasCallbacks)
+                ReplaceReason(victim.Entry.PostEvictionCallbacks, victim.Reason);
+            if (countsLookups)
                 cache.Remove(victim.Entry.Key);
-            }
+            else
+                LookUp(victim.Entry.Key);
         }
-        catch (ObjectDisposedException)
+        catch (ObjectDisposedException) when (cache.IsDisposed)
         {
             // A disposed cache serves no entry.
         }
-        finally
+        catch
         {
-            gate?.Exit();
+            // A token that throws when it is unsubscribed leaves its expired entry in the cache.
+            LookUp(victim.Entry.Key);
+            throw;
         }
     }
 
@@ -77,22 +78,16 @@ internal sealed class EntryStore(MemoryCache cache, LinkFilter? links, bool coun
         }
     }
 
-    private bool Contains(object key)
+    private void LookUp(object key)
     {
         try
         {
             using ICacheEntry? discardedOptions = links?.Open();
-            return cache.TryGetValue(key, out _);
+            cache.TryGetValue(key, out _);
         }
-        catch (ObjectDisposedException)
+        catch (ObjectDisposedException) when (cache.IsDisposed)
         {
-            return false;
+            // The plain cache ignores a commit after its disposal.
         }
-    }
-
-    private Lock? EnterGateOf(object key)
-    {
-        Lock gate = _gates[Sightings.Scatter(key.GetHashCode()) >> (32 - GateBits)];
-        return gate.TryEnter(MaxWaitMilliseconds) ? gate : null;
     }
 }

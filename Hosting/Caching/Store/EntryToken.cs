@@ -3,7 +3,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace MemTrace.Hosting;
 
-/// <summary>An expiration token that never changes. What the cache does with it tells what happens to its entry.</summary>
+/// <summary>An expiration token that changes only to evict its entry. What the cache does with it tells what happens to the entry.</summary>
 /// <remarks>
 /// The cache subscribes when it has stored the entry, polls at each read, and unsubscribes when the entry leaves. It does
 /// so on the calling thread. An eviction callback would keep the value alive until the thread pool has run it.
@@ -12,7 +12,7 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
 {
     // The cache does not say why it calls a token, so the thread notes what it is doing.
     [ThreadStatic]
-    private static EntryToken? s_committing;
+    private static EntryToken? s_current;
 
     [ThreadStatic]
     private static bool s_isReading;
@@ -28,24 +28,35 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
     /// <summary>Set by each read, and reset by the <see cref="EvictionQueue"/>.</summary>
     public bool WasRead { get; set; }
 
-    /// <summary>Set by each poll, and reset by the <see cref="LostEntrySearch"/>.</summary>
+    /// <summary>Set by a poll, which shows that the cache still has the entry.</summary>
     public bool WasPolled { get; set; }
 
     /// <summary>In UTC ticks. The entry has not been read since.</summary>
     public long LastSeenAt { get; set; }
 
     // A linked entry that has inherited the token must not subscribe.
-    bool IChangeToken.ActiveChangeCallbacks => s_committing == this;
+    bool IChangeToken.ActiveChangeCallbacks => s_current == this;
 
     bool IChangeToken.HasChanged
     {
         get
         {
             if (IsCharged)
+            {
                 NotePoll();
-            return false;
+                return false;
+            }
+
+            // A linked entry that has inherited the token must not expire, so only the evicting call sees the change.
+            if (s_current != this)
+                return false;
+
+            WasPolled = true;
+            return IsReleased;
         }
     }
+
+    protected abstract bool IsReleased { get; }
 
     protected TracedMemoryCache Cache => cache;
 
@@ -63,23 +74,16 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
         }
     }
 
-    /// <summary>Commits the entry that has this token.</summary>
-    public void Commit(ICacheEntry entry)
+    /// <summary>Notes that this thread commits or evicts the token's entry, until the scope is disposed.</summary>
+    public Scope MakeCurrent()
     {
-        (EntryToken? outer, s_committing) = (s_committing, this);
-        try
-        {
-            entry.Dispose();
-        }
-        finally
-        {
-            s_committing = outer;
-        }
+        (EntryToken? outer, s_current) = (s_current, this);
+        return new Scope(outer);
     }
 
     IDisposable IChangeToken.RegisterChangeCallback(Action<object?> callback, object? state)
     {
-        if (s_committing != this)
+        if (s_current != this)
             return default(CancellationTokenRegistration);
 
         WasStored = true;
@@ -89,11 +93,10 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
     void IDisposable.Dispose()
     {
         HasLeft = true;
-        OnLeft(s_committing is { } successor && successor.Cache == cache ? successor : null);
+        OnLeft(isReplaced: s_current is { IsReleased: false } committing && committing.Cache == cache);
     }
 
-    /// <param name="successor">The token of the entry that replaces this one, or null.</param>
-    protected abstract void OnLeft(EntryToken? successor);
+    protected abstract void OnLeft(bool isReplaced);
 
     // An unexplained poll is a read through a cast to MemoryCache, or a scan for expired entries. Scans keep their distance.
     private void NotePoll()
@@ -103,5 +106,10 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
         if (isRead || isTooSoonForScan)
             WasRead = true;
         (LastSeenAt, WasPolled, _wasLastPollUnexplained) = (now, true, !isRead);
+    }
+
+    public readonly struct Scope(EntryToken? outer) : IDisposable
+    {
+        public void Dispose() => s_current = outer;
     }
 }
