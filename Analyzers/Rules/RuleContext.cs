@@ -10,12 +10,12 @@ internal sealed class RuleContext(CompilationStartAnalysisContext start)
     /// <summary>The compilation that is analysed.</summary>
     public Compilation Compilation => start.Compilation;
 
-    /// <summary>The analysis of this compilation, which all rules share.</summary>
-    public SharedAnalysis Analysis { get; } = SharedAnalysis.Of(start.Compilation, start.Options);
+    /// <summary>The analysis of this snapshot, which all rules and requests share. Its symbols may be those of another compilation.</summary>
+    public SharedAnalysis Analysis { get; } = SharedAnalysis.OfSnapshot(start.Compilation, start.Options);
 
     /// <summary>Where to register.</summary>
     public CompilationStartAnalysisContext Start => start;
 
     /// <summary>The contracts of the compilation; null where nothing is marked, and nothing needs to be registered.</summary>
-    public MemoryContracts? Contracts => Analysis.Contracts(start.CancellationToken);
+    public MemoryContracts? Contracts => SharedAnalysis.Of(start.Compilation, start.Options).Contracts(start.CancellationToken);
 }

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Coverage;
@@ -31,7 +29,6 @@ internal sealed record TargetResult(
     /// <summary>The analyzers run as in a build, so that severities and suppressions have the same effect.</summary>
     public static async Task<TargetResult> CheckAsync(LoadedProject project)
     {
-        var observer = new CompilationObserver();
         List<string> crashes = [];
         var options = new CompilationWithAnalyzersOptions(
             project.Options,
@@ -45,9 +42,11 @@ internal sealed record TargetResult(
             reportSuppressedDiagnostics: true
         );
         var all = await project
-            .Compilation.WithAnalyzers([.. AnalyzerRules.Analyzers, observer], options)
+            .Compilation.WithAnalyzers(AnalyzerRules.Analyzers, options)
             .GetAllDiagnosticsAsync();
-        var compilation = observer.Compilation ?? project.Compilation;
+
+        // The analyzers get a clone, and keep their work with it. The verdicts are read from there, so that no member is explored twice.
+        var compilation = SharedAnalysis.OfSnapshot(project.Compilation, project.Options).Compilation;
 
         // A warning that the project treats as an error hides nothing.
         List<Diagnostic> errors = [.. all.Where(problem => problem.DefaultSeverity == DiagnosticSeverity.Error)];
@@ -112,26 +111,5 @@ internal sealed record TargetResult(
                 {
                     Message = $"{place.Subject} was not checked: {place.Gap}.",
                 };
-    }
-
-    /// <summary>
-    /// The analyzers get a copy of the compilation, and keep their work with it. The verdicts are read from that copy, so
-    /// that no member is explored twice.
-    /// </summary>
-    [SuppressMessage("MicrosoftCodeAnalysisCorrectness", "RS1001", Justification = "No compiler loads it.")]
-    private sealed class CompilationObserver : DiagnosticAnalyzer
-    {
-        public Compilation? Compilation { get; private set; }
-
-        /// <summary>An analyzer without an enabled rule does not run.</summary>
-        public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-        [new("MTOBSERVER", "", "", "", DiagnosticSeverity.Hidden, isEnabledByDefault: true)];
-
-        public override void Initialize(AnalysisContext context)
-        {
-            context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
-            context.EnableConcurrentExecution();
-            context.RegisterCompilationAction(end => Compilation = end.Compilation);
-        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
@@ -19,8 +20,11 @@ internal sealed class AddedSettings(
 {
     private readonly ImmutableArray<AdditionalText> _annotations = [.. annotationFiles.Select(Read)];
 
+    /// <summary>The analyzer shares its work only between runs that have the very same options.</summary>
+    private readonly ConditionalWeakTable<AnalyzerOptions, AnalyzerOptions> _completed = [];
+
     public AnalyzerOptions AddTo(AnalyzerOptions own) =>
-        new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, this));
+        _completed.GetValue(own, _ => new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, this)));
 
     /// <summary>Adds an annotation file that is not on disk.</summary>
     public static AnalyzerOptions AddFile(AnalyzerOptions own, string path, string text) =>
