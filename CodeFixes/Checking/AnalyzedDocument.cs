@@ -7,6 +7,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
@@ -26,13 +27,17 @@ internal sealed class AnalyzedDocument
     ];
 
     private readonly ConcurrentDictionary<(SyntaxNode, Type), object> _summaries = new();
+    private readonly AnalyzerOptions _options;
+    private ImmutableArray<Diagnostic> _shown;
     private ImmutableArray<Diagnostic> _findings;
     private ImmutableArray<Diagnostic> _problems;
     private SourceLayout? _layout;
     private ThisStyle? _thisStyle;
 
-    private AnalyzedDocument(Document document, SourceText text, SyntaxNode root, SemanticModel model, MemoryContracts contracts)
+    private AnalyzedDocument(Document document, SourceText text, SyntaxNode root, SemanticModel model, MemoryContracts contracts, FixHost host)
     {
+        Host = host;
+        _options = host.OptionsOf(document.Project);
         Document = document;
         Text = text;
         Root = root;
@@ -40,6 +45,8 @@ internal sealed class AnalyzedDocument
         Contracts = contracts;
         Shapes = new TypeShapes(contracts);
     }
+
+    public FixHost Host { get; }
 
     public Document Document { get; }
 
@@ -58,11 +65,14 @@ internal sealed class AnalyzedDocument
     public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
 
     /// <summary>Opens a document; null where it is no C#.</summary>
-    public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, null, cancellationToken);
+    public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, FixHost.OwnProject, cancellationToken);
+
+    /// <summary>Opens a document for the findings of this host.</summary>
+    public static Task<AnalyzedDocument?> OfAsync(Document document, FixHost host, CancellationToken cancellationToken) => OfAsync(document, host, null, cancellationToken);
 
     /// <summary>This document in a changed solution. It can be checked even if the edit removed the last attribute.</summary>
     public async Task<AnalyzedDocument> EditedAsync(Solution solution, CancellationToken cancellationToken) =>
-        (await OfAsync(solution.GetDocument(Document.Id)!, Contracts, cancellationToken).ConfigureAwait(false))!;
+        solution == Document.Project.Solution ? this : (await OfAsync(solution.GetDocument(Document.Id)!, Host, Contracts, cancellationToken).ConfigureAwait(false))!;
 
     /// <summary>Another file to add attributes to, in this project or in one that it references. Null if the file cannot be edited.</summary>
     public AnalyzedDocument? Beside(SyntaxTree tree)
@@ -73,7 +83,7 @@ internal sealed class AnalyzedDocument
             .FirstOrDefault(candidate => candidate.ContainsSyntaxTree(tree));
         return compilation is not null && Document.Project.Solution.GetDocument(tree) is { } other and not SourceGeneratedDocument
             && (compilation == Model.Compilation || compilation.Assembly.HasMemoryAttributes())
-            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), compilation.GetSemanticModel(tree), Contracts)
+            ? new AnalyzedDocument(other, tree.GetText(), tree.GetRoot(), compilation.GetSemanticModel(tree), Contracts, Host)
             : null;
     }
 
@@ -90,13 +100,27 @@ internal sealed class AnalyzedDocument
     public bool MayBeNull(string expression, int position) =>
         Model.GetSpeculativeTypeInfo(position, SyntaxFactory.ParseExpression(expression), SpeculativeBindingOption.BindAsExpression).Nullability.FlowState == NullableFlowState.MaybeNull;
 
+    /// <summary>What the host shows in this file.</summary>
+    public async Task<ImmutableArray<Diagnostic>> ShownAsync(CancellationToken cancellationToken)
+    {
+        if (_shown.IsDefault)
+        {
+            var reported = await FindingsAsync(Model, _options, cancellationToken).ConfigureAwait(false);
+            var ofHost = await HoldersOfHostAsync(cancellationToken).ConfigureAwait(false);
+            _shown = [.. Union(reported, ofHost.Select(holder => ProjectDiagnostics.Filter(holder, Model.Compilation)).OfType<Diagnostic>())];
+        }
+
+        return _shown;
+    }
+
     /// <summary>What the rules find, as the project configures them; without what the source suppresses. MT5001 is always included.</summary>
     public async Task<ImmutableArray<Diagnostic>> FindingsAsync(CancellationToken cancellationToken)
     {
         if (_findings.IsDefault)
         {
-            var reported = await FindingsAsync(Model, Document.Project.AnalyzerOptions, cancellationToken).ConfigureAwait(false);
-            var findings = reported.Where(static finding => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id).Concat(Undecided(cancellationToken)).Concat(UndecidedHolders(cancellationToken));
+            var reported = await ShownAsync(cancellationToken).ConfigureAwait(false);
+            var undecidedHolders = await UndecidedHoldersAsync(cancellationToken).ConfigureAwait(false);
+            var findings = reported.Where(static finding => finding.Id != Descriptors.MT5001CouldNotBeChecked.Id).Concat(Undecided(cancellationToken)).Concat(undecidedHolders);
             _findings = [.. findings.OrderBy(static finding => finding.Location.SourceSpan.Start)];
         }
 
@@ -115,11 +139,8 @@ internal sealed class AnalyzedDocument
     public IEnumerable<Location> ReleasesOfKeptCopies(CancellationToken cancellationToken) =>
         Analysis(cancellationToken).ReleasesOfKeptCopies.Where(release => release.SourceTree == Model.SyntaxTree);
 
-    private GroupFindings Analysis(CancellationToken cancellationToken)
-    {
-        var options = Document.Project.AnalyzerOptions;
-        return SharedAnalysis.Of(Model.Compilation, options).OfGroup(Model, AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken);
-    }
+    private GroupFindings Analysis(CancellationToken cancellationToken) =>
+        SharedAnalysis.OfSnapshot(Model.Compilation, _options).OfGroup(Model, AnalysisOptions.For(_options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken);
 
     /// <summary>The undecided copies of this file. Each is placed where it is made, because it may be lost in another member or file.</summary>
     private IEnumerable<Diagnostic> Undecided(CancellationToken cancellationToken)
@@ -131,20 +152,28 @@ internal sealed class AnalyzedDocument
             .Select(static finding => FindingDiagnostic.Create(Descriptors.MT5001CouldNotBeChecked, finding));
     }
 
-    private IEnumerable<Diagnostic> UndecidedHolders(CancellationToken cancellationToken) =>
-        SharedAnalysis.Of(Model.Compilation, Document.Project.AnalyzerOptions).Holders(cancellationToken)
-            .In(file => file == Model.SyntaxTree, cancellationToken)
-            .Where(static finding => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id);
+    private async Task<IEnumerable<Diagnostic>> UndecidedHoldersAsync(CancellationToken cancellationToken)
+    {
+        var own = SharedAnalysis.OfSnapshot(Model.Compilation, _options).Holders(cancellationToken).In(file => file == Model.SyntaxTree, cancellationToken);
+        return Union([.. own], await HoldersOfHostAsync(cancellationToken).ConfigureAwait(false)).Where(static finding => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id);
+    }
 
-    private static async Task<AnalyzedDocument?> OfAsync(Document document, MemoryContracts? fallback, CancellationToken cancellationToken)
+    private async Task<IEnumerable<Diagnostic>> HoldersOfHostAsync(CancellationToken cancellationToken) =>
+        (await Host.HoldersAsync(Document.Project.Solution, cancellationToken).ConfigureAwait(false))?.In(file => file == Model.SyntaxTree, cancellationToken) ?? [];
+
+    /// <summary>The project and the host may find the same holder, by different chains.</summary>
+    private static IEnumerable<Diagnostic> Union(ImmutableArray<Diagnostic> own, IEnumerable<Diagnostic> ofHost) =>
+        own.Concat(ofHost.Where(holder => !own.Any(known => known.Id == holder.Id && known.Location == holder.Location)));
+
+    private static async Task<AnalyzedDocument?> OfAsync(Document document, FixHost host, MemoryContracts? fallback, CancellationToken cancellationToken)
     {
         var text = await document.GetTextAsync(cancellationToken).ConfigureAwait(false);
         var root = await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false);
         var model = await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
         if (root is null || model is null)
             return null;
-        var contracts = SharedAnalysis.Of(model.Compilation, document.Project.AnalyzerOptions).Contracts(cancellationToken) ?? fallback;
-        return new AnalyzedDocument(document, text, root, model, contracts ?? MemoryContracts.Empty(model.Compilation));
+        var contracts = SharedAnalysis.Of(model.Compilation, host.OptionsOf(document.Project)).Contracts(cancellationToken) ?? fallback;
+        return new AnalyzedDocument(document, text, root, model, contracts ?? MemoryContracts.Empty(model.Compilation), host);
     }
 
     private static async Task<ImmutableArray<Diagnostic>> FindingsAsync(SemanticModel model, AnalyzerOptions options, CancellationToken cancellationToken)

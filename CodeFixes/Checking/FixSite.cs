@@ -129,6 +129,7 @@ internal sealed class FixSite
     private void Reject(string reason)
     {
         _failure ??= reason;
+        _source.Host.OnRejected(Finding!, reason);
         Next();
     }
 

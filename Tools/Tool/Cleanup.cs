@@ -29,6 +29,13 @@ internal sealed class Cleanup : IDisposable
             }
         });
 
+    /// <summary>A signal that arrives during the action ends the process only after it.</summary>
+    public static void DelaySignals(Action action)
+    {
+        lock (s_gate)
+            action();
+    }
+
     public static void DeleteFolder(string folder)
     {
         if (Directory.Exists(folder))

@@ -28,6 +28,37 @@ internal static class OutputFile
 
     public static void Delete(string path) => Change(path, () => File.Delete(path));
 
+    /// <summary>
+    /// Writes a draft beside each file, and renames the drafts when all are complete. So even a process that is killed leaves no
+    /// half-written file. A file keeps its permissions, and a symbolic link its target.
+    /// </summary>
+    public static void ReplaceAll(IReadOnlyList<(string Path, byte[] Content)> files) => Cleanup.DelaySignals(() =>
+        {
+            List<(string Draft, string Target)> drafts = [];
+            using var removal = new Cleanup(() => drafts.ForEach(file => File.Delete(file.Draft)));
+            foreach (var (path, content) in files)
+            {
+                Change(path, () =>
+                {
+                    var target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
+                    drafts.Add(($"{target}.{Path.GetRandomFileName()}.tmp", target));
+                    WriteDraft(drafts[^1].Draft, target, content);
+                });
+            }
+
+            foreach (var (draft, target) in drafts)
+                Change(target, () => File.Replace(draft, target, destinationBackupFileName: null));
+        });
+
+    private static void WriteDraft(string path, string target, byte[] content)
+    {
+        using var draft = File.Open(path, FileMode.CreateNew);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(draft.SafeFileHandle, File.GetUnixFileMode(target));
+        draft.Write(content);
+        draft.Flush(flushToDisk: true);
+    }
+
     private static void Change(string path, Action change)
     {
         try

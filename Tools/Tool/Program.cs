@@ -10,7 +10,7 @@ namespace MemTrace.Tool;
 internal static class Program
 {
     private const string Usage =
-        "Usage: memtrace map|init|check|explain|test [options]. Add --help to list the options.";
+        "Usage: memtrace map|init|check|fix|explain|test [options]. Add --help to list the options.";
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {
@@ -28,6 +28,7 @@ internal static class Program
             new MapCommand(terminal),
             new InitCommand(terminal),
             new CheckCommand(terminal),
+            new FixCommand(terminal),
             explain,
             new TestCommand(terminal, [.. args.Skip(end + 1)]),
             new HelpOption(),

@@ -17,15 +17,19 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
     /// <summary>Gets each project as soon as it is checked.</summary>
     public Action<ProjectResult> OnChecked { get; init; } = _ => { };
 
-    public async Task<SolutionResult> RunAsync(LoadedSolution solution)
+    public Task<SolutionResult> RunAsync(LoadedSolution solution)
     {
         if (solution.Sdk.Substitution is { } substitution)
             _notes.Add(substitution);
+        return RunAsync(solution.File.Folder, solution.Projects);
+    }
 
+    public async Task<SolutionResult> RunAsync(string folder, IReadOnlyList<SolutionProject> selected)
+    {
         Dictionary<SolutionProject, List<LoadedProject>> compiled = [];
-        foreach (var project in solution.Projects)
+        foreach (var project in selected)
         {
-            terminal.ShowProgress($"Compiling {project.Name}", compiled.Count, solution.Projects.Count);
+            terminal.ShowProgress($"Compiling {project.Name}", compiled.Count, selected.Count);
             compiled[project] = await project.CompileAsync(settings).Select(ApplyBaseline).ToListAsync();
         }
 
@@ -34,13 +38,13 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
                 .Values.SelectMany(targets => targets)
                 .Where(loaded => !IsForTests && !ProjectSettings.IsExempt(loaded.Options))
         );
-        var setup = new SetupNotes(solution.File.Folder);
+        var setup = new SetupNotes(folder);
         List<ProjectResult> projects = [];
-        foreach (var project in solution.Projects)
+        foreach (var project in selected)
         {
             projects.Add(
                 await CheckAsync(project, compiled[project], holders, setup, name =>
-                    terminal.ShowProgress($"Checking {name}", projects.Count, solution.Projects.Count)
+                    terminal.ShowProgress($"Checking {name}", projects.Count, selected.Count)
                 )
             );
             terminal.HideProgress();
@@ -49,7 +53,7 @@ internal sealed class SolutionCheck(AddedSettings settings, Terminal terminal)
 
         _notes.AddRange(holders.Notes);
         _notes.AddRange(setup.For(projects, isOnlyForPools: IsForTests));
-        return new(solution.File.Folder, projects, [.. _notes.Distinct()]);
+        return new(folder, projects, [.. _notes.Distinct()]);
     }
 
     private async Task<ProjectResult> CheckAsync(

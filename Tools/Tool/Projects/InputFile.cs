@@ -4,11 +4,16 @@ namespace MemTrace.Tool.Projects;
 internal static class InputFile
 {
     /// <exception cref="BadInputException">The file cannot be read.</exception>
-    public static string Read(string path)
+    public static string Read(string path) => Read(path, File.ReadAllText);
+
+    /// <exception cref="BadInputException">The file cannot be read.</exception>
+    public static byte[] ReadBytes(string path) => Read(path, File.ReadAllBytes);
+
+    private static T Read<T>(string path, Func<string, T> read)
     {
         try
         {
-            return File.ReadAllText(path);
+            return read(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {

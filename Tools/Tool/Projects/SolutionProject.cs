@@ -15,7 +15,7 @@ internal sealed class SolutionProject(string path)
     public string? SkipReason { get; internal set; }
 
     /// <summary>A project with problems may still have loaded for some frameworks.</summary>
-    public List<ProjectProblem> Problems { get; } = [];
+    public List<ProjectProblem> Problems { get; private init; } = [];
 
     /// <summary>Whether <see cref="LoadOptions.Framework"/> has left out a target framework.</summary>
     public bool OmitsFrameworks { get; internal set; }
@@ -35,6 +35,18 @@ internal sealed class SolutionProject(string path)
         BuildMessages is []
             ? [$"It may not be restored. Run 'dotnet build' on '{path}' to see the cause."]
             : BuildMessages;
+
+    /// <summary>This project in an edited solution.</summary>
+    public SolutionProject In(Solution solution) =>
+        new(path)
+        {
+            SkipReason = SkipReason,
+            Problems = [.. Problems],
+            OmitsFrameworks = OmitsFrameworks,
+            HasStandIns = HasStandIns,
+            Targets = [.. Targets.Select(target => solution.GetProject(target.Id)!)],
+            BuildMessages = BuildMessages,
+        };
 
     /// <summary>Compiles the project for each target framework. Those that have not loaded are in <see cref="Problems"/> afterwards.</summary>
     public async IAsyncEnumerable<LoadedProject> CompileAsync(AddedSettings settings)

@@ -1,0 +1,50 @@
+using System.CommandLine;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary><c>memtrace fix</c></summary>
+internal sealed class FixCommand : Command
+{
+    private readonly Terminal _terminal;
+    private readonly LoadArguments _load;
+    private readonly SettingsOptions _settings = new();
+    private readonly SourceRootOption _sourceRoot = new();
+    private readonly Option<bool> _dryRun = new("--dry-run")
+    {
+        Description = "Print a unified diff, and change no file.",
+        Arity = ArgumentArity.Zero,
+    };
+
+    public FixCommand(Terminal terminal)
+        : base("fix", "Applies the safe fix of each warning that 'check' shows, and lists those that are left.")
+    {
+        _terminal = terminal;
+        Array.ForEach<Option>([_dryRun, .. _settings.All, _settings.BufferCollections, _sourceRoot], Add);
+        _load = new(this, selectsProjects: true);
+        SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed)
+    {
+        var (isDryRun, settings, sourceRoot) = (parsed.GetValue(_dryRun), _settings.Read(parsed), _sourceRoot.Read(parsed));
+        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
+        var result = await new SolutionFix(settings, _terminal).RunAsync(solution.File.Folder, solution.Projects);
+        _terminal.HideProgress();
+
+        var folder = sourceRoot ?? solution.File.Folder;
+        if (isDryRun)
+            _terminal.Output.Write(string.Concat(result.Files.Select(file => file.DiffFrom(folder))));
+        else
+            OutputFile.ReplaceAll([.. result.Files.Select(file => (file.Path, file.Encode()))]);
+
+        // The output of a dry run is a patch, and nothing else.
+        var report = isDryRun ? _terminal.Error : _terminal.Output;
+        FixReport.Write(result, folder, isDryRun, report);
+        if (solution.Sdk.Substitution is { } substitution)
+            report.WriteLine(substitution);
+        return result.Check.ExitCodeFor(FailOn.Warning);
+    }
+}

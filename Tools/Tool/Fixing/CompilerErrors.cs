@@ -1,0 +1,40 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing;
+
+/// <summary>A fix checks only its own file, for one framework. This compiles every project that an edit can affect.</summary>
+internal static class CompilerErrors
+{
+    /// <summary>Such as <c>CS0103 in App(net48): …</c>. Null if the edits cause no error.</summary>
+    public static async Task<string?> FirstNewAsync(Solution before, Solution after)
+    {
+        var graph = after.GetProjectDependencyGraph();
+        var edited = after.GetChanges(before).GetProjectChanges().Select(change => change.ProjectId).ToList();
+        var affected = edited.Union(edited.SelectMany(graph.GetProjectsThatTransitivelyDependOnThisProject));
+        foreach (var project in affected.Select(id => after.GetProject(id)!).OrderBy(one => one.Name, StringComparer.Ordinal))
+        {
+            if (await ErrorsOfAsync(project) is not [_, ..] errors)
+                continue;
+            var old = await ErrorsOfAsync(before.GetProject(project.Id)!);
+            if (errors.Find(error => !old.Remove(error)) is { } added)
+                return added;
+        }
+
+        return null;
+    }
+
+    /// <summary>Includes the warnings that the project treats as errors. They have no position, because an edit moves them.</summary>
+    private static async Task<List<string>> ErrorsOfAsync(Project project)
+    {
+        // In a project that has not loaded, any code is an error.
+        if (await project.GetCompilationAsync() is not { ObjectType.TypeKind: not TypeKind.Error } compilation)
+            return [];
+        return
+        [
+            .. from problem in compilation.GetDiagnostics()
+            where problem.Severity == DiagnosticSeverity.Error
+            select $"{problem.Id} in {project.Name}: {problem.GetMessage(CultureInfo.InvariantCulture)}",
+        ];
+    }
+}

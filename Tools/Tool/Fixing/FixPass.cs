@@ -1,0 +1,138 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Holding;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing;
+
+/// <summary>Tries the fix of each warning of one check, as Fix All does: rule by rule, and file by file.</summary>
+internal sealed class FixPass(FixHost host, Refusals refusals, SolutionEdits edits, Terminal terminal)
+{
+    private static readonly Dictionary<string, MemTraceFix> s_fixes = (
+        from type in typeof(MemTraceFix).Assembly.GetExportedTypes()
+        where !type.IsAbstract && type.IsSubclassOf(typeof(MemTraceFix))
+        let fix = (MemTraceFix)Activator.CreateInstance(type)!
+        from rule in fix.FixableDiagnosticIds
+        select (rule, fix)
+    ).ToDictionary();
+
+    /// <summary>Returns the same solution if no fix was applied.</summary>
+    public Task<Solution> RunAsync(Solution solution, SolutionResult check)
+    {
+        var warnings =
+            from project in check.Projects
+            from target in project.Targets
+            from finding in target.Findings
+            where finding is { IsSuppressed: false, IsWarningOrError: true }
+            select (project, target, finding);
+        var jobs = warnings
+            .DistinctBy(shown => shown.finding.Identity)
+            .SelectMany(shown => JobsFor(shown.finding, shown.project, shown.target, solution))
+            .Distinct()
+            .OrderBy(job => job.Rule, StringComparer.Ordinal);
+        return FixAndCompileAsync(solution, [.. jobs]);
+    }
+
+    private IEnumerable<Job> JobsFor(Finding warning, ProjectResult project, TargetResult target, Solution solution)
+    {
+        var (rule, path) = (warning.Rule.Id, warning.Place?.Path);
+        var documents = SolutionEdits.DocumentsOf(path, solution).ToList();
+        var obstacle =
+            !s_fixes.ContainsKey(rule) ? $"{rule} has no fix."
+            : documents.Count == 0 ? "The code is generated."
+            : !project.IsAllCodeChecked ? $"{project.Name} has errors, so no fix can be checked."
+            : null;
+        if (obstacle is not null)
+        {
+            refusals.Add(rule, path, obstacle);
+            return [];
+        }
+
+        // A holder of a project that is not selected is shown with another project.
+        var own = documents.Find(document =>
+            document.Project.FilePath == project.Path
+            && SolutionProject.FrameworkOf(document.Project) == target.Framework
+        );
+        return (own is null ? documents : [own]).Select(document => new Job(rule, document.Id, path!));
+    }
+
+    /// <summary>Compiling all projects is slow, and seldom fails. So it is done once, and the jobs are halved only after a failure.</summary>
+    private async Task<Solution> FixAndCompileAsync(Solution solution, Job[] jobs)
+    {
+        var edited = solution;
+        foreach (var (index, job) in jobs.Index())
+        {
+            terminal.ShowProgress($"Fixing {job.Rule} in {Path.GetFileName(job.Path)}", index, jobs.Length);
+            edited = await FixAsync(edited, job);
+        }
+
+        if (await CompilerErrors.FirstNewAsync(solution, edited) is not { } error)
+            return edited;
+        if (jobs is [var cause])
+        {
+            refusals.Add(cause.Rule, cause.Path, $"The fixes of {cause.Rule} in this file would cause {error}");
+            return solution;
+        }
+
+        var half = jobs.Length / 2;
+        return await FixAndCompileAsync(await FixAndCompileAsync(solution, jobs[..half]), jobs[half..]);
+    }
+
+    private async Task<Solution> FixAsync(Solution solution, Job job)
+    {
+        try
+        {
+            return await edits.CompleteAsync(solution, await ApplyFixesAsync(solution, job));
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
+        {
+            // The other files are still worth fixing.
+            var cause = failure is BadInputException ? "" : $"The fix has failed with {failure.GetType().Name}. ";
+            refusals.Add(job.Rule, job.Path, cause + failure.Message);
+            return solution;
+        }
+    }
+
+    private async Task<Solution> ApplyFixesAsync(Solution solution, Job job)
+    {
+        // Earlier jobs may have moved or removed the warnings of the check.
+        var source = (await AnalyzedDocument.OfAsync(solution.GetDocument(job.Document)!, host, default))!;
+        var warnings = (await source.ShownAsync(default)).Where(finding => finding.Id == job.Rule).ToList();
+        var edited = await new FixAllRun(s_fixes[job.Rule], key: null, default).FixAsync(
+            solution,
+            [new(source, warnings)]
+        );
+        foreach (var warning in edited == solution ? warnings : [])
+        {
+            if (WhyNotTried(source, warning) is { } reason)
+                refusals.Add(warning, reason);
+        }
+
+        return edited;
+    }
+
+    private static string? WhyNotTried(AnalyzedDocument source, Diagnostic warning)
+    {
+        var best = s_fixes[warning.Id]
+            .ProposalsFor(source, warning, default)
+            .FirstOrDefault(proposal => proposal.Key != Acceptance.Key);
+        var project = source.Document.Project;
+        return best switch
+        {
+            { IsAmbiguous: true } => "Several traces or counters could count the bytes. Choose one in an editor.",
+            { } => $"The fix \"{best.Title}\" needs a review. Apply it in an editor.",
+            _ when BuildProperties.FixesOnlyAttributes(project.AnalyzerOptions) =>
+                "MemTraceFixes allows only attributes.",
+            _ when Fault.IsHolderFinding(warning) && !source.Model.Compilation.Assembly.HasMemoryAttributes() =>
+                $"A new counter needs [CountsMemory]. Add the package MemTrace.Analyzers to {project.Name}.",
+            _ => null,
+        };
+    }
+
+    /// <summary>The warnings of one rule in one file, as one framework compiles it.</summary>
+    private sealed record Job(string Rule, DocumentId Document, string Path);
+}

@@ -1,0 +1,26 @@
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Fixing;
+
+/// <summary>Prints the warnings that are left, each with its reason, and then the changed files.</summary>
+internal static class FixReport
+{
+    public static void Write(FixResult result, string folder, bool isDryRun, TextWriter output)
+    {
+        foreach (var (warning, reason) in result.Left)
+        {
+            output.WriteLine(Words.Printable(Words.Brief(warning, folder)));
+            output.WriteLine($"  Not fixed: {Words.Printable(reason)}");
+            output.WriteLine();
+        }
+
+        var report = new TextReport(output, folder, hasColors: false);
+        report.PrintProblems(result.Check);
+        var verb = isDryRun ? "Would change" : "Changed";
+        output.WriteLine($"{verb} {Words.Count(result.Files.Count, "file")}{(result.Files.Count > 0 ? ':' : '.')}");
+        foreach (var file in result.Files)
+            output.WriteLine($"  {Words.Printable(file.PathFrom(folder))}");
+        output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
+        report.PrintNotes(result.Check);
+    }
+}
