@@ -4,6 +4,8 @@ using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
@@ -13,7 +15,7 @@ namespace MemTrace.CodeFixes;
 
 /// <summary>
 /// Base of all fixes. A fix only proposes edits, the best first. An action is offered as soon as it has an edit. When the user
-/// chooses it, <see cref="DocumentFixer"/> applies the first edit that passes the check.
+/// chooses it, <see cref="DocumentFixer"/> applies the first edit that passes the check. Only the fix of a holder is checked before.
 /// </summary>
 public abstract class MemTraceFix : CodeFixProvider
 {
@@ -35,23 +37,22 @@ public abstract class MemTraceFix : CodeFixProvider
             return;
         foreach (var diagnostic in context.Diagnostics)
         {
-            var offered = new List<ImmutableArray<TextChange>>();
-            foreach (var proposal in ProposalsFor(document, diagnostic, context.CancellationToken))
+            if (!ReferencedHolder.IsAtCall(diagnostic))
             {
-                // Two ways may lead to the same text; one of them is enough to choose from.
-                var changes = proposal.Edits.First().Changes;
-                if (offered.Exists(other => other.SequenceEqual(changes)))
-                    continue;
-                offered.Add(changes);
-                context.RegisterCodeFix(CodeAction.Create(proposal.Title, token => ApplyAsync(document, diagnostic, proposal.Key, token), proposal.Key), diagnostic);
+                await RegisterAsync(context, diagnostic, document, diagnostic).ConfigureAwait(false);
+                continue;
             }
+
+            var project = context.Document.Project;
+            if (await new OpenProjectHost(project.Id).HolderOfAsync(diagnostic, project.Solution, context.CancellationToken).ConfigureAwait(false) is var (file, atHolder))
+                await RegisterAsync(context, diagnostic, file, atHolder).ConfigureAwait(false);
         }
     }
 
     /// <summary>The proposals that have an edit. Nothing is compiled or analyzed to find them.</summary>
     internal IEnumerable<FixProposal> ProposalsFor(AnalyzedDocument document, Diagnostic diagnostic, CancellationToken cancellationToken)
     {
-        if (Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
+        if (ReferencedHolder.IsAtCall(diagnostic) || Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
             return [];
         var onlyAttributes = BuildProperties.FixesOnlyAttributes(document.Document.Project.AnalyzerOptions);
         var purity = new Purity(document, cancellationToken);
@@ -79,22 +80,53 @@ public abstract class MemTraceFix : CodeFixProvider
         }
     }
 
-    private async Task<Solution> ApplyAsync(AnalyzedDocument document, Diagnostic diagnostic, string key, CancellationToken cancellationToken)
+    /// <summary>Offers the fixes of a finding in a document, at the diagnostic that the editor shows for it.</summary>
+    private async Task RegisterAsync(CodeFixContext context, Diagnostic shown, AnalyzedDocument document, Diagnostic finding)
+    {
+        var offered = new List<ImmutableArray<TextChange>>();
+        foreach (var proposal in ProposalsFor(document, finding, context.CancellationToken))
+        {
+            // Two ways may lead to the same text; one of them is enough to choose from.
+            var changes = proposal.Edits.First().Changes;
+            if (offered.Exists(other => other.SequenceEqual(changes)))
+                continue;
+            offered.Add(changes);
+
+            // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
+            var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
+            context.RegisterCodeFix(await ActionAsync(document, finding, proposal, key, context.CancellationToken).ConfigureAwait(false), shown);
+        }
+    }
+
+    /// <summary>
+    /// Whether an edit counts a holder depends on its whole chain, which the proposal has not seen. So it is checked at once, and the
+    /// title tells of a failure, because some editors show no preview.
+    /// </summary>
+    private async Task<CodeAction> ActionAsync(AnalyzedDocument document, Diagnostic finding, FixProposal proposal, string? key, CancellationToken cancellationToken)
+    {
+        if (!finding.Properties.ContainsKey(FindingProperties.Holder))
+            return CodeAction.Create(proposal.Title, async token => (await ApplyAsync(document, finding, proposal.Key, token).ConfigureAwait(false)).Solution, key);
+
+        var (solution, failure) = await ApplyAsync(document, finding, proposal.Key, cancellationToken).ConfigureAwait(false);
+        return CodeAction.Create(failure is null ? proposal.Title : $"Cannot apply \"{proposal.Title}\", because {failure}", _ => Task.FromResult(solution), key);
+    }
+
+    private async Task<(Solution Solution, string? Failure)> ApplyAsync(AnalyzedDocument document, Diagnostic diagnostic, string key, CancellationToken cancellationToken)
     {
         if (key == Ownership.Key)
-            return Ownership.Apply(document.Document.Project.Solution, [Fault.TryCreate(document, diagnostic, cancellationToken)!]);
+            return (Ownership.Apply(document.Document.Project.Solution, [Fault.TryCreate(document, diagnostic, cancellationToken)!]), null);
         if (key == Acceptance.Key)
-            return Acceptance.Apply(Fault.TryCreate(document, diagnostic, cancellationToken)!);
+            return (Acceptance.Apply(Fault.TryCreate(document, diagnostic, cancellationToken)!), null);
 
         var fixer = new DocumentFixer(
             (source, finding) => ProposalsFor(source, finding, cancellationToken).Where(proposal => proposal.Key == key), mayEditOtherFiles: true, cancellationToken);
         var (solution, failure) = await fixer.FixAsync(document, [diagnostic]).ConfigureAwait(false);
         if (failure is null)
-            return solution;
+            return (solution, null);
 
         // The IDE shows the annotation in the preview of the action. The text stays as it is.
         var token = document.Root.FindToken(diagnostic.Location.SourceSpan.Start);
         var warning = WarningAnnotation.Create("This fix changes nothing, because " + failure);
-        return document.Document.WithSyntaxRoot(document.Root.ReplaceToken(token, token.WithAdditionalAnnotations(warning))).Project.Solution;
+        return (document.Document.WithSyntaxRoot(document.Root.ReplaceToken(token, token.WithAdditionalAnnotations(warning))).Project.Solution, failure);
     }
 }

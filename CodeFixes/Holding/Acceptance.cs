@@ -18,6 +18,9 @@ internal static class Acceptance
     private const string Namespace = "System.Diagnostics.CodeAnalysis";
     private const string Name = "SuppressMessage";
 
+    /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
+    private const string Justification = "<Pending>";
+
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
         if (EditFor(fault) is { } edit)
@@ -42,20 +45,39 @@ internal static class Acceptance
             .FirstOrDefault(outer => outer is ParameterSyntax or MemberDeclarationSyntax) switch
         {
             // Top-level code takes no attribute, and one on a type would accept all of its holders.
-            null or GlobalStatementSyntax or BaseTypeDeclarationSyntax => null,
+            null or GlobalStatementSyntax or BaseTypeDeclarationSyntax => AddPragmas(edit, holder, RuleOf(fault)),
             BaseFieldDeclarationSyntax fields => AddToOneField(edit, fields, holder, AttributeFor(fault)),
             var declaration => edit.AddFrom(Namespace, declaration, AttributeFor(fault)),
         };
     }
 
-    /// <summary>Editors write the same placeholder, and style rules look for it.</summary>
+    private static DiagnosticDescriptor RuleOf(Fault fault) =>
+        fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
+            ? Descriptors.MT1011UncountedCollection
+            : Descriptors.MT1010UncountedHolder;
+
     private static string AttributeFor(Fault fault)
     {
-        var rule =
-            fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
-                ? Descriptors.MT1011UncountedCollection
-                : Descriptors.MT1010UncountedHolder;
-        return $"""{Name}("{rule.Category}", "{rule.Id}:{rule.Title}", Justification = "<Pending>")""";
+        var rule = RuleOf(fault);
+        return $"""{Name}("{rule.Category}", "{rule.Id}:{rule.Title}", Justification = "{Justification}")""";
+    }
+
+    /// <summary>Puts a directive on a line of its own before and after the holder's statement, or the call of a base constructor.</summary>
+    private static SourceEdit? AddPragmas(SourceEdit edit, SyntaxNode holder, DiagnosticDescriptor rule)
+    {
+        if (holder.AncestorsAndSelf().FirstOrDefault(outer => outer is StatementSyntax or BaseListSyntax) is not { } code)
+            return null;
+        var layout = edit.Source.Layout;
+        var (newLine, indent) = (layout.EndOfLine, layout.IndentAt(code.SpanStart));
+        var disable = $"#pragma warning disable {rule.Id} // {Justification}{newLine}";
+        var restore = $"#pragma warning restore {rule.Id}{newLine}";
+        edit = layout.IsFirstOnLine(code.SpanStart)
+            ? edit.Insert(code.SpanStart - indent.Length, disable)
+            : edit.Insert(code.SpanStart, newLine + disable + indent);
+        return edit.Insert(
+            code.FullSpan.End,
+            SourceLayout.EndsLine(code.GetTrailingTrivia()) ? restore : newLine + restore + indent
+        );
     }
 
     private static SyntaxNode? HolderOf(Fault fault) =>

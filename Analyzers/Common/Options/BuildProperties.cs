@@ -17,22 +17,24 @@ internal static class BuildProperties
     public static string? InvalidPoolsValue(AnalyzerOptions options) =>
         Read(options, Pools) is { Length: > 0 } value && !bool.TryParse(value, out _) ? value : null;
 
-    public static bool FollowsReferences(AnalyzerOptions options) => IsOn(options, FollowReferences);
+    /// <summary>Null if neither the project nor its mode says.</summary>
+    public static bool? FollowsReferences(AnalyzerOptions options) => Flag(options, FollowReferences);
 
     public static bool ChecksLibraryCaches(AnalyzerOptions options) => IsOn(options, LibraryCaches);
 
     public static bool ChecksBufferCollections(AnalyzerOptions options) => IsOn(options, BufferCollections);
 
     /// <summary>Null if the project does not say.</summary>
-    public static bool? IsTestProject(AnalyzerOptions options) =>
-        bool.TryParse(Read(options, TestProject), out var isTest) ? isTest : null;
+    public static bool? IsTestProject(AnalyzerOptions options) => Flag(options, TestProject);
 
     /// <summary>A misspelled value counts as <c>Attributes</c>, so that a typo cannot change what a program does.</summary>
     public static bool FixesOnlyAttributes(AnalyzerOptions options) =>
         Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
 
-    private static bool IsOn(AnalyzerOptions options, string key) =>
-        bool.TryParse(Read(options, key), out var isOn) && isOn;
+    private static bool IsOn(AnalyzerOptions options, string key) => Flag(options, key) ?? false;
+
+    private static bool? Flag(AnalyzerOptions options, string key) =>
+        bool.TryParse(Read(options, key), out var isOn) ? isOn : null;
 
     private static string Read(AnalyzerOptions options, string key) =>
         options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";

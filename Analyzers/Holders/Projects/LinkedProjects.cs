@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -37,7 +36,7 @@ internal sealed class LinkedProjects
     /// <summary>Each project comes after those that it references. The analyzed project is the last.</summary>
     public ImmutableArray<SourceProject> Projects { get; }
 
-    /// <summary>The analyzed project and, under <c>MemTraceFollowReferences</c>, the projects below it.</summary>
+    /// <summary>The analyzed project and, if it <see cref="ReferenceFollowing">follows references</see>, the projects below it.</summary>
     public static LinkedProjects Of(
         Compilation analyzed,
         MemoryContracts? contracts,
@@ -47,7 +46,7 @@ internal sealed class LinkedProjects
     {
         var top = UnlinkedProject.Analyzed(analyzed, options);
         var alone = new SourceProject(analyzed, contracts, top.IsTest, top.ChecksLibraryCaches);
-        if (!BuildProperties.FollowsReferences(options))
+        if (!ReferenceFollowing.IsOn(analyzed, options))
             return new([alone], analyzed, manifests: [], scopesBelow: []);
 
         var manifest = ReferenceManifest.Read(options, cancellationToken);

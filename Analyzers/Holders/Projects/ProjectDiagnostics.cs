@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -29,6 +30,31 @@ internal static class ProjectDiagnostics
 
         // The analyzed project's mode would replace a severity that the owner has chosen.
         var keepsSeverity = owner is not null && SetsSeverity(owner, diagnostic);
+        var tags = diagnostic.Descriptor.CustomTags;
+        return Copy(
+            diagnostic,
+            Reportable(diagnostic.Location),
+            diagnostic.AdditionalLocations.Select(Reportable),
+            keepsSeverity ? tags.Append(WellKnownDiagnosticTags.NotConfigurable) : tags
+        );
+
+        bool IsForeign(Location location) => location.SourceTree is { } tree && !analyzed.ContainsSyntaxTree(tree);
+
+        Location Reportable(Location location) =>
+            IsForeign(location)
+                ? Location.Create(location.SourceTree!.FilePath, location.SourceSpan, location.GetLineSpan().Span)
+                : location;
+    }
+
+    /// <summary>The diagnostic at another location. It keeps the parts that are not given.</summary>
+    public static Diagnostic Copy(
+        Diagnostic diagnostic,
+        Location location,
+        IEnumerable<Location>? steps = null,
+        IEnumerable<string>? tags = null,
+        ImmutableDictionary<string, string?>? properties = null
+    )
+    {
         var rule = diagnostic.Descriptor;
         return Diagnostic.Create(
             rule.Id,
@@ -41,18 +67,11 @@ internal static class ProjectDiagnostics
             rule.Title,
             rule.Description,
             rule.HelpLinkUri,
-            Reportable(diagnostic.Location),
-            diagnostic.AdditionalLocations.Select(Reportable),
-            keepsSeverity ? rule.CustomTags.Append(WellKnownDiagnosticTags.NotConfigurable) : rule.CustomTags,
-            diagnostic.Properties
+            location,
+            steps ?? diagnostic.AdditionalLocations,
+            tags ?? rule.CustomTags,
+            properties ?? diagnostic.Properties
         );
-
-        bool IsForeign(Location location) => location.SourceTree is { } tree && !analyzed.ContainsSyntaxTree(tree);
-
-        Location Reportable(Location location) =>
-            IsForeign(location)
-                ? Location.Create(location.SourceTree!.FilePath, location.SourceSpan, location.GetLineSpan().Span)
-                : location;
     }
 
     private static Diagnostic? Effective(Diagnostic diagnostic, Compilation owner) =>

@@ -48,12 +48,16 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             IsDeclaredTest = BuildProperties.IsTestProject(options),
         };
 
+    /// <inheritdoc cref="CompilationsBelow"/>
+    public static List<UnlinkedProject> LoadedBelow(List<UnlinkedProject> roots, ReferenceManifest manifest) =>
+        CompilationsBelow(roots.ConvertAll(root => root.Compilation)).ConvertAll(below => Loaded(below, manifest.ListOf(below.Assembly.Name)));
+
     /// <summary>The other projects that a workspace has below these. Of a project's frameworks, the nearest reference chooses one.</summary>
-    public static List<UnlinkedProject> LoadedBelow(List<UnlinkedProject> roots, ReferenceManifest manifest)
+    public static List<Compilation> CompilationsBelow(List<Compilation> roots)
     {
-        var found = new List<UnlinkedProject>();
-        var names = new HashSet<string?>(roots.Select(root => root.Name));
-        var pending = new Queue<Compilation>(roots.Select(root => root.Compilation));
+        var found = new List<Compilation>();
+        var names = new HashSet<string?>(roots.Select(root => root.AssemblyName));
+        var pending = new Queue<Compilation>(roots);
         while (pending.Count > 0)
         {
             var referenced = pending
@@ -63,7 +67,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             foreach (var below in referenced.Where(below => names.Add(below.AssemblyName)))
             {
                 pending.Enqueue(below);
-                found.Add(Loaded(below, manifest.ListOf(below.Assembly.Name)));
+                found.Add(below);
             }
         }
 

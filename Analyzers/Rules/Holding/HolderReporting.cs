@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;
@@ -6,36 +7,50 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <summary>Reports the holders that one rule shows.</summary>
 internal static class HolderReporting
 {
-    /// <summary>An editor drops what is reported at the end of a compilation. So only the holders of other projects wait until then.</summary>
+    /// <summary>An editor drops what is reported at the end of a compilation. So only the holders that no file shows wait until then.</summary>
     public static void Register(RuleContext context, DiagnosticDescriptor rule)
     {
-        var analysis = context.Analysis;
-        var followsReferences = BuildProperties.FollowsReferences(context.Start.Options);
-        if (
-            context.Contracts is null
-            && !followsReferences
-            && !BuildProperties.ChecksLibraryCaches(context.Start.Options)
-        )
+        var (analysis, options) = (context.Analysis, context.Start.Options);
+        var mayHaveHolders =
+            context.Contracts is not null
+            || BuildProperties.ChecksLibraryCaches(options)
+            || ReferenceFollowing.IsOn(context.Compilation, options);
+        if (!mayHaveHolders)
             return;
         context.Start.RegisterSemanticModelAction(file =>
-            Report(tree => tree == file.SemanticModel.SyntaxTree, file.ReportDiagnostic, file.CancellationToken)
+            Report(InFile(analysis, file.SemanticModel.SyntaxTree, file.CancellationToken), file.ReportDiagnostic)
         );
-        if (followsReferences)
+
+        // With the default of an editor, each project above a holder would repeat its finding.
+        if (BuildProperties.FollowsReferences(options) == true)
             context.Start.RegisterCompilationEndAction(end =>
-                Report(tree => !end.Compilation.ContainsSyntaxTree(tree), end.ReportDiagnostic, end.CancellationToken)
+                Report(InNoFile(analysis, end.CancellationToken), end.ReportDiagnostic)
             );
 
-        void Report(Func<SyntaxTree, bool> isWanted, Action<Diagnostic> report, CancellationToken cancellation)
+        void Report(IEnumerable<Diagnostic?> findings, Action<Diagnostic> report)
         {
-            var holders = analysis.Holders(cancellation);
-            foreach (
-                var diagnostic in holders
-                    .In(isWanted, cancellation)
-                    .Where(one => one.Id == rule.Id)
-                    .Select(holders.Projects.Localize)
-                    .OfType<Diagnostic>()
-            )
-                report(diagnostic);
+            foreach (var finding in findings.OfType<Diagnostic>().Where(one => one.Id == rule.Id))
+                report(finding);
         }
+    }
+
+    private static IEnumerable<Diagnostic?> InFile(SharedAnalysis analysis, SyntaxTree file, CancellationToken cancellation)
+    {
+        var holders = analysis.Holders(cancellation);
+        var atCalls = analysis.ReferencedHolders(cancellation).Select(holder => holder.AtCall);
+        return holders
+            .In(tree => tree == file, cancellation)
+            .Select(holders.Projects.Localize)
+            .Concat(atCalls.Where(finding => finding.Location.SourceTree == file));
+    }
+
+    private static IEnumerable<Diagnostic?> InNoFile(SharedAnalysis analysis, CancellationToken cancellation)
+    {
+        var holders = analysis.Holders(cancellation);
+        var shownAtCalls = analysis.ReferencedHolders(cancellation).Select(holder => (holder.AtHolder.Id, holder.AtHolder.Location));
+        return holders
+            .In(tree => !analysis.Compilation.ContainsSyntaxTree(tree), cancellation)
+            .Where(finding => !shownAtCalls.Contains((finding.Id, finding.Location)))
+            .Select(holders.Projects.Localize);
     }
 }

@@ -8,7 +8,7 @@ namespace MemTrace.Tool.Fixing;
 internal sealed class SolutionFix(AddedSettings settings, Terminal terminal)
 {
     /// <summary>A fix can reveal a warning one call or field further. This ends a run in which fixes undo each other.</summary>
-    public int MaximumPasses { get; init; } = 20;
+    private const int MaximumPasses = 20;
 
     public async Task<FixResult> RunAsync(string folder, IReadOnlyList<SolutionProject> projects)
     {

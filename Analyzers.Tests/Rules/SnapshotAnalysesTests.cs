@@ -1,0 +1,85 @@
+using System.Runtime.CompilerServices;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+public sealed class SnapshotAnalysesTests
+{
+    private readonly SnapshotAnalyses _snapshots = new(capacity: 2);
+    private readonly CSharpCompilation _project = NewProject();
+
+    [Fact]
+    public void Clones_ShareOneAnalysis_AlsoWhenTheyAskAtOnce()
+    {
+        var requests = ParallelEnumerable
+            .Range(0, 16)
+            .Select(index => Request(_project.WithOptions(_project.Options.WithReportSuppressedDiagnostics(index % 2 == 0))));
+
+        Assert.Single(requests.ToList().Distinct());
+    }
+
+    [Fact]
+    public void EachChangeOfAnInput_GetsANewAnalysis()
+    {
+        Func<SharedAnalysis>[] changes =
+        [
+            () => Request(_project.ReplaceSyntaxTree(_project.SyntaxTrees[1], NewFile())),
+            () => Request(_project.AddReferences(NewProject().ToMetadataReference())),
+            () => Request(_project.WithAssemblyName("Other")),
+            () => Request(_project.WithOptions(_project.Options.WithGeneralDiagnosticOption(ReportDiagnostic.Error))),
+            () => Request(_project, new([new TextFile("/MemTrace.Annotations.txt", "")])),
+            () => Request(_project, new([], new TestOptions(new Dictionary<string, string>()))),
+        ];
+
+        Assert.All(changes, changed => Assert.NotSame(Request(_project), changed()));
+    }
+
+    [Fact]
+    public void OneProjectTooMany_DropsTheLeastRecentlyUsed()
+    {
+        var other = NewProject();
+        var (used, unused) = (Request(_project), Request(other));
+        Request(_project);
+
+        Request(NewProject());
+
+        Assert.Same(used, Request(_project));
+        Assert.NotSame(unused, Request(other));
+    }
+
+    [Fact]
+    public void Analysis_IsCollectedWithItsFiles()
+    {
+        var analysis = AnalyzeAndForget();
+
+        GC.Collect();
+
+        Assert.False(analysis.IsAlive);
+        GC.KeepAlive(_snapshots);
+    }
+
+    [Fact]
+    public void Findings_ForTheModelOfAClone_UseTheAnalysisOwnSymbols()
+    {
+        var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; void Leak() => M(); }");
+        var model = compilation.Clone().GetSemanticModel(compilation.SyntaxTrees[0]);
+
+        Assert.Single(Request(compilation).Findings(model, FlowOptions.Default, TestContext.Current.CancellationToken));
+    }
+
+    private static SyntaxTree NewFile() => CSharpSyntaxTree.ParseText("");
+
+    private static CSharpCompilation NewProject() => CSharpCompilation.Create("App", [NewFile(), NewFile()]);
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private WeakReference AnalyzeAndForget() => new(Request(NewProject()));
+
+    private SharedAnalysis Request(Compilation project, AnalyzerOptions? options = null) =>
+        _snapshots.GetOrAdd(SharedAnalysis.Of(project.Clone(), options ?? new([])));
+}

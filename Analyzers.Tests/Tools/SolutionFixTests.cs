@@ -1,0 +1,203 @@
+using System.Text;
+using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Tool;
+using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis.Text;
+using static MemTrace.Analyzers.Tests.Support.TestSolution;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+public sealed class SolutionFixTests : IDisposable
+{
+    private readonly TestSolution _solution = new();
+
+    public void Dispose() => _solution.Dispose();
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("Queues")]
+    public async Task Holder_InAProjectWithoutAnnotations_IsCounted(string? notSelected)
+    {
+        _solution.AddThreeProjects();
+
+        AssertOutboxIsCounted(await FixAsync(notSelected));
+    }
+
+    [Fact]
+    public async Task Holder_InASibling_IsCounted()
+    {
+        _solution.Add("Storage", Cache + "public interface IOutbox { void Add(byte[] bytes); }");
+        _solution.Add("Queues", Outbox.Replace("class Outbox", "class Outbox : IOutbox"), "Storage");
+        _solution.Add("App", Sender.Replace("Outbox", "IOutbox"), "Storage");
+
+        AssertOutboxIsCounted(await FixAsync());
+    }
+
+    [Fact]
+    public async Task FileOfTwoFrameworks_IsFixedOnce_ForARuleOfTheCommandLine()
+    {
+        _solution.Add("Queues", Outbox);
+        _solution.Load("Queues", [], framework: "OLD");
+
+        AssertOutboxIsCounted(await FixAsync(collections: true));
+    }
+
+    [Fact]
+    public async Task FixThatBreaksAnotherFramework_IsLeftOut_AndTheOthersStay()
+    {
+        _solution.Add("Broken", OutboxWith("\n#if OLD\n    public long _itemsBytes;\n#endif"));
+        _solution.Load("Broken", [], framework: "OLD");
+        _solution.Add("Queues", Outbox);
+
+        var result = await FixAsync(collections: true);
+
+        Assert.Equal(_solution.PathOf("Queues"), Assert.Single(result.Files).Path);
+        Assert.Contains("would cause CS0102 in Broken(OLD)", Assert.Single(result.Left).Reason);
+    }
+
+    [Theory]
+    [InlineData("#pragma warning disable MT1010\n", "")]
+    [InlineData("", "dotnet_diagnostic.MT1010.severity = suggestion")]
+    public async Task Holder_ThatIsNoWarning_StaysAsItIs(string pragma, string setting)
+    {
+        _solution.AddThreeProjects(pragma + Outbox);
+        _solution.Configure("Queues", setting);
+
+        Assert.True(await FixAsync() is { Files: [], Left: [] });
+    }
+
+    [Theory]
+    [InlineData("public int Broken() => missing;", "Queues has errors")]
+    [InlineData("[MemTrace.CountsMemory] public long Hot, Cold;", "Several traces or counters")]
+    [InlineData("public Queue<byte[]> Items => _items;", "No fix applies")]
+    [InlineData(ObsoleteCounterAttribute, "not safe, because it would cause CS0612")]
+    public Task Warning_WithoutASafeFix_IsLeftWithTheReason(string member, string reason)
+    {
+        _solution.AddThreeProjects(OutboxWith(member));
+
+        return AssertLeftAsync(reason);
+    }
+
+    [Theory]
+    [InlineData("MemTraceFixes = Attributes", "only attributes")]
+    [InlineData("NuGetPackageRoot = FOLDER", "belongs to a NuGet package")]
+    public Task File_ThatMayNotBeEdited_IsLeftWithTheReason(string property, string reason)
+    {
+        _solution.AddThreeProjects();
+        _solution.Configure("Queues", "build_property." + property.Replace("FOLDER", _solution.Folder));
+
+        return AssertLeftAsync(reason);
+    }
+
+    [Fact]
+    public Task Project_WithoutThePackage_GetsNoCounter()
+    {
+        File.WriteAllText(_solution.PathOf("Queues"), Outbox);
+        _solution.Load("Queues", [], hasPackage: false);
+        _solution.Add("App", Cache + Sender, "Queues");
+
+        return AssertLeftAsync("Add the package MemTrace.Analyzers to Queues");
+    }
+
+    [Theory]
+    [InlineData("utf-8", false)]
+    [InlineData("utf-8", true)]
+    [InlineData("utf-16BE", true)]
+    [InlineData("latin1", false)]
+    public async Task File_KeepsItsEncodingAndLineEndings(string name, bool hasMark)
+    {
+        var encoding = Encoding.GetEncoding(name);
+        var header = (hasMark ? "\uFEFF" : "") + "using MemTrace; // Größe\r\n";
+        File.WriteAllBytes(_solution.PathOf("Queues"), encoding.GetBytes(header + Outbox.ReplaceLineEndings("\r\n")));
+        _solution.Load("Queues", []);
+
+        var saved = encoding.GetString(Assert.Single((await FixAsync(collections: true)).Files).Encode());
+
+        Assert.StartsWith(header, saved, StringComparison.Ordinal);
+        Assert.Contains("CountsMemory", saved);
+        Assert.Equal(saved.ReplaceLineEndings("\r\n"), saved);
+    }
+
+    [Theory]
+    [InlineData("utf-8", "    ")]
+    [InlineData("latin1", "Ω")]
+    public void Edit_ThatWouldLoseCharacters_IsNotSaved(string readAs, string inserted)
+    {
+        var (path, encoding) = (_solution.PathOf("Old"), Encoding.GetEncoding(readAs));
+        File.WriteAllText(path, "// Größe", Encoding.Latin1);
+        var text = SourceText.From(File.ReadAllText(path, encoding), encoding);
+
+        var edit = new FileEdit(path, text, text.Replace(0, 0, inserted));
+
+        Assert.Contains("lose characters", Assert.Throws<BadInputException>(edit.Encode).Message);
+    }
+
+    [Fact]
+    public async Task File_EditedDuringTheRun_IsNotOverwritten()
+    {
+        _solution.AddThreeProjects();
+        var file = Assert.Single((await FixAsync()).Files);
+
+        File.AppendAllText(file.Path, "// New");
+
+        Assert.Contains("has changed", Assert.Throws<BadInputException>(file.Encode).Message);
+    }
+
+    [Fact]
+    public void Saving_ThatFailsForOneFile_ChangesNoneAndLeavesNoDraft()
+    {
+        var path = _solution.PathOf("First");
+        File.WriteAllText(path, "old");
+
+        Assert.Throws<BadInputException>(() => OutputFile.ReplaceAll([(path, [1]), (_solution.PathOf("gone/Second"), [2])]));
+
+        Assert.Equal("old", File.ReadAllText(path));
+        Assert.Empty(Directory.GetFiles(_solution.Folder, "*.tmp"));
+    }
+
+    [Fact]
+    public void Saving_KeepsLinksAndPermissions()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            Assert.Skip("Links need a privilege on Windows.");
+            return;
+        }
+
+        const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        var (link, target) = (_solution.PathOf("Link"), _solution.PathOf("Target"));
+        File.WriteAllText(target, "old");
+        File.SetUnixFileMode(target, Mode);
+        File.CreateSymbolicLink(link, target);
+
+        OutputFile.ReplaceAll([(link, "new"u8.ToArray())]);
+
+        Assert.Equal(("new", Mode, target), (File.ReadAllText(target), File.GetUnixFileMode(target), new FileInfo(link).LinkTarget));
+    }
+
+    private void AssertOutboxIsCounted(FixResult result)
+    {
+        Assert.Empty(result.Left);
+        Assert.Equal(1, result.WarningsBefore);
+        Assert.Matches(@"(?s)^--- a/Queues.cs\n.*\n\+ +\[CountsMemory]", Assert.Single(result.Files).DiffFrom(_solution.Folder));
+    }
+
+    private async Task AssertLeftAsync(string reason)
+    {
+        var result = await FixAsync();
+
+        var report = CheckedSources.TextOf(output => FixReport.Write(result, _solution.Folder, isDryRun: false, output));
+        Assert.Matches($@"^Queues.cs\(3,\d+\): MT1010: .*\n  Not fixed: .*{reason}", report);
+        Assert.Contains("Changed 0 files.\n1 warning before, 1 left.", report);
+    }
+
+    private Task<FixResult> FixAsync(string? notSelected = null, bool collections = false)
+    {
+        var projects = _solution
+            .Solution.Projects.Where(target => target.AssemblyName != notSelected)
+            .GroupBy(target => target.FilePath!, (path, targets) => new SolutionProject(path) { Targets = [.. targets] });
+        var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: collections);
+        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null)).RunAsync(_solution.Folder, [.. projects]);
+    }
+}
