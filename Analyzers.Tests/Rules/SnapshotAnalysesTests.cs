@@ -19,7 +19,9 @@ public sealed class SnapshotAnalysesTests
     {
         var requests = ParallelEnumerable
             .Range(0, 16)
-            .Select(index => Request(_project.WithOptions(_project.Options.WithReportSuppressedDiagnostics(index % 2 == 0))));
+            .Select(index =>
+                Request(_project.WithOptions(_project.Options.WithReportSuppressedDiagnostics(index % 2 == 0)))
+            );
 
         Assert.Single(requests.ToList().Distinct());
     }
@@ -67,7 +69,9 @@ public sealed class SnapshotAnalysesTests
     [Fact]
     public void Findings_ForTheModelOfAClone_UseTheAnalysisOwnSymbols()
     {
-        var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; void Leak() => M(); }");
+        var compilation = ContractCompilation.Create(
+            "class C { [TracksMemory] object M() => this; void Leak() => M(); }"
+        );
         var model = compilation.Clone().GetSemanticModel(compilation.SyntaxTrees[0]);
 
         Assert.Single(Request(compilation).Findings(model, FlowOptions.Default, TestContext.Current.CancellationToken));

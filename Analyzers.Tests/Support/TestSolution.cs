@@ -47,7 +47,8 @@ internal sealed class TestSolution : IDisposable
         """;
 
     /// <summary>It hides the real attribute, so a new counter fails the check of its fix.</summary>
-    public const string ObsoleteCounterAttribute = "[Obsolete] internal sealed class CountsMemoryAttribute : Attribute;";
+    public const string ObsoleteCounterAttribute =
+        "[Obsolete] internal sealed class CountsMemoryAttribute : Attribute;";
 
     private const string Usings =
         "global using System; global using System.Collections.Generic; global using System.Linq; global using System.Threading.Tasks;";
@@ -93,13 +94,18 @@ internal sealed class TestSolution : IDisposable
             name,
             LanguageNames.CSharp,
             Path.Combine(Folder, name + ".csproj"),
-            compilationOptions: new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable),
+            compilationOptions: new CSharpCompilationOptions(
+                OutputKind.DynamicallyLinkedLibrary,
+                nullableContextOptions: NullableContextOptions.Enable
+            ),
             parseOptions: new CSharpParseOptions(preprocessorSymbols: [framework]),
             projectReferences: references.Select(other => new ProjectReference(DocumentOf(other).Project.Id)),
             metadataReferences: TestCompilation.Empty.References.Where(library =>
                 Path.GetFileName(library.Display)!.StartsWith("System.", StringComparison.Ordinal)
             ),
-            analyzerReferences: hasPackage ? [new UnresolvedAnalyzerReference(typeof(AttributeGenerator).Assembly.Location)] : []
+            analyzerReferences: hasPackage
+                ? [new UnresolvedAnalyzerReference(typeof(AttributeGenerator).Assembly.Location)]
+                : []
         );
         var file = DocumentInfo.Create(
             DocumentId.CreateNewId(info.Id),
@@ -107,8 +113,14 @@ internal sealed class TestSolution : IDisposable
             loader: new FileTextLoader(PathOf(name), defaultEncoding: null),
             filePath: PathOf(name)
         );
-        var added = Solution.AddProject(info).AddDocument(file).AddDocument(DocumentId.CreateNewId(info.Id), "Usings.g.cs", Usings);
-        Solution = added.WithProjectAnalyzerReferences(info.Id, Generators.WithOwnGenerators(added).GetProject(info.Id)!.AnalyzerReferences);
+        var added = Solution
+            .AddProject(info)
+            .AddDocument(file)
+            .AddDocument(DocumentId.CreateNewId(info.Id), "Usings.g.cs", Usings);
+        Solution = added.WithProjectAnalyzerReferences(
+            info.Id,
+            Generators.WithOwnGenerators(added).GetProject(info.Id)!.AnalyzerReferences
+        );
     }
 
     /// <summary>Gives a project a global configuration file with one line.</summary>

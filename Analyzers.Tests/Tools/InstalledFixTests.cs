@@ -31,10 +31,15 @@ public sealed class InstalledFixTests(InstalledTool tool)
         var outbox = Create("editor");
         await tool.DotNetAsync(0, "restore", "editor");
         using var workspace = MSBuildWorkspace.Create();
-        var app = await workspace.OpenProjectAsync(tool.PathOf("editor/App/App.csproj"), cancellationToken: TestContext.Current.CancellationToken);
+        var app = await workspace.OpenProjectAsync(
+            tool.PathOf("editor/App/App.csproj"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         var document = app.Documents.Single(file => file.Name == "Sender.cs");
         var rules = Installed("MemTrace.Analyzers.dll").GetAnalyzers(LanguageNames.CSharp);
-        var fix = Installed("MemTrace.CodeFixes.dll").GetAssembly().CreateInstance(typeof(CodeFixes.Reporting.MT1010CountHolderFix).FullName!);
+        var fix = Installed("MemTrace.CodeFixes.dll")
+            .GetAssembly()
+            .CreateInstance(typeof(CodeFixes.Reporting.MT1010CountHolderFix).FullName!);
 
         var finding = Assert.Single(await document.FindingsAsync(rules), finding => finding.Id == "MT1010");
         var actions = await document.ActionsAsync((CodeFixProvider)fix!, finding);
@@ -46,13 +51,16 @@ public sealed class InstalledFixTests(InstalledTool tool)
         await EnforceAsync("editor");
 
         AnalyzerFileReference Installed(string name) =>
-            app.AnalyzerReferences.OfType<AnalyzerFileReference>().Single(file => Path.GetFileName(file.FullPath) == name);
+            app
+                .AnalyzerReferences.OfType<AnalyzerFileReference>()
+                .Single(file => Path.GetFileName(file.FullPath) == name);
     }
 
     /// <summary>Returns the path of the holder's file.</summary>
     private string Create(string folder)
     {
-        const string References = """<ProjectReference Include="../Queues/Queues.csproj;../Storage/Storage.csproj" />""";
+        const string References =
+            """<ProjectReference Include="../Queues/Queues.csproj;../Storage/Storage.csproj" />""";
         tool.WriteProject($"{folder}/Queues", items: InstalledTool.Analyzers);
         tool.WriteProject($"{folder}/Storage", items: InstalledTool.Analyzers);
         tool.WriteProject($"{folder}/App", items: InstalledTool.Analyzers + References);
@@ -64,5 +72,13 @@ public sealed class InstalledFixTests(InstalledTool tool)
     }
 
     private Task<string> EnforceAsync(string folder) =>
-        tool.DotNetAsync(0, "build", folder, "--no-restore", "-m:1", "-p:MemTraceAnalysisMode=Enforce", "-p:MemTraceFollowReferences=true");
+        tool.DotNetAsync(
+            0,
+            "build",
+            folder,
+            "--no-restore",
+            "-m:1",
+            "-p:MemTraceAnalysisMode=Enforce",
+            "-p:MemTraceFollowReferences=true"
+        );
 }

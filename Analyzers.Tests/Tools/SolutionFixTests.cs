@@ -150,7 +150,9 @@ public sealed class SolutionFixTests : IDisposable
         var path = _solution.PathOf("First");
         File.WriteAllText(path, "old");
 
-        Assert.Throws<BadInputException>(() => OutputFile.ReplaceAll([(path, [1]), (_solution.PathOf("gone/Second"), [2])]));
+        Assert.Throws<BadInputException>(() =>
+            OutputFile.ReplaceAll([(path, [1]), (_solution.PathOf("gone/Second"), [2])])
+        );
 
         Assert.Equal("old", File.ReadAllText(path));
         Assert.Empty(Directory.GetFiles(_solution.Folder, "*.tmp"));
@@ -173,21 +175,29 @@ public sealed class SolutionFixTests : IDisposable
 
         OutputFile.ReplaceAll([(link, "new"u8.ToArray())]);
 
-        Assert.Equal(("new", Mode, target), (File.ReadAllText(target), File.GetUnixFileMode(target), new FileInfo(link).LinkTarget));
+        Assert.Equal(
+            ("new", Mode, target),
+            (File.ReadAllText(target), File.GetUnixFileMode(target), new FileInfo(link).LinkTarget)
+        );
     }
 
     private void AssertOutboxIsCounted(FixResult result)
     {
         Assert.Empty(result.Left);
         Assert.Equal(1, result.WarningsBefore);
-        Assert.Matches(@"(?s)^--- a/Queues.cs\n.*\n\+ +\[CountsMemory]", Assert.Single(result.Files).DiffFrom(_solution.Folder));
+        Assert.Matches(
+            @"(?s)^--- a/Queues.cs\n.*\n\+ +\[CountsMemory]",
+            Assert.Single(result.Files).DiffFrom(_solution.Folder)
+        );
     }
 
     private async Task AssertLeftAsync(string reason)
     {
         var result = await FixAsync();
 
-        var report = CheckedSources.TextOf(output => FixReport.Write(result, _solution.Folder, isDryRun: false, output));
+        var report = CheckedSources.TextOf(output =>
+            FixReport.Write(result, _solution.Folder, isDryRun: false, output)
+        );
         Assert.Matches($@"^Queues.cs\(3,\d+\): MT1010: .*\n  Not fixed: .*{reason}", report);
         Assert.Contains("Changed 0 files.\n1 warning before, 1 left.", report);
     }
@@ -196,8 +206,14 @@ public sealed class SolutionFixTests : IDisposable
     {
         var projects = _solution
             .Solution.Projects.Where(target => target.AssemblyName != notSelected)
-            .GroupBy(target => target.FilePath!, (path, targets) => new SolutionProject(path) { Targets = [.. targets] });
+            .GroupBy(
+                target => target.FilePath!,
+                (path, targets) => new SolutionProject(path) { Targets = [.. targets] }
+            );
         var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: collections);
-        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null)).RunAsync(_solution.Folder, [.. projects]);
+        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null)).RunAsync(
+            _solution.Folder,
+            [.. projects]
+        );
     }
 }

@@ -65,7 +65,10 @@ internal static class Acceptance
     /// <summary>Puts a directive on a line of its own before and after the holder's statement, or the call of a base constructor.</summary>
     private static SourceEdit? AddPragmas(SourceEdit edit, SyntaxNode holder, DiagnosticDescriptor rule)
     {
-        if (holder.AncestorsAndSelf().FirstOrDefault(outer => outer is StatementSyntax or BaseListSyntax) is not { } code)
+        if (
+            holder.AncestorsAndSelf().FirstOrDefault(outer => outer is StatementSyntax or BaseListSyntax)
+            is not { } code
+        )
             return null;
         var layout = edit.Source.Layout;
         var (newLine, indent) = (layout.EndOfLine, layout.IndentAt(code.SpanStart));

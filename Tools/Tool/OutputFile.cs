@@ -32,7 +32,8 @@ internal static class OutputFile
     /// Writes a draft beside each file, and renames the drafts when all are complete. So even a process that is killed leaves no
     /// half-written file. A file keeps its permissions, and a symbolic link its target.
     /// </summary>
-    public static void ReplaceAll(IReadOnlyList<(string Path, byte[] Content)> files) => Cleanup.DelaySignals(() =>
+    public static void ReplaceAll(IReadOnlyList<(string Path, byte[] Content)> files) =>
+        Cleanup.DelaySignals(() =>
         {
             List<(string Draft, string Target)> drafts = [];
             using var removal = new Cleanup(() => drafts.ForEach(file => File.Delete(file.Draft)));

@@ -35,6 +35,23 @@ public sealed class EditorTests : IDisposable
     }
 
     [Theory]
+    [InlineData("Setup.Create(), typeof(Outbox)", "Outbox")]
+    [InlineData("Setup.Create()", "Setup")]
+    public async Task FlowBetweenSiblings_IsShownOnlyInTheProjectThatJoinsThem(string services, string shownAt)
+    {
+        const string Setup = "public static class Setup { public static IOutbox Create() => new Outbox(); }";
+        _solution.Add("Storage", Cache + "public interface IOutbox { void Add(byte[] bytes); }");
+        _solution.Add("Queues", Outbox.Replace("class Outbox", "class Outbox : IOutbox") + Setup, "Storage");
+        _solution.Add("Senders", Sender.Replace("Outbox", "IOutbox"), "Storage");
+        var host = $"class Host {{ object[] _services = [typeof(Sender), {services}]; }}";
+        _solution.Add("App", host, "Storage", "Queues", "Senders");
+        _solution.Add("Above", host, "Storage", "Queues", "Senders", "App");
+
+        Assert.Equal(shownAt, Assert.Single(await FindingsAsync("App")).Code());
+        Assert.Empty(await FindingsAsync("Above"));
+    }
+
+    [Theory]
     [InlineData("", 0, 1)]
     [InlineData("true", 0, 1)]
     [InlineData("false", 0, 0)]
@@ -85,7 +102,10 @@ public sealed class EditorTests : IDisposable
                 .Replace("=> _items.Enqueue(bytes);", "{ _items.Enqueue(bytes); _log.Add(bytes); }")
         );
 
-        await ApplyAsync(Accept, Assert.Single(await FindingsAsync("App"), finding => finding.GetMessage(null).Contains("._log'")));
+        await ApplyAsync(
+            Accept,
+            Assert.Single(await FindingsAsync("App"), finding => finding.GetMessage(null).Contains("._log'"))
+        );
 
         Assert.Contains("._items'", Assert.Single(await FindingsAsync("App")).GetMessage(null));
     }
@@ -117,10 +137,15 @@ public sealed class EditorTests : IDisposable
     [InlineData("var copy = Pages.Read(); _ = Task.Run(() => Console.Write(copy[0])); Console.Beep();")]
     public async Task HolderInTopLevelCode_IsAcceptedWithAPragma(string program)
     {
-        _solution.Add("Storage", Cache + "public static class Pages { public static byte[] Read() => new Cache().Get(1).ToArray(); }");
+        _solution.Add(
+            "Storage",
+            Cache + "public static class Pages { public static byte[] Read() => new Cache().Get(1).ToArray(); }"
+        );
         _solution.Add("App", program, "Storage");
         var app = _solution.DocumentOf("App").Project;
-        _solution.Solution = app.WithCompilationOptions(app.CompilationOptions!.WithOutputKind(OutputKind.ConsoleApplication)).Solution;
+        _solution.Solution = app.WithCompilationOptions(
+            app.CompilationOptions!.WithOutputKind(OutputKind.ConsoleApplication)
+        ).Solution;
 
         await ApplyAsync(Accept, Assert.Single(await FindingsAsync("App")));
 
@@ -132,11 +157,15 @@ public sealed class EditorTests : IDisposable
     }
 
     private async Task<ImmutableArray<Diagnostic>> FindingsAsync(string project) =>
-        (await _solution.DocumentOf(project).FindingsAsync(AnalyzerRules.Analyzers)).RemoveAll(finding => finding.Severity < DiagnosticSeverity.Warning);
+        (await _solution.DocumentOf(project).FindingsAsync(AnalyzerRules.Analyzers)).RemoveAll(finding =>
+            finding.Severity < DiagnosticSeverity.Warning
+        );
 
     private Task<List<CodeAction>> ActionsAsync(Diagnostic finding) =>
         _solution.DocumentOf("App").ActionsAsync(FixWorkspace.FixOf(finding.Id)!, finding);
 
     private async Task ApplyAsync(string title, Diagnostic finding) =>
-        _solution.Solution = await Assert.Single(await ActionsAsync(finding), action => action.Title == title).ApplyAsync();
+        _solution.Solution = await Assert
+            .Single(await ActionsAsync(finding), action => action.Title == title)
+            .ApplyAsync();
 }

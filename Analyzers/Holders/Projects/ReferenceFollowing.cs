@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Holders.Projects;
 internal static class ReferenceFollowing
 {
     /// <summary>The characters of referenced source that an editor follows by default. Each edit analyzes their holders again.</summary>
-    public const int EditorLimit = 2_000_000;
+    public const int EditorLimit = 1_000_000;
 
     public static bool IsOn(Compilation project, AnalyzerOptions options) =>
         BuildProperties.FollowsReferences(options) ?? (IsInWorkspace(project) && SourceBelow(project) <= EditorLimit);
@@ -21,5 +21,8 @@ internal static class ReferenceFollowing
     public static bool IsInWorkspace(Compilation project) => project.References.OfType<CompilationReference>().Any();
 
     private static long SourceBelow(Compilation project) =>
-        UnlinkedProject.CompilationsBelow([project]).SelectMany(below => below.SyntaxTrees).Sum(file => (long)file.Length);
+        UnlinkedProject
+            .CompilationsBelow([project])
+            .SelectMany(below => below.SyntaxTrees)
+            .Sum(file => (long)file.Length);
 }

@@ -50,7 +50,8 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
 
     /// <inheritdoc cref="CompilationsBelow"/>
     public static List<UnlinkedProject> LoadedBelow(List<UnlinkedProject> roots, ReferenceManifest manifest) =>
-        CompilationsBelow(roots.ConvertAll(root => root.Compilation)).ConvertAll(below => Loaded(below, manifest.ListOf(below.Assembly.Name)));
+        CompilationsBelow(roots.ConvertAll(root => root.Compilation))
+            .ConvertAll(below => Loaded(below, manifest.ListOf(below.Assembly.Name)));
 
     /// <summary>The other projects that a workspace has below these. Of a project's frameworks, the nearest reference chooses one.</summary>
     public static List<Compilation> CompilationsBelow(List<Compilation> roots)

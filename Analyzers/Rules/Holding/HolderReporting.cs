@@ -34,7 +34,11 @@ internal static class HolderReporting
         }
     }
 
-    private static IEnumerable<Diagnostic?> InFile(SharedAnalysis analysis, SyntaxTree file, CancellationToken cancellation)
+    private static IEnumerable<Diagnostic?> InFile(
+        SharedAnalysis analysis,
+        SyntaxTree file,
+        CancellationToken cancellation
+    )
     {
         var holders = analysis.Holders(cancellation);
         var atCalls = analysis.ReferencedHolders(cancellation).Select(holder => holder.AtCall);
@@ -47,7 +51,9 @@ internal static class HolderReporting
     private static IEnumerable<Diagnostic?> InNoFile(SharedAnalysis analysis, CancellationToken cancellation)
     {
         var holders = analysis.Holders(cancellation);
-        var shownAtCalls = analysis.ReferencedHolders(cancellation).Select(holder => (holder.AtHolder.Id, holder.AtHolder.Location));
+        var shownAtCalls = analysis
+            .ReferencedHolders(cancellation)
+            .Select(holder => (holder.AtHolder.Id, holder.AtHolder.Location));
         return holders
             .In(tree => !analysis.Compilation.ContainsSyntaxTree(tree), cancellation)
             .Where(finding => !shownAtCalls.Contains((finding.Id, finding.Location)))

@@ -41,9 +41,7 @@ internal sealed record TargetResult(
             logAnalyzerExecutionTime: false,
             reportSuppressedDiagnostics: true
         );
-        var all = await project
-            .Compilation.WithAnalyzers(AnalyzerRules.Analyzers, options)
-            .GetAllDiagnosticsAsync();
+        var all = await project.Compilation.WithAnalyzers(AnalyzerRules.Analyzers, options).GetAllDiagnosticsAsync();
 
         // The analyzers get a clone, and keep their work with it. The verdicts are read from there, so that no member is explored twice.
         var compilation = SharedAnalysis.OfSnapshot(project.Compilation, project.Options).Compilation;

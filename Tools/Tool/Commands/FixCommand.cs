@@ -29,7 +29,11 @@ internal sealed class FixCommand : Command
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var (isDryRun, settings, sourceRoot) = (parsed.GetValue(_dryRun), _settings.Read(parsed), _sourceRoot.Read(parsed));
+        var (isDryRun, settings, sourceRoot) = (
+            parsed.GetValue(_dryRun),
+            _settings.Read(parsed),
+            _sourceRoot.Read(parsed)
+        );
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
         var result = await new SolutionFix(settings, _terminal).RunAsync(solution.File.Folder, solution.Projects);
         _terminal.HideProgress();

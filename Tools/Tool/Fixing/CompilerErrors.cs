@@ -12,7 +12,9 @@ internal static class CompilerErrors
         var graph = after.GetProjectDependencyGraph();
         var edited = after.GetChanges(before).GetProjectChanges().Select(change => change.ProjectId).ToList();
         var affected = edited.Union(edited.SelectMany(graph.GetProjectsThatTransitivelyDependOnThisProject));
-        foreach (var project in affected.Select(id => after.GetProject(id)!).OrderBy(one => one.Name, StringComparer.Ordinal))
+        foreach (
+            var project in affected.Select(id => after.GetProject(id)!).OrderBy(one => one.Name, StringComparer.Ordinal)
+        )
         {
             if (await ErrorsOfAsync(project) is not [_, ..] errors)
                 continue;

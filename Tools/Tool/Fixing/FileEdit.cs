@@ -47,7 +47,10 @@ internal sealed record FileEdit(string Path, SourceText Before, SourceText After
     {
         // Latin-1 has one character for each byte, so these strings stand for bytes.
         var raw = Encoding.Latin1;
-        var originals = raw.GetString(content).Split('\n').Distinct().ToLookup(line => Encoding.GetString(raw.GetBytes(line)));
+        var originals = raw.GetString(content)
+            .Split('\n')
+            .Distinct()
+            .ToLookup(line => Encoding.GetString(raw.GetBytes(line)));
         return raw.GetBytes(string.Join('\n', text.Split('\n').Select(RawLine)));
 
         string RawLine(string line) =>

@@ -28,10 +28,15 @@ internal sealed class SolutionFix(AddedSettings settings, Terminal terminal)
             (solution, check) = (edited, await CheckAsync(edited));
         }
 
-        return await ResultAsync(_ => "The limit on passes was reached. Review the changes, and run the command again.");
+        return await ResultAsync(_ =>
+            "The limit on passes was reached. Review the changes, and run the command again."
+        );
 
         Task<SolutionResult> CheckAsync(Solution current) =>
-            new SolutionCheck(settings, terminal).RunAsync(folder, [.. projects.Select(project => project.In(current))]);
+            new SolutionCheck(settings, terminal).RunAsync(
+                folder,
+                [.. projects.Select(project => project.In(current))]
+            );
 
         async Task<FixResult> ResultAsync(Func<Finding, string> reasonOf) =>
             new(

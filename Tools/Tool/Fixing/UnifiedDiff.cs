@@ -18,7 +18,9 @@ internal static class UnifiedDiff
         {
             var (leading, trailing) = (Math.Min(Context, hunk[0].Old), Math.Min(Context, old.Length - hunk[^1].OldEnd));
             var (next, end) = (hunk[0].Old - leading, hunk[^1].OldEnd + trailing);
-            diff.Append("@@ -" + Range(next, end) + " +" + Range(hunk[0].New - leading, hunk[^1].NewEnd + trailing) + " @@\n");
+            diff.Append(
+                "@@ -" + Range(next, end) + " +" + Range(hunk[0].New - leading, hunk[^1].NewEnd + trailing) + " @@\n"
+            );
             foreach (var change in hunk)
             {
                 Append(' ', old[next..change.Old]);
@@ -79,7 +81,8 @@ internal static class UnifiedDiff
 
         EditPath Extend(int deletions)
         {
-            var inserts = deletions == 0 || (deletions < paths.Count && paths[deletions - 1].Old < paths[deletions].Old);
+            var inserts =
+                deletions == 0 || (deletions < paths.Count && paths[deletions - 1].Old < paths[deletions].Old);
             var path = paths[inserts ? deletions : deletions - 1];
             return Follow(new(path.Old, path.New, inserts, path.Last));
         }

@@ -24,7 +24,9 @@ internal sealed class AddedSettings(
     private readonly ConditionalWeakTable<AnalyzerOptions, AnalyzerOptions> _completed = [];
 
     public AnalyzerOptions AddTo(AnalyzerOptions own) =>
-        _completed.GetValue(own, _ => new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, this)));
+        _completed.GetValue(own, _ =>
+            new(own.AdditionalFiles.AddRange(_annotations), new Provider(own.AnalyzerConfigOptionsProvider, this))
+        );
 
     /// <summary>Adds an annotation file that is not on disk.</summary>
     public static AnalyzerOptions AddFile(AnalyzerOptions own, string path, string text) =>
