@@ -256,7 +256,8 @@ public sealed class SolutionHolderTests : IDisposable
             compilation = compilation.AddSyntaxTrees(
                 TestCompilation.Create(File.ReadAllText(BaselineOf(name)), BaselineOf(name)).Tree
             );
-        return new(name, path, compilation, new([])) { Framework = "net10.0" };
+        var options = new AddedSettings(checksPools: false, []).AddTo(new([]));
+        return new(name, path, compilation, options) { Framework = "net10.0" };
     }
 
     private async Task<SolutionResult> CheckAsync(params LoadedProject[] projects)
