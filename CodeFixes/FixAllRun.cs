@@ -109,7 +109,7 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
         key is null
         && finding.Properties.ContainsKey(FindingProperties.Keeper)
         && fix.ProposalsFor(source, finding, cancellationToken).FirstOrDefault() is { } best
-        && FixProposal.KeyWithoutTrace(best.Key) == StoredCount.Key;
+        && FixProposal.KeyWithoutTrace(best.Key) is StoredCount.Key or StoredCount.OwnCounterKey;
 }
 
 /// <summary>The findings to fix in one file.</summary>

@@ -16,7 +16,12 @@ public sealed class FixActionTests
     [InlineData("MT1004", "Remove the duplicate report of 'batch'")]
     [InlineData("MT1005", "Report 'batch' instead of a number", "Report 'batch' right after it is created")]
     [InlineData("MT1006", "Report 'batch' before the 'await' or 'yield'")]
-    [InlineData("MT1010", "Count the bytes in '_queue' with a new field", "Accept this holder")]
+    [InlineData(
+        "MT1010",
+        "Count the bytes in '_queue' with a new field",
+        "Count the bytes in a new 'MemoryTrace' parameter of the constructor",
+        "Accept this holder"
+    )]
     [InlineData(
         "MT2001",
         "Release 'batch' with 'using'",

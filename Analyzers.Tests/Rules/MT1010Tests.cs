@@ -17,12 +17,20 @@ public sealed class MT1010Tests
 
             [LendsMemory]
             public byte[] Bytes(string key) => new byte[10 * key.Length];
+
+            [LendsMemory]
+            public MemTrace.LogEntry Entry(string key) => new(1, 1, 0, new byte[100].AsMemory(key.Length), new byte[3]);
+
+            public static long Alive(ReadOnlyMemory<byte> view) =>
+                System.Runtime.InteropServices.MemoryMarshal.TryGetArray(view, out var part) ? part.Array!.Length : 0;
         }
         """;
 
     public static TheoryData<FixCase> Cases => FixCases.Of("MT1010");
 
     public static TheoryData<FixCase> Runs => FixCases.Of("MT1010Runs");
+
+    public static TheoryData<FixCase> Unmeasured => FixCases.Of("MT1010Unmeasured");
 
     [Theory]
     [MemberData(nameof(Cases))]
@@ -41,13 +49,97 @@ public sealed class MT1010Tests
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
-        // The counter check compares no counter with a single entry, and says so.
-        Assert.All(await workspace.FindingsAsync(), finding =>
-            Assert.Contains(Analyzers.Rules.FindingProperties.IdleCounter, finding.Properties)
-        );
+        Assert.All(await workspace.FindingsAsync(), finding => Assert.Equal("MT5001", finding.Id));
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
-        Assert.Equal(faulty.Results, corrected.Results);
+        Assert.Equal(0, corrected.UncountedWrites);
+        Assert.Equal(corrected.Counted, corrected.Visible);
+        Assert.Equal(0, await corrected.EndAsync());
+
+        // A copy of a slice keeps fewer bytes alive than the slice did.
+        if (!named.Name.EndsWith("_IsCopied", StringComparison.Ordinal))
+            Assert.Equal(faulty.Results, corrected.Results);
+    }
+
+    [Theory]
+    [MemberData(nameof(Unmeasured))]
+    public Task ElementWhoseWholeSizeIsUnknown_GetsNoCount(FixCase named)
+    {
+        FixCase item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
+        return FixTest.VerifyNoneAsync("MT1010", item.Sources[0] + Library);
+    }
+
+    [Theory]
+    [InlineData("", "")]
+    [InlineData("(int limit = 1)", "public int Limit => limit;")]
+    [InlineData("", "public C(Pages other) { _cache = other; }")]
+    [InlineData("", "public C() => _cache = new();")]
+    public async Task NewTraceParameter_GetsTheCount_AndIsOfferedOnlyInTheEditor(string parameters, string member)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            $$"""
+            public class C{{parameters}}
+            {
+                private readonly Pages _cache = new();
+                private readonly Queue<byte[]> _items = [];
+
+                {{member}}
+
+                public long Held => _items.Sum(item => item.Length);
+
+                public void Add(string key) => _items.Enqueue(_cache.Get(key).Data);
+            }
+            """,
+            Library,
+        ]);
+        Assert.False(await workspace.ApplyAllAsync("MT1010", NewTrace.Key, FixAllScope.Document));
+
+        Diagnostic finding = Assert.Single(await workspace.FindingsAsync());
+        await workspace.ApplyAsync(
+            Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == NewTrace.Key)
+        );
+
+        OwnCacheRun run = await OwnCacheRun.OfAsync(workspace);
+        Assert.Empty(run.Miscounts);
+        Assert.Equal(0, await run.EndAsync());
+        Assert.Equal(0, run.Counted);
+    }
+
+    [Theory]
+    [InlineData("", "_items[key] = cache.Get(key).Data")]
+    [InlineData("", "_items.GetOrAdd(key, cache.Get(key).Data)")]
+    [InlineData(
+        "[CountsMemory] private long _other; public void Count(int bytes) => _other += bytes;",
+        "_items.TryAdd(key, cache.Get(key).Data)"
+    )]
+    public async Task ConcurrentCalls_LoseNoUpdate(string members, string store)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            $$"""
+            public class C
+            {
+                private readonly System.Collections.Concurrent.ConcurrentDictionary<string, byte[]> _items = new();
+                private readonly Pages cache = new();
+
+                {{members}}
+
+                public void Add(string key) => {{store}};
+
+                public void Drop(string key) => _items.TryRemove(key, out _);
+            }
+            """,
+            Library,
+        ]);
+        await workspace.FormatAllAsync();
+        Type type = (await workspace.LoadAsync()).GetType("C")!;
+        object subject = Activator.CreateInstance(type)!;
+        Action<string> add = type.GetMethod("Add")!.CreateDelegate<Action<string>>(subject);
+        Action<string> drop = type.GetMethod("Drop")!.CreateDelegate<Action<string>>(subject);
+
+        Parallel.For(0, 100_000, index => (add + drop)(new string('k', 1 + index % 3)));
+        add("kk");
+
+        Assert.Equal(20L, type.GetProperty("ItemsBytes")!.GetValue(subject));
     }
 
     [Theory]

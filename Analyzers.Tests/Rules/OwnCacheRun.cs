@@ -56,7 +56,10 @@ internal sealed class OwnCacheRun
 
     public List<string> Miscounts { get; } = [];
 
-    private long Counted =>
+    /// <summary>How many writes had bytes that were not counted in addition to <c>Held</c>.</summary>
+    public int UncountedWrites { get; private set; }
+
+    public long Counted =>
         _trace.TotalBytes
         + _subject
             .GetType()
@@ -69,12 +72,42 @@ internal sealed class OwnCacheRun
         Type type = (await workspace.LoadAsync()).GetType("C")!;
         MethodInfo[] methods =
         [
-            .. type.GetMethods(Declared | BindingFlags.Public).Where(method => !method.IsSpecialName),
+            .. type.GetMethods(Declared | BindingFlags.Public)
+                .Where(method =>
+                    method
+                        is {
+                            IsSpecialName: false,
+                            Name: not (nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync))
+                        }
+                ),
         ];
         var run = new OwnCacheRun(type);
         for (int i = 0; i < Calls; i++)
             await run.CallAsync(methods[run._random.Next(methods.Length)]);
         return run;
+    }
+
+    /// <summary>The sum of the public properties that a fix has declared for its counters, and the trace.</summary>
+    public long Visible =>
+        _trace.TotalBytes
+        + _subject
+            .GetType()
+            .GetProperties()
+            .Where(reader => reader.Name.EndsWith("Bytes", StringComparison.Ordinal))
+            .Sum(reader => (long)reader.GetValue(_subject)!);
+
+    /// <summary>Disposes the object twice, and returns what is left in the trace.</summary>
+    public async Task<long> EndAsync()
+    {
+        for (int i = 0; i < 2; i++)
+        {
+            if (_subject is IAsyncDisposable owner)
+                await owner.DisposeAsync();
+            else
+                (_subject as IDisposable)?.Dispose();
+        }
+
+        return _trace.TotalBytes;
     }
 
     private async Task CallAsync(MethodInfo method)
@@ -99,6 +132,8 @@ internal sealed class OwnCacheRun
         Results.Add($"wrote {bytes}");
         if (_held is null && Counted < bytes)
             Miscounts.Add($"{bytes} bytes are in use, counted as {Counted}");
+        if (Counted < bytes + (long?)_held?.GetValue(_subject))
+            UncountedWrites++;
     }
 
     private object Create(Type type) => Activator.CreateInstance(type, ArgumentsOf(type.GetConstructors().Single()))!;

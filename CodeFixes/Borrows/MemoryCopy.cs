@@ -1,7 +1,7 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -12,43 +12,31 @@ internal static class MemoryCopy
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
-        // Code may write to the cache through any other borrow, and a copy would hide that.
-        if (fault.Value is not { } borrow || fault.TypeOf(borrow) is not { MetadataName: "ReadOnlyMemory`1" } type)
+        var wait = fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>();
+        if (ViewOf(fault, wait) is not { } borrow)
             return [];
         var (title, key) = StoredCopy.AllOf(fault) switch
         {
-            [{ Change: var change }] when !ComparesElements(fault, change) => (
+            [{ Change: var change }] when !StoreUses.ComparesElements(fault, change) => (
                 $"Keep a counted copy in '{change.Store.Name}'",
                 StoredCount.Key
             ),
-            []
-                when fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not null
-                    && Accounts.For(fault, type, store: null).Count > 0 => (
-                "Hold a counted copy across the 'await'",
-                ScopedCount.Key
-            ),
+            [] when wait is not null => ("Hold a counted copy across the 'await'", ScopedCount.Key),
             _ => default((string?, string)),
         };
         var edit = new SourceEdit(fault.Source).Replace(borrow, Expressions.AsOperand($"{borrow}") + ".ToArray()");
         return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true }];
     }
 
-    /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
-    private static bool ComparesElements(Fault fault, CollectionChange insertion) =>
-        insertion
-            .Store.HeldType()
-            .AllInterfaces.Prepend(insertion.Store.HeldType())
-            .Any(type => type.MetadataName == "ISet`1")
-        || Expressions
-            .UsesOf(fault, insertion.Store)
-            .Select(use => use.Parent?.Parent)
-            .OfType<InvocationExpressionSyntax>()
-            .Where(call => !fault.Changes.Exists(change => change.Inserts && change.Node.Contains(call)))
-            .SelectMany(call => call.ArgumentList.Arguments.Where(argument => argument.RefKindKeyword.RawKind == 0))
-            .Any(argument =>
-                SymbolEqualityComparer.Default.Equals(
-                    fault.Source.Model.GetTypeInfo(argument.Expression, fault.CancellationToken).ConvertedType,
-                    insertion.ValueType
-                )
-            );
+    /// <summary>The borrow itself, or else the only view that the awaited call gets, as in <c>WriteAsync(entry.Data)</c>.</summary>
+    private static ExpressionSyntax? ViewOf(Fault fault, AwaitExpressionSyntax? wait)
+    {
+        if (fault.Value is { } borrow && Views.CanCopy(fault.TypeOf(borrow)))
+            return borrow;
+        var views = wait
+            ?.DescendantNodes(node => node is not ArgumentSyntax)
+            .OfType<ArgumentSyntax>()
+            .Where(argument => Views.CanCopy(fault.TypeOf(argument.Expression)));
+        return views?.ToList() is [var only] ? only.Expression : null;
+    }
 }

@@ -98,6 +98,7 @@ internal sealed class DocumentFixer(
             );
             var leaks = findings.Added.ToLookup(added => SiteThatReleases(batch, changes, added));
             var harms = leaks[null]
+                .Where(added => !IsDoubtAboutWholeCount(batch, changes, added))
                 .Where(added => !IsAdvice(added) && !IsOtherHolder(batch, added) && IsHarm(batch, changes, added));
             if (
                 RejectCauses(
@@ -193,6 +194,12 @@ internal sealed class DocumentFixer(
         added.Id == Descriptors.MT1009ReportedAsNumber.Id
         || added.Id == Descriptors.MT2002NotReleasedOnException.Id
         || added.Properties.ContainsKey(FindingProperties.IdleCounter);
+
+    /// <summary>The holder itself must not become undecided: the size may then lack the part of the element that has the bytes.</summary>
+    private static bool IsDoubtAboutWholeCount(List<FixSite> batch, DiagnosticChanges changes, Diagnostic added) =>
+        added.Id == Descriptors.MT5001CouldNotBeChecked.Id
+        && Suspects(batch, changes, Objection.To(added))
+            .TrueForAll(site => site.Candidate!.Edit.WritesWholeCount && !site.IsAboutSameHolder(added));
 
     /// <summary>Behind an uncounted field, only holders that can grow are shown. So a good fix can reveal another.</summary>
     private static bool IsOtherHolder(List<FixSite> batch, Diagnostic added) =>

@@ -28,7 +28,14 @@ internal sealed record CollectionChange(
     public bool MayRefuse { get; init; }
 
     /// <summary>Whether the field is a dictionary.</summary>
-    public bool HasKeys { get; init; }
+    public bool HasKeys => KeyType is not null;
+
+    public ITypeSymbol? KeyType { get; init; }
+
+    /// <summary>Whether the key of an assignment is known to be missing.</summary>
+    public bool HasNewKey { get; init; }
+
+    public bool IsOfSingleValue => Form is ChangeForm.Assign or ChangeForm.AssignIfNull;
 
     /// <summary>Whether correct code may see an insertion fail, for a key that is taken or a collection that is full or closed.</summary>
     public bool MayFail =>
@@ -48,18 +55,24 @@ internal sealed record CollectionChange(
         Form
             is ChangeForm.Insert
                 or ChangeForm.InsertRange
+                or ChangeForm.GetOrAdd
                 or ChangeForm.Replace
                 or ChangeForm.Assign
                 or ChangeForm.AssignIfNull
         && Value is not null;
 
-    public bool Removes => Form is not (ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.AssignIfNull);
+    public bool Removes =>
+        !HasNewKey
+        && Form is not (ChangeForm.GetOrAdd or ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.AssignIfNull);
 }
 
 internal enum ChangeForm
 {
     Insert,
     InsertRange,
+
+    /// <summary>The element is an argument, or the body of a lambda. It is inserted if the key is missing.</summary>
+    GetOrAdd,
 
     /// <summary>An assignment to an indexer.</summary>
     Replace,

@@ -22,6 +22,7 @@ internal static class CollectionChanges
         ),
         (ChangeForm.Remove, ["Remove", "TryRemove", "TryDequeue", "TryPop", "TryTake", "TryRead"]),
         (ChangeForm.InsertRange, ["AddRange"]),
+        (ChangeForm.GetOrAdd, ["GetOrAdd"]),
         (ChangeForm.RemoveRange, ["RemoveRange"]),
         (ChangeForm.RemoveWhere, ["RemoveAll", "RemoveWhere"]),
         (ChangeForm.RemoveAt, ["RemoveAt"]),
@@ -130,6 +131,11 @@ internal static class CollectionChanges
                 && fault.TypeOf(items) is { } type
                 && (type is IArrayTypeSymbol || IsCollection(type)),
             ChangeForm.RemoveWhere => arguments is [SimpleLambdaExpressionSyntax { ExpressionBody: not null }],
+            ChangeForm.GetOrAdd => arguments is [_, var element]
+                && (
+                    element is SimpleLambdaExpressionSyntax { ExpressionBody: not null }
+                    || method.Parameters[1].Type.TypeKind != TypeKind.Delegate
+                ),
             _ => true,
         };
         if (!canNameElements)
@@ -143,6 +149,7 @@ internal static class CollectionChanges
             Value = form switch
             {
                 ChangeForm.Take => node,
+                ChangeForm.GetOrAdd when arguments[1] is SimpleLambdaExpressionSyntax factory => factory.ExpressionBody,
                 ChangeForm.Drain => node.Parent is ForEachStatementSyntax loop
                     ? SyntaxFactory.IdentifierName(loop.Identifier.Text)
                     : null,
@@ -161,6 +168,7 @@ internal static class CollectionChanges
                 {
                     Key = key.Expression,
                     Value = assignment.Right,
+                    HasNewKey = MissingKeys.IsKnown(fault, change with { Key = key.Expression }),
                 }
                 : null;
         if (OfCollection(fault, ChangeForm.Clear, assignment, assignment.Left) is { IsShared: false } swap)
@@ -218,7 +226,10 @@ internal static class CollectionChanges
         )
             return null;
         var hasKeys = type.TypeArguments.Length == 2 && TypeShapes.SequenceElement(type) is not null;
-        return new(form, node, store, receiver, hasKeys ? type.TypeArguments[1] : first) { HasKeys = hasKeys };
+        return new(form, node, store, receiver, hasKeys ? type.TypeArguments[1] : first)
+        {
+            KeyType = hasKeys ? first : null,
+        };
     }
 
     private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) =>

@@ -66,6 +66,25 @@ internal static class StoreUses
             && (!canResize || LocalUses.IsTransient(fault, use));
     }
 
+    /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
+    public static bool ComparesElements(Fault fault, CollectionChange insertion) =>
+        insertion
+            .Store.HeldType()
+            .AllInterfaces.Prepend(insertion.Store.HeldType())
+            .Any(type => type.MetadataName == "ISet`1")
+        || Expressions
+            .UsesOf(fault, insertion.Store)
+            .Select(use => use.Parent?.Parent)
+            .OfType<InvocationExpressionSyntax>()
+            .Where(call => !fault.Changes.Exists(change => change.Inserts && change.Node.Contains(call)))
+            .SelectMany(call => call.ArgumentList.Arguments.Where(argument => argument.RefKindKeyword.RawKind == 0))
+            .Any(argument =>
+                SymbolEqualityComparer.Default.Equals(
+                    fault.Source.Model.GetTypeInfo(argument.Expression, fault.CancellationToken).ConvertedType,
+                    insertion.ValueType
+                )
+            );
+
     /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>
     private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
         change is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax swap }

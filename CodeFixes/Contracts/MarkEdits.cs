@@ -93,9 +93,14 @@ internal static class MarkEdits
     }
 
     /// <summary>Adds a <c>using</c> directive where the attribute cannot be named without it.</summary>
-    public static SourceEdit Import(this SourceEdit edit, AnalyzedDocument source, int position, string name, string @namespace = MemoryAttributeNames.Namespace)
+    public static SourceEdit Import(this SourceEdit edit, AnalyzedDocument source, int position, string name, string @namespace = MemoryAttributeNames.Namespace) =>
+        edit.At(source.Root).ImportType(position, name + MemoryAttributeNames.Suffix, @namespace);
+
+    /// <summary>The same for any type.</summary>
+    public static SourceEdit ImportType(this SourceEdit edit, int position, string name, string @namespace)
     {
-        if (!source.Model.LookupNamespacesAndTypes(position, name: name + MemoryAttributeNames.Suffix).IsEmpty || source.Root is not CompilationUnitSyntax unit)
+        var source = edit.Source;
+        if (!source.Model.LookupNamespacesAndTypes(position, name: name).IsEmpty || source.Root is not CompilationUnitSyntax unit)
             return edit;
         var layout = source.Layout;
         var directive = "using " + @namespace + ";" + layout.EndOfLine;

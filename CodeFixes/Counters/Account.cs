@@ -34,6 +34,9 @@ internal abstract record Account(TraceName Name)
 /// <param name="Interlocked">The name of that class as the code writes it. Null for assignments.</param>
 internal sealed record CounterAccount(TraceName Name, string Target, string? Interlocked) : Account(Name)
 {
+    /// <summary>Whether the fix declares it.</summary>
+    public bool IsNew { get; init; }
+
     public NewStatement Reset() =>
         Locked(Interlocked is null ? $"{Target} = 0;" : $"{Interlocked}.Exchange(ref {Target}, 0);");
 

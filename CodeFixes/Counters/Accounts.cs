@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -46,26 +45,43 @@ internal static class Accounts
             : null;
 
     /// <summary>A counter that has no update yet. It gets <c>Interlocked</c> where the class shows that it expects several threads.</summary>
-    public static CounterAccount Counter(Fault fault, string target, bool isField)
+    private static CounterAccount Counter(Fault fault, string target, bool isField)
     {
         var counter = new CounterAccount(NameOfCounter(target), target, null);
         var isReadAtomically = UsesIn(fault.Type, counter)
             .Any(use => use.Parent is ArgumentSyntax { RefKindKeyword.RawKind: not 0 });
-        var model = fault.Source.Model;
         return isField && (isReadAtomically || ExpectsThreads(fault))
             ? counter with
             {
-                Interlocked = model
-                    .Compilation.GetTypeByMetadataName(typeof(Interlocked).FullName)
-                    ?.ToMinimalDisplayString(model, fault.Node.SpanStart),
+                Interlocked = NameOfInterlocked(fault),
             }
             : counter;
     }
 
-    /// <summary>A new field would take part in the equality of a record or a struct.</summary>
-    public static bool CanDeclareCounter(Fault fault, INamedTypeSymbol owner) =>
-        owner is { IsValueType: false, IsRecord: false }
-        && fault.Source.Model.Compilation.Assembly.HasMemoryAttributes();
+    public static string? NameOfInterlocked(Fault fault) => NewMembers.NameOf(fault, typeof(Interlocked).FullName);
+
+    /// <summary>A counter that is static, or in another object, also counts the collections of other instances.</summary>
+    public static bool IsOwnCounter(Account account, ISymbol store) =>
+        account is CounterAccount { IsNew: true }
+        || (
+            store.ContainingType.GetMembers(account.Name.Text) is [var counter]
+            && account is CounterAccount
+            && counter.IsStatic == store.IsStatic
+        );
+
+    /// <summary>Whether updates of a counter that is not atomic, at the changes of a field, could run at the same time as its others.</summary>
+    public static bool WouldRace(Fault fault, Account account, ISymbol store)
+    {
+        var locks = fault.UpdatesOf(account).Select(update => LockAround(update.Node)).Distinct().ToList();
+        return account is CounterAccount { Interlocked: null }
+            && fault
+                .ChangesOf(store)
+                .Any(change =>
+                    change.IsShared
+                        ? locks is not [not null]
+                        : locks.Count > 0 && !locks.Contains(LockAround(change.Node))
+                );
+    }
 
     /// <summary>The account with the lock that all its updates take, unless the place has that lock already.</summary>
     public static Account LockedAt(Fault fault, Account account, SyntaxNode place)
@@ -74,7 +90,7 @@ internal static class Accounts
         return locks is [{ } gate] && gate != LockAround(place) ? account with { Lock = gate } : account;
     }
 
-    private static string? LockAround(SyntaxNode code) =>
+    public static string? LockAround(SyntaxNode code) =>
         code.Ancestors().OfType<LockStatementSyntax>().FirstOrDefault()?.Expression.ToString();
 
     public static bool IsCounter(Fault fault, ISymbol symbol) =>

@@ -16,7 +16,21 @@ internal sealed class ChangeUpdates(
     Func<string, string> newName
 )
 {
+    private string? _newElement;
+
     public Surroundings Code { get; } = new(fault, change.Node);
+
+    /// <summary>Inserts another element. <see cref="ElementSize.Value"/> in it stands for the old one.</summary>
+    public void ReplaceElement(string element)
+    {
+        if (change.Key is not null)
+            _ = Key();
+        if (new ElementSize(element) is var template && template.Uses(ElementSize.Value) > 0)
+            element = template.For(key: null, Named(change.Value!, "item"));
+        _newElement = newName("copy");
+        Code.Before.Add(Expressions.Declaration(fault, _newElement, change.Value!, isConverted: true, element));
+        Code.Replace(change.Value!, _newElement);
+    }
 
     public void Add(AddTiming timing)
     {
@@ -29,6 +43,12 @@ internal sealed class ChangeUpdates(
                 $"foreach (var {each} in {Named(change.Value!, "items")})",
                 account.Add(SizeOf(each))
             );
+            return;
+        }
+
+        if (change.Form == ChangeForm.GetOrAdd)
+        {
+            AddIfMissing(timing);
             return;
         }
 
@@ -95,6 +115,37 @@ internal sealed class ChangeUpdates(
         }
     }
 
+    /// <summary><c>GetOrAdd</c> does not tell whether it has added its element. <c>TryAdd</c> does.</summary>
+    private void AddIfMissing(AddTiming timing)
+    {
+        var (store, key, stored) = (change.Receiver, Key(), newName("stored"));
+        var element = change.Value!.Parent is SimpleLambdaExpressionSyntax factory ? Inlined(factory, key) : Element();
+        var attempt = $"if ({store}.TryAdd({key}, {stored}))";
+        NewStatement[] insertion =
+            timing == AddTiming.OnSuccess
+                ? [Block(attempt, account.Add(SizeOf(stored)), Line("break;"))]
+                : [account.Add(SizeOf(stored)), Block(attempt, Line("break;")), Subtraction(stored)];
+
+        var (model, position) = (fault.Source.Model, change.Node.SpanStart);
+        var type =
+            change.ValueType.IsReferenceType && model.GetNullableContext(position).AnnotationsEnabled()
+                ? change.ValueType.WithNullableAnnotation(NullableAnnotation.Annotated)
+                : change.ValueType;
+        Code.Before.Add(Line($"{type.ToMinimalDisplayString(model, position)} {stored};"));
+        Code.Before.Add(
+            Block($"while (!{store}.TryGetValue({key}, out {stored}))", [Line($"{stored} = {element};"), .. insertion])
+        );
+        Code.Replace(change.Node, stored);
+    }
+
+    private string Inlined(SimpleLambdaExpressionSyntax factory, string argument)
+    {
+        var parameter = fault.Source.Model.GetDeclaredSymbol(factory.Parameter, fault.CancellationToken);
+        return Expressions.Rewrite(factory.Body, part =>
+            SymbolFacts.Same(fault.SymbolOf(part), parameter) ? argument : null
+        );
+    }
+
     /// <summary>Another thread could replace the element between a lookup and an assignment. Both would then subtract the same one.</summary>
     private NewStatement AtomicReplacement()
     {
@@ -110,7 +161,7 @@ internal sealed class ChangeUpdates(
     }
 
     /// <summary>A reset would lose what another thread has just added.</summary>
-    private NewStatement RemovalOfEach()
+    public NewStatement RemovalOfEach()
     {
         var (store, key, old) = (change.Receiver, newName("key"), newName("old"));
         var remove = CollectionChanges.RemovalOf(change.Store.HeldType());
@@ -139,7 +190,7 @@ internal sealed class ChangeUpdates(
     }
 
     /// <summary>For a change that does not tell what it removes.</summary>
-    private NewStatement SubtractionInAdvance()
+    public NewStatement SubtractionInAdvance()
     {
         var (store, old) = (change.Receiver, newName("old"));
         return change.Form switch
@@ -154,7 +205,7 @@ internal sealed class ChangeUpdates(
             ),
             ChangeForm.RemoveFirst => Block($"if ({store}.First is {{ }} {old})", Subtraction($"{old}.Value")),
             ChangeForm.RemoveLast => Block($"if ({store}.Last is {{ }} {old})", Subtraction($"{old}.Value")),
-            ChangeForm.Assign when change.ValueType.IsReferenceType => Block(
+            ChangeForm.Assign when change.ValueType.IsReferenceType && !size.AllowsNull => Block(
                 $"if ({store} is not null)",
                 Subtraction($"{store}")
             ),
@@ -203,6 +254,9 @@ internal sealed class ChangeUpdates(
 
     private string Element()
     {
+        if (_newElement is not null)
+            return _newElement;
+
         // The key is computed before the element.
         if (change.Key is { } key && !IsStable(change.Value!))
             _ = Named(key, "key");

@@ -17,6 +17,12 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>Whether the account measures the field already. If not, the same run of fixes may give it other bytes to count.</summary>
     public bool IsCountedAlready { get; init; }
 
+    /// <summary>The elements to insert in place of those that have views.</summary>
+    public Dictionary<CollectionChange, string> Copies { get; init; } = [];
+
+    /// <summary>Whether an element has the same size after other code has used it.</summary>
+    public bool MaySubtractLate { get; init; }
+
     /// <summary>Adds the updates that a change does not have.</summary>
     public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
         TryCount(
@@ -76,24 +82,29 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             return true;
 
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
+        if (!adds && MaySubtractLate && LateSubtraction.TryWrite(fault, edit, change, account, size))
+            return true;
         var updates = new ChangeUpdates(fault, change, account, size, stem => NewName(stem, change));
+        if (Copies.TryGetValue(change, out var copy))
+            updates.ReplaceElement(copy);
 
-        // Another thread may remove the element at once, and a trace throws if that subtraction comes first.
-        if (change.IsShared && account is TraceAccount { CanSubtract: true } && timing == AddTiming.OnSuccess)
+        // Another thread may remove the element at once. If that subtraction comes first, a trace throws and a counter is negative.
+        if (
+            change.IsShared
+            && account is TraceAccount { CanSubtract: true } or CounterAccount { IsNew: true }
+            && timing == AddTiming.OnSuccess
+        )
             timing = AddTiming.BeforeAttempt;
         if (adds)
             updates.Add(timing);
         if (subtracts)
             updates.Subtract(
-                mayReset: IsCountedAlready && pairing.CountsOnly(change.Store) && IsOwnCounter(change.Store)
+                mayReset: IsCountedAlready
+                    && pairing.CountsOnly(change.Store)
+                    && Accounts.IsOwnCounter(account, change.Store)
             );
         return updates.Code.TryWrite(Edit);
     }
-
-    /// <summary>A counter that is static, or in another object, also counts the collections of other instances.</summary>
-    private bool IsOwnCounter(ISymbol store) =>
-        store.ContainingType.GetMembers(pairing.Account.Name.Text) is [var counter]
-        && counter.IsStatic == store.IsStatic;
 
     private bool IsSubtracted(CollectionChange change) =>
         pairing.UpdatesOf(change, adds: false).Any()

@@ -70,6 +70,9 @@ internal sealed record ElementSize(string Text)
         return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains);
     }
 
+    /// <summary>Whether the size tests <see cref="Value"/> for null.</summary>
+    public bool AllowsNull => Text.Contains($"{Value} is null") || Text.Contains($"{Value}?.");
+
     /// <summary>How often the size reads <see cref="Key"/> or <see cref="Value"/>.</summary>
     public int Uses(string part) => SyntaxFactory.ParseTokens(Text).Count(token => token.Text == part);
 

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -15,6 +16,7 @@ internal sealed class Pairing(Fault fault, Account account)
     private readonly List<(AccountUpdate Update, CollectionChange Change)> _pairs =
     [
         .. from update in fault.UpdatesOf(account)
+        where !IsForOneCall(fault, update)
         from change in fault.Changes
         where
             (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
@@ -33,6 +35,7 @@ internal sealed class Pairing(Fault fault, Account account)
     public bool HasLooseSubtraction =>
         fault
             .UpdatesOf(account)
+            .Where(update => !IsForOneCall(fault, update))
             .GroupBy(update => Bodies.Member(update.Node))
             .Any(member => !member.Any(update => update.Adds || _pairs.Exists(pair => pair.Update == update)));
 
@@ -78,6 +81,37 @@ internal sealed class Pairing(Fault fault, Account account)
         var isForOtherFields =
             opposite.Count > 0 && !opposite.Exists(pair => SymbolFacts.Same(pair.Change.Store, change.Store));
         return isForOtherFields ? nearest.Find(pair => pair.Change == change && SizeOf(pair) is not null).Update : null;
+    }
+
+    /// <summary>Whether a change of the field has an update.</summary>
+    public bool Follows(ISymbol store) =>
+        fault
+            .ChangesOf(store)
+            .Any(change => UpdatesOf(change, adds: true).Concat(UpdatesOf(change, adds: false)).Any());
+
+    /// <summary>
+    /// An amount that a function adds, and always subtracts in a <c>finally</c> block, counts what that call holds. It cannot be the
+    /// count of a holder, which keeps its bytes after the call.
+    /// </summary>
+    private static bool IsForOneCall(Fault fault, AccountUpdate update)
+    {
+        if (fault.Holder is null)
+            return false;
+        var function = Bodies.Around(update.Node);
+        var same = fault
+            .UpdatesOf(update.Account)
+            .Where(other => Bodies.Around(other.Node) == function && other.AmountText == update.AmountText)
+            .ToList();
+
+        // A call that may refuse its amount is no update.
+        var attempts = MemoryCalls
+            .InType(fault, (_, parameter) => parameter.Reports is { When: not null })
+            .Where(call =>
+                Bodies.Around(call) == function
+                && $"{call.ArgumentList.Arguments.FirstOrDefault()}" == update.AmountText
+            );
+        return same.FindAll(other => !other.Adds) is [{ Statement.Parent.Parent: FinallyClauseSyntax }]
+            && same.Count(other => other.Adds) + attempts.Count() == 1;
     }
 
     /// <summary>The length of the smallest piece of code that has both. A change on the other side of an <c>else</c> is farthest.</summary>

@@ -1,10 +1,10 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.CodeFixes.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static MemTrace.CodeFixes.Editing.NewStatement;
@@ -17,23 +17,32 @@ internal static class ScopedCount
     public const string Key = "MemTrace.Payload.Report";
 
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        TraceChoice.Proposals(fault, Key, " while it is in scope", chosen => Edits(chosen, newCounter: null));
+        TraceChoice.Proposals(fault, Key, " while it is in scope", chosen => Edits(chosen, newAccount: null));
 
-    /// <summary>The same for a class that has no counter or trace yet.</summary>
-    public static IEnumerable<FixProposal> WithNewCounter(Fault fault)
+    /// <summary>The same, also for a class that has no counter or trace yet.</summary>
+    public static IEnumerable<FixProposal> AcrossAwait(Fault fault)
     {
         if (
-            fault.Type is not ClassDeclarationSyntax type
-            || fault.Source.Model.GetDeclaredSymbol(Bodies.Member(fault.Acquisition), fault.CancellationToken)
+            fault.Value is not { } value
+            || fault.TypeOf(value) is not { } type
+            || Accounts.For(fault, type, store: null).Count > 0
+        )
+            return Proposals(fault);
+        if (
+            fault.Source.Model.GetDeclaredSymbol(Bodies.Member(fault.Acquisition), fault.CancellationToken)
                 is not { } member
-            || !Accounts.CanDeclareCounter(fault, member.ContainingType)
+            || NewCounter.ForCallsOf(fault, member) is not { } counter
         )
             return [];
-        var name = NewNames.For("_inFlightBytes", fault.Acquisition);
-        var declaration = $"{(member.IsStatic ? "static " : "")}long {name}";
-        var edits = Edits(fault, Accounts.Counter(fault, name, isField: true))
-            .Select(edit => edit.AddField(type, MemoryAttributeKind.Counts, MemoryPortion.All, declaration));
-        return [new($"Count {fault.CopyName} with a new field", Key, edits)];
+        return NewTrace
+            .Proposals(fault, member, trace => Edits(fault, trace))
+            .Prepend(
+                new(
+                    $"Count {fault.CopyName} with a new field",
+                    Key,
+                    Edits(fault, counter.Account).Select(counter.Declare)
+                )
+            );
     }
 
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
@@ -78,7 +87,7 @@ internal static class ScopedCount
                 || LocalUses.IsReadOnly(fault, symbol.Name)
             );
 
-    private static IEnumerable<SourceEdit> Edits(Fault fault, Account? newCounter)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, Account? newAccount)
     {
         var updates = new CopyUpdates(fault);
 
@@ -93,17 +102,20 @@ internal static class ScopedCount
         return CopyPlaces
             .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
-            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newCounter))
+            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newAccount))
             .OfType<SourceEdit>()
             .Concat(GatheredCount.Edits(fault));
     }
 
-    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newCounter)
+    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newAccount)
     {
         if (
             CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount
-            || (newCounter ?? AccountFor(fault, place, updates)) is not { } account
+            || (newAccount ?? AccountFor(fault, place, updates)) is not { } account
         )
+            return null;
+        var isTracked = fault is { Subject: not (SubjectKind.Borrow or SubjectKind.Payload), KindOfHolder: null };
+        if (Views.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && Views.IsWhole(fault, value)))
             return null;
         var scope = CopyScope.From(fault, place);
         if (CopyScope.IsOutlived(fault, scope))

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -10,8 +11,8 @@ namespace MemTrace.CodeFixes.Counters;
 /// <summary>An insertion of a finding's copy into a field.</summary>
 /// <param name="Change">The insertion.</param>
 /// <param name="Type">The type under which the element holds the copy.</param>
-/// <param name="Size">The size of the copy, read from the element.</param>
-internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, ElementSize Size)
+/// <param name="Sizes">The sizes to try for an element, if the class has none yet.</param>
+internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, List<HeldSize> Sizes)
 {
     /// <summary>The insertions in the copy's function and in its helpers.</summary>
     public static List<StoredCopy> AllOf(Fault fault) =>
@@ -50,14 +51,14 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Ele
 
     private static IEnumerable<StoredCopy> InFunction(Fault fault) =>
         from change in fault.Changes
-        where change.Inserts && Bodies.Around(change.Node) == Bodies.Around(fault.Acquisition)
+        where change.Inserts && Bodies.Around(change.Value!) == Bodies.Around(fault.Acquisition)
         from part in ElementParts.Of(fault, change).Where(part => IsCopy(fault, part.Code)).Take(1)
         let type = part.Path == ElementSize.Value
             ? change.ValueType
             : fault.Source.Model.GetTypeInfo(part.Code, fault.CancellationToken).ConvertedType
         let size = type is null ? null : CopyUpdates.SizeOf(fault, part.Path, type, MayHoldNull(fault, change, type))
         where size is not null && !(PlainSizes.CanChange(type) && IsUsedAfter(fault, part.Code, change))
-        select new StoredCopy(change, type, new(size));
+        select new StoredCopy(change, type, [HeldSize.Around(fault, change, new(part.Path, type, size))]);
 
     private static bool IsCopy(Fault fault, ExpressionSyntax code) =>
         code == fault.Value

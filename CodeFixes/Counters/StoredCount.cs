@@ -1,11 +1,8 @@
-using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
-using MemTrace.CodeFixes.Contracts;
-using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
@@ -13,6 +10,7 @@ namespace MemTrace.CodeFixes.Counters;
 internal static class StoredCount
 {
     public const string Key = "MemTrace.Stored.Count";
+    public const string OwnCounterKey = "MemTrace.Stored.OwnCounter";
 
     public static IEnumerable<FixProposal> Proposals(Fault fault) => Proposals(fault, StoredCopy.AllOf(fault));
 
@@ -22,8 +20,33 @@ internal static class StoredCount
             return [];
         var store = stored.Change.Store;
         var accounts = Accounts.For(fault, stored.Type, store);
-        if (accounts.Count == 0)
-            return WithNewCounter(fault, stored, fields);
+        var isUncounted = !accounts.Exists(account => fields.Exists(new Pairing(fault, account).Follows));
+        accounts.RemoveAll(account => isUncounted && Accounts.WouldRace(fault, account, store));
+        var proposals =
+            accounts.Count == 0
+                ? WithNewAccount(fault, stored, fields).ToList()
+                : [.. WithAccounts(fault, stored, fields, [.. accounts])];
+
+        // An account may be of no use: it counts these bytes elsewhere too, or the class cannot be made disposable.
+        if (
+            isUncounted
+            && accounts.Count > 0
+            && !accounts.Exists(account => new Pairing(fault, account).HasLooseSubtraction)
+        )
+            proposals.AddRange(WithNewCounter(fault, stored, fields, OwnCounterKey));
+        return isUncounted && stored.Sizes[0].MayDrift
+            ? proposals.Select(proposal => proposal with { NeedsReview = true })
+            : proposals;
+    }
+
+    private static IEnumerable<FixProposal> WithAccounts(
+        Fault fault,
+        StoredCopy stored,
+        List<ISymbol> fields,
+        List<Account> accounts
+    )
+    {
+        var store = stored.Change.Store;
 
         // A trace reports a copy with [MemoryBytes] members through ReportWriter.
         accounts.RemoveAll(account =>
@@ -44,7 +67,7 @@ internal static class StoredCount
 
     private static IEnumerable<SourceEdit> Edits(Fault fault, StoredCopy stored, List<ISymbol> fields, Account account)
     {
-        var (pairing, store) = (new Pairing(fault, account), stored.Change.Store);
+        var pairing = new Pairing(fault, account);
         if (!fields.TrueForAll(field => StoreUses.AreAllKnown(fault, field, PlainSizes.CanChange(stored.Type))))
             yield break;
         var changes = fields.SelectMany(fault.ChangesOf).ToList();
@@ -67,59 +90,81 @@ internal static class StoredCount
         // The check does not notice if a trace loses another amount than it got.
         if (account is TraceAccount && !fields.TrueForAll(pairing.KnowsEachSizeIn))
             yield break;
-        foreach (var size in pairing.SizesIn(store).DefaultIfEmpty(stored.Size))
+
+        var startsCount = !fields.Exists(pairing.Follows);
+        var uncounted = changes.Where(change => change.Inserts && !pairing.UpdatesOf(change, adds: true).Any());
+        if (ViewCopies.For(fault, uncounted, stored.Sizes[0]) is not { } copies)
+            yield break;
+        foreach (var (edit, size, timing) in Attempts(fault, stored, pairing))
         {
-            foreach (var writer in Insertions(fault, stored, pairing, size))
+            edit.WritesWholeCount = startsCount;
+            var writer = new ChangeWriter(fault, pairing, size, edit)
             {
-                if (changes.TrueForAll(change => change == stored.Change || writer.TryComplete(change)))
-                    yield return writer.Edit;
-            }
+                Copies = copies,
+                MaySubtractLate = startsCount && !PlainSizes.CanChange(stored.Type) && !stored.Sizes[0].MayDrift,
+            };
+            var countsCopy =
+                (!fault.IsAboutRelease && writer.TryRecount(stored.Change, timing))
+                || writer.TryComplete(stored.Change, timing);
+            if (
+                countsCopy
+                && changes.TrueForAll(change => change == stored.Change || writer.TryComplete(change))
+                && (!startsCount || new FinalRelease(fault, account, size).TryWrite(edit, fields))
+            )
+                yield return edit;
         }
     }
 
-    /// <summary>Writers that have counted the copy's own insertion. The later ones also count a copy that is refused or dropped.</summary>
-    private static IEnumerable<ChangeWriter> Insertions(
+    /// <summary>The ways to count the copy's own insertion. For each size, the later ones also count a copy that is refused or dropped.</summary>
+    private static IEnumerable<(SourceEdit Edit, ElementSize Size, AddTiming Timing)> Attempts(
         Fault fault,
         StoredCopy stored,
-        Pairing pairing,
-        ElementSize size
+        Pairing pairing
     )
     {
-        var change = stored.Change;
-        foreach (var timing in (AddTiming[])[AddTiming.OnSuccess, AddTiming.BeforeAttempt, AddTiming.Earlier])
+        var known = pairing.SizesIn(stored.Change.Store).ToList();
+        foreach (var size in known.Count > 0 ? known : stored.Sizes.Select(held => held.Sum).OfType<ElementSize>())
         {
-            if ((timing == AddTiming.Earlier ? CountedFromDeclaration() : new(fault.Source)) is not { } edit)
-                continue;
-            var writer = new ChangeWriter(fault, pairing, size, edit);
-            if ((!fault.IsAboutRelease && writer.TryRecount(change, timing)) || writer.TryComplete(change, timing))
-                yield return writer;
-        }
+            var held = stored.Sizes.Find(candidate => candidate.Sum == size);
+            foreach (var timing in (AddTiming[])[AddTiming.OnSuccess, AddTiming.BeforeAttempt])
+            {
+                var edit = new SourceEdit(fault.Source);
+                yield return (
+                    edit,
+                    known.Count > 0 ? size : SizeMethod.Declare(fault, edit, stored.Change, held),
+                    timing
+                );
+            }
 
-        SourceEdit? CountedFromDeclaration() =>
-            size == stored.Size && fault.Local is { } copy && PlainSizes.Of(copy, stored.Type) is { } amount
-                ? EarlierCount.Until(fault, change.Node, pairing.Account, amount)
-                : null;
+            var isSizeOfCopy =
+                held is { Terms: [_] }
+                && stored.Change.Form != ChangeForm.GetOrAdd
+                && fault.Acquisition != stored.Change.Node;
+            if (
+                isSizeOfCopy
+                && fault.Local is { } copy
+                && PlainSizes.Of(copy, stored.Type) is { } amount
+                && EarlierCount.Until(fault, stored.Change.Node, pairing.Account, amount) is { } counted
+            )
+                yield return (counted, size, AddTiming.Earlier);
+        }
     }
 
-    private static IEnumerable<FixProposal> WithNewCounter(Fault fault, StoredCopy stored, List<ISymbol> fields)
+    private static IEnumerable<FixProposal> WithNewAccount(Fault fault, StoredCopy stored, List<ISymbol> fields) =>
+        WithNewCounter(fault, stored, fields, Key).ToList() is [var counter]
+            ? [counter, .. NewTrace.Proposals(fault, stored.Change.Store, trace => Edits(fault, stored, fields, trace))]
+            : [];
+
+    private static IEnumerable<FixProposal> WithNewCounter(
+        Fault fault,
+        StoredCopy stored,
+        List<ISymbol> fields,
+        string key
+    )
     {
-        var store = stored.Change.Store;
-        if (
-            !PlainSizes.Has(stored.Type)
-            || !Accounts.CanDeclareCounter(fault, store.ContainingType)
-            || fault.NodeAt(store.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is not { } declaration
-        )
+        if (!PlainSizes.Has(stored.Type) || NewCounter.ForFields(fault, fields) is not { } counter)
             return [];
-        var name = NewNames.For(store.Name + "Bytes", stored.Change.Node);
-        var edits = Edits(fault, stored, fields, Accounts.Counter(fault, name, isField: true))
-            .Select(edit =>
-                edit.AddField(
-                    declaration,
-                    MemoryAttributeKind.Counts,
-                    MemoryPortion.All,
-                    $"{(store.IsStatic ? "static " : "")}long {name}"
-                )
-            );
-        return [new($"Count the bytes in '{store.Name}' with a new field", Key, edits)];
+        var edits = Edits(fault, stored, fields, counter.Account).Select(counter.Declare);
+        return [new($"Count the bytes in '{stored.Change.Store.Name}' with a new field", key, edits)];
     }
 }

@@ -45,20 +45,27 @@ internal static class Expressions
             : $"({expression})";
 
     /// <summary>Declares a local for a value. It uses <c>var</c> if the type around it does, and the value has its type by itself.</summary>
-    public static NewStatement Declaration(Fault fault, string name, ExpressionSyntax value, bool isConverted = false)
+    public static NewStatement Declaration(
+        Fault fault,
+        string name,
+        ExpressionSyntax value,
+        bool isConverted = false,
+        string? text = null
+    )
     {
         var info = fault.Source.Model.GetTypeInfo(value, fault.CancellationToken);
         var type = isConverted ? info.ConvertedType : info.Type;
         if (info.Nullability.FlowState == NullableFlowState.NotNull)
             type = type?.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
         var hasOwnType =
-            value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax)
+            text is null
+            && value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax)
             && SymbolEqualityComparer.Default.Equals(info.Type, type);
         var usesVar =
             hasOwnType
             && fault.Type.DescendantNodes().OfType<VariableDeclarationSyntax>().Any(other => other.Type.IsVar);
         return Line(
-            $"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value)};"
+            $"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value, text ?? $"{value}")};"
         );
     }
 

@@ -19,8 +19,10 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
 
     public static NewStatement Block(string head, params NewStatement[] body) => new(head, [.. body], [], string.Empty);
 
+    public static NewStatement Braced(string head, params NewStatement[] body) => Block(head, body) with { NeedsBraces = true };
+
     public static NewStatement Try(NewStatement guarded, string handler, params NewStatement[] body) =>
-        Block("try", guarded) with { NeedsBraces = true, Handler = Block(handler, body) with { NeedsBraces = true } };
+        Braced("try", guarded) with { Handler = Braced(handler, body) };
 
     /// <summary>A statement that stood elsewhere, with what its author said of it.</summary>
     public static NewStatement Moved(StatementSyntax statement)

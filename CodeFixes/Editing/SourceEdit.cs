@@ -33,6 +33,9 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether the edit subtracts the sizes of elements that leave a collection. That is right on a path that has stored them.</summary>
     public bool FollowsCollection { get; set; }
 
+    /// <summary>Whether the edit writes every update of its count. It is then right even where the analysis cannot follow it (MT5001).</summary>
+    public bool WritesWholeCount { get; set; }
+
     /// <summary>The calls whose effect the new code has in another way.</summary>
     public HashSet<SyntaxNode> Restated { get; } = [];
 

@@ -99,6 +99,8 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             return false;
         if (Instead is not null && !IsDiscarded)
             return false;
+        if (Instead is not null || _replaced.ContainsKey(operation))
+            edit.Restated.Add(operation);
         if (_host is not null)
             return TryWriteInHost(edit, _host);
         if ((OnSuccess ?? OnFailure) is { } next && !TryWriteInBranch(edit, next))
@@ -144,8 +146,6 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         var same = host.Rewritten(part => part == Outermost ? Text : null);
         if (StatementsFor(host, Instead ?? same) is not { } statements)
             return false;
-        if (Instead is not null)
-            edit.Restated.Add(operation);
         if (Before.Count == 0 && statements is [var only] && only == same)
             ReplaceOperation(edit);
         else if (
@@ -207,7 +207,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     }
 
     /// <summary>The outermost condition, and the value that it has exactly when the test ran and had the given value.</summary>
-    private static (SyntaxNode Test, bool Value) Widened(SyntaxNode test, bool value) =>
+    public static (SyntaxNode Test, bool Value) Widened(SyntaxNode test, bool value) =>
         test.Parent switch
         {
             ParenthesizedExpressionSyntax outer => Widened(outer, value),

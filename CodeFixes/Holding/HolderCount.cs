@@ -1,9 +1,8 @@
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Holding;
 
@@ -21,37 +20,21 @@ internal static class HolderCount
     private static IEnumerable<FixProposal> InField(Fault fault, ISymbol holder)
     {
         var insertions = fault.ChangesOf(holder).Where(change => change.Inserts).ToList();
-        var store = fault switch
-        {
-            { IsAtHolder: false } => fault.Node,
-            { Path: [.., var last] } => fault.NodeAt(last.Location),
+        var store = fault is { IsAtHolder: true, Path: [.., var last] } ? fault.NodeAt(last.Location) : fault.Node;
 
-            // A listed collection has no chain. The fix counts all its insertions, whichever it starts at.
-            _ => insertions.FirstOrDefault()?.Node,
-        };
+        // A listed collection has no chain, and MT1007 may be shown at a release. The fix counts all insertions, whichever it starts at.
+        var insertion = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true)
+            ?? insertions.FirstOrDefault();
         if (
-            store is null
-            || insertions.Find(change => change.Node.Span.OverlapsWith(store.Span)) is not { } insertion
-            || HeldSize.Of(fault, insertion.ValueType, insertions.TrueForAll(one => IsNeverNull(fault, one)))
-                is not { } size
+            insertion is null
+            || HeldSize.Candidates(fault, insertion).ToList() is not [{ Sum: not null } first, ..] sizes
         )
             return [];
         return StoredCount
-            .Proposals(fault.In(insertion.Node), [new(insertion, size.Buffer, new(size.Text))])
-            .Select(proposal => proposal with { NeedsReview = size.CanChange });
-    }
-
-    /// <summary>Without nullable annotations, that is known only of a new object.</summary>
-    private static bool IsNeverNull(Fault fault, CollectionChange insertion)
-    {
-        var value = Expressions.ValueOf(fault, insertion.Value!) ?? insertion.Value!;
-        var isNew =
-            value is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
-            || (value is InvocationExpressionSyntax && fault.SymbolOf(value)?.Name == nameof(Enumerable.ToArray));
-        var isCheckedByCompiler =
-            fault.Source.Model.GetNullableContext(value.SpanStart).WarningsEnabled()
-            && fault.TypeOf(value)?.NullableAnnotation == NullableAnnotation.NotAnnotated;
-        return !insertion.IsBulk && (isNew || isCheckedByCompiler);
+            .Proposals(fault.In(insertion.Node), [new(insertion, first.Terms[0].Type, sizes)])
+            .Select(proposal =>
+                PlainSizes.CanChange(first.Terms[0].Type) ? proposal with { NeedsReview = true } : proposal
+            );
     }
 
     private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
@@ -61,14 +44,6 @@ internal static class HolderCount
             .Path.Take(fault.Path.Length - 1)
             .Select(step => fault.NodeAt(step.Location))
             .LastOrDefault(step => step is not null && Bodies.Around(step) == Bodies.Around(fault.Node));
-        if (
-            acquisition is null
-            || fault.In(acquisition) is not { Value: { } value } copy
-            || fault.TypeOf(value) is not { } type
-        )
-            return [];
-        return Accounts.For(copy, type, store: null).Count > 0
-            ? ScopedCount.Proposals(copy)
-            : ScopedCount.WithNewCounter(copy);
+        return acquisition is null ? [] : ScopedCount.AcrossAwait(fault.In(acquisition));
     }
 }

@@ -202,6 +202,7 @@ internal sealed class ReporterSearch(Fault fault, int position)
     private bool IsNameable(ISymbol symbol, bool isStatic) => symbol switch
     {
         ILocalSymbol { IsConst: true } => false,
+        { ContainingSymbol.Name: WellKnownMemberNames.TopLevelStatementsEntryPointMethodName } when fault.Type is TypeDeclarationSyntax => false,
         ILocalSymbol local => local.DeclaringSyntaxReferences.Length != 0 && local.DeclaringSyntaxReferences[0].Span.End <= position,
         IParameterSymbol { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } constructor } => !isStatic || SymbolEqualityComparer.Default.Equals(constructor, _model.GetEnclosingSymbol(position, fault.CancellationToken)),
         IParameterSymbol { RefKind: RefKind.Out } => false,

@@ -19,28 +19,26 @@ public sealed class MT1007KeptBytesFix() : MemTraceFix("MT1007")
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
         fault.Subject switch
         {
-            SubjectKind.Borrow when MemoryCopy.Proposals(fault).ToList() is [_, ..] copies =>
+            SubjectKind.Borrow when IsReturned(fault, fault.Node) && fault.KindOfHolder != HolderKind.Field =>
+            [
+                .. MemoryCopy.Proposals(fault),
+                HandOn.Proposal(fault, fault.Node),
+            ],
+            SubjectKind.Borrow =>
             [
                 .. EntryCopy.Proposals(fault),
-                .. copies,
+                .. MemoryCopy.Proposals(fault).ToList() is [_, ..] copies ? copies : HolderCount.Proposals(fault),
             ],
-            SubjectKind.Borrow when IsEntryObjectInField(fault) => HolderCount.Proposals(fault),
-            SubjectKind.Borrow when IsReturned(fault, fault.Node) => [HandOn.Proposal(fault, fault.Node)],
-            SubjectKind.Borrow => EntryCopy.Proposals(fault),
             SubjectKind.Payload when StoredCount.Proposals(fault).ToList() is [_, ..] counts => counts,
+            SubjectKind.Payload when fault.KindOfHolder == HolderKind.Field && StoredCopy.AllOf(fault) is [] =>
+                HolderCount.Proposals(fault),
             SubjectKind.Payload when LocalUses.All(fault).Any(use => IsReturned(fault, use)) =>
             [
                 HandOn.Proposal(fault, fault.Node),
             ],
-            SubjectKind.Payload => ScopedCount.Proposals(fault),
-            _ => [],
+            SubjectKind.Payload => ScopedCount.AcrossAwait(fault),
+            _ => HolderCount.Proposals(fault),
         };
-
-    private static bool IsEntryObjectInField(Fault fault) =>
-        fault.KindOfHolder == HolderKind.Field
-        && (fault.Value ?? (fault.Acquisition as ArgumentSyntax)?.Expression) is { } borrow
-        && fault.TypeOf(borrow) is { IsReferenceType: true } type
-        && !PlainSizes.Has(type);
 
     private static bool IsReturned(Fault fault, SyntaxNode value) =>
         value is MemberDeclarationSyntax or YieldStatementSyntax

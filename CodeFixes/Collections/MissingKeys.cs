@@ -1,0 +1,44 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Collections;
+
+/// <summary>Recognizes an assignment to a key that a lookup has just missed. It replaces nothing.</summary>
+internal static class MissingKeys
+{
+    public static bool IsKnown(Fault fault, CollectionChange assignment)
+    {
+        if (
+            assignment is not { HasKeys: true, Key: IdentifierNameSyntax name, Node.Parent: StatementSyntax statement }
+            || CollectionChanges.IsConcurrent(assignment.Store.HeldType())
+        )
+            return false;
+        var branch = statement.Parent as BlockSyntax ?? statement;
+        if (branch.Parent is not IfStatementSyntax test || fault.SymbolOf(name) is not { } key)
+            return false;
+        var uses = Expressions.UsesOf(fault, assignment.Store).Where(test.Contains).ToList();
+        var keepsKey = Expressions.IsVariable(fault, key) && !Expressions.UsesOf(fault, key).Any(Expressions.IsWritten);
+        return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !branch.DescendantNodes().Any(MayRunOwnCode);
+
+        bool IsMiss(ExpressionSyntax use) =>
+            use.Parent
+                is MemberAccessExpressionSyntax
+                {
+                    Name.Identifier.Text: "TryGetValue" or "ContainsKey",
+                    Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [var sought, ..] } call
+                }
+            && SymbolFacts.Same(fault.SymbolOf(sought.Expression), key)
+            && Surroundings.Widened(call, value: false) == (test.Condition, true);
+
+        // Another member of the class could add the key in between.
+        bool MayRunOwnCode(SyntaxNode node) =>
+            node is AwaitExpressionSyntax or YieldStatementSyntax or ThisExpressionSyntax
+            || (
+                node is ExpressionSyntax code
+                && fault.SymbolOf(code) is { Kind: SymbolKind.Method or SymbolKind.Property, ContainingType: { } owner }
+                && (owner.TypeKind == TypeKind.Delegate || SymbolFacts.Same(owner, assignment.Store.ContainingType))
+            );
+    }
+}

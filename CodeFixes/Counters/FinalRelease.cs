@@ -1,0 +1,120 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static MemTrace.CodeFixes.Editing.NewStatement;
+
+namespace MemTrace.CodeFixes.Counters;
+
+/// <summary>An account that outlives an object would count its elements forever. So <c>Dispose</c> removes and subtracts them.</summary>
+internal sealed class FinalRelease(Fault fault, Account account, ElementSize size)
+{
+    /// <summary>False if the release is needed and has no place.</summary>
+    public bool TryWrite(SourceEdit edit, List<ISymbol> fields)
+    {
+        fields = fields.FindAll(IsOutlived);
+        if (fields.Count == 0)
+            return true;
+        if (DisposeMethod.AllIn(fault) is not [_, ..] disposals)
+            return DisposeMethod.TryDeclare(
+                fault,
+                edit,
+                fields[0].ContainingType,
+                Emptying(fields, fault.NodeAt(fields[0].Locations[0])!)
+            );
+        return disposals.TrueForAll(method =>
+            fields.FindAll(field => !Empties(method, field) && !SubtractsContent(method, field)) is not [_, ..] left
+            || DisposeMethod.TryExtend(edit, method, Emptying(left, method.ParameterList), code => MayClose(code, left))
+        );
+    }
+
+    private bool IsOutlived(ISymbol field) =>
+        !field.IsStatic
+        && account.CanSubtract
+        && account is not TraceAccount { IsOwn: true }
+        && !Accounts.IsOwnCounter(account, field);
+
+    /// <summary>The fix counts such a change as it counts any other.</summary>
+    private bool Empties(MethodDeclarationSyntax method, ISymbol field) =>
+        fault
+            .ChangesOf(field)
+            .Where(change => method.Contains(change.Node) && !change.Node.Ancestors().OfType<IfStatementSyntax>().Any())
+            .Any(change =>
+                change
+                    is { Form: ChangeForm.Clear }
+                        or { Form: ChangeForm.Assign, Value: null }
+                        or { Form: ChangeForm.Remove, Key: null, Node.Parent: WhileStatementSyntax }
+            );
+
+    /// <summary><c>trace.Subtract(_queue.Sum(item =&gt; item.Length));</c> or a loop that does the same.</summary>
+    private bool SubtractsContent(MethodDeclarationSyntax method, ISymbol field) =>
+        fault
+            .UpdatesOf(account)
+            .Where(update => !update.Adds && method.Contains(update.Node))
+            .Select(update =>
+                update.Node.FirstAncestorOrSelf<CommonForEachStatementSyntax>()?.Expression
+                ?? Expressions.ValueOf(fault, update.Amount)
+                ?? update.Amount
+            )
+            .Any(content => Expressions.UsesOf(fault, field).Any(content.Contains));
+
+    /// <summary>Whether the code may check the account for leaks, or disposes a collection.</summary>
+    private bool MayClose(SyntaxNode code, List<ISymbol> fields) =>
+        Accounts.IsReadIn(fault, account, code.Span)
+        || fields
+            .SelectMany(field => Expressions.UsesOf(fault, field))
+            .Any(use =>
+                code.Contains(use)
+                && use.Parent is MemberAccessExpressionSyntax { Name.Identifier.Text: nameof(IDisposable.Dispose) }
+            );
+
+    private NewStatement[] Emptying(List<ISymbol> fields, SyntaxNode place) =>
+        [
+            .. fields.SelectMany(
+                (field, index) =>
+                    Locked(field, Emptying(field, stem => NewNames.For(index == 0 ? stem : stem + (index + 1), place)))
+            ),
+        ];
+
+    private NewStatement[] Locked(ISymbol field, NewStatement[] statements) =>
+        fault.ChangesOf(field).Select(change => Accounts.LockAround(change.Node)).OfType<string>().FirstOrDefault()
+            is { } gate
+            ? [Block($"lock ({gate})", statements)]
+            : statements;
+
+    private NewStatement[] Emptying(ISymbol field, Func<string, string> newName)
+    {
+        var (change, type, name) = (
+            fault.ChangesOf(field).First(),
+            field.HeldType(),
+            fault.Source.ThisStyle.NameOf(field)
+        );
+        var locked = Accounts.LockedAt(fault, account, change.Node);
+        var form = change.IsOfSingleValue ? ChangeForm.Assign : ChangeForm.Clear;
+        var updates = new ChangeUpdates(fault, change with { Form = form }, locked, size, newName);
+        if (change.IsOfSingleValue)
+            return [updates.SubtractionInAdvance(), Line($"{name} = {EmptyValueOf(type)};")];
+        if (!CollectionChanges.IsConcurrent(type))
+            return [updates.SubtractionInAdvance(), Line($"{name}.Clear();")];
+        if (type.Name != "Channel")
+            return [updates.RemovalOfEach()];
+        var old = newName("old");
+        return
+        [
+            Line($"{name}.Writer.TryComplete();"),
+            Block($"while ({name}.Reader.TryRead(out var {old}))", locked.Subtract(size.For(key: null, old))),
+        ];
+    }
+
+    private static string EmptyValueOf(ITypeSymbol type) =>
+        type switch
+        {
+            { IsValueType: true } => "default",
+            { NullableAnnotation: not NullableAnnotation.NotAnnotated } => "null",
+            { SpecialType: SpecialType.System_String } => "\"\"",
+            IArrayTypeSymbol => "[]",
+            _ => "null!",
+        };
+}

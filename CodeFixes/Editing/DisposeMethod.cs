@@ -1,0 +1,105 @@
+using MemTrace.Analyzers.Common;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static MemTrace.CodeFixes.Editing.NewStatement;
+
+namespace MemTrace.CodeFixes.Editing;
+
+/// <summary>Makes statements run when an object of the type around a finding is disposed.</summary>
+internal static class DisposeMethod
+{
+    private const string Summary = "/// <summary>Releases the bytes that this object still holds.</summary>";
+
+    /// <summary>The type's own disposals. One that calls another is left out.</summary>
+    public static List<MethodDeclarationSyntax> AllIn(Fault fault)
+    {
+        var all = fault
+            .Type.ChildNodes()
+            .OfType<MethodDeclarationSyntax>()
+            .Where(method => SymbolOf(method).IsDisposal())
+            .ToList();
+        return all.FindAll(method =>
+            !all.Exists(other => other != method && Expressions.UsesOf(fault, SymbolOf(other)).Any(method.Contains))
+        );
+
+        IMethodSymbol SymbolOf(MethodDeclarationSyntax method) =>
+            fault.Source.Model.GetDeclaredSymbol(method, fault.CancellationToken)!;
+    }
+
+    /// <summary>Adds the statements as late as possible, so that the work that the method stops has ended. False if there is no place.</summary>
+    /// <param name="edit">The edit.</param>
+    /// <param name="method">A disposal.</param>
+    /// <param name="statements">They may run more than once.</param>
+    /// <param name="mustFollow">Whether some code must run after them.</param>
+    public static bool TryExtend(
+        SourceEdit edit,
+        MethodDeclarationSyntax method,
+        NewStatement[] statements,
+        Func<SyntaxNode, bool> mustFollow
+    )
+    {
+        if (method.ParameterList.Parameters is [var disposing])
+            statements = [Block($"if ({disposing.Identifier.Text})", statements)];
+        if (method.ExpressionBody is { } arrow)
+        {
+            var symbol = edit.Source.Model.GetDeclaredSymbol(method)!;
+            var old = Bodies.Last(symbol, $"{arrow.Expression}");
+            edit.ToBlock(
+                arrow,
+                Bodies.Returns(symbol) || mustFollow(arrow) ? [.. statements, old] : [old, .. statements]
+            );
+        }
+        else if (method.Body is not { } body)
+            return false;
+        else if (body.Statements.FirstOrDefault(statement => MayReturn(statement) || mustFollow(statement)) is { } next)
+            edit.InsertBefore(next, statements);
+        else if (body.Statements is [.., var last])
+            edit.InsertAfter(last, statements);
+        else
+            edit.InsertAtStart(body, statements);
+        return true;
+
+        bool MayReturn(StatementSyntax statement) =>
+            statement
+                .DescendantNodesAndSelf()
+                .Any(node => node is ReturnStatementSyntax && Bodies.Around(node) == method);
+    }
+
+    /// <summary>Overrides an inherited <c>Dispose</c>, or implements <see cref="IDisposable"/>. False if neither is possible.</summary>
+    public static bool TryDeclare(Fault fault, SourceEdit edit, INamedTypeSymbol owner, NewStatement[] statements)
+    {
+        var inherited = owner
+            .SelfAndBases()
+            .SelectMany(type => type.GetMembers())
+            .OfType<IMethodSymbol>()
+            .Where(method => method.IsDisposal())
+            .ToList();
+        var overridable = inherited.Find(method =>
+            method is { ReturnsVoid: true, IsSealed: false } and ({ IsVirtual: true } or { IsOverride: true })
+        );
+        if (overridable is not null)
+        {
+            var head = $"{SyntaxFacts.GetText(overridable.DeclaredAccessibility)} override void Dispose";
+            var lines = overridable.Parameters.IsEmpty
+                ? NewMembers.Method(fault, $"{head}()", [Line("base.Dispose();"), .. statements])
+                : NewMembers.Method(
+                    fault,
+                    $"{head}(bool disposing)",
+                    Line("base.Dispose(disposing);"),
+                    Block("if (disposing)", statements)
+                );
+            edit.AddLast(fault, [Summary, .. lines]);
+            return true;
+        }
+
+        // A copy of a struct or a record shares the collection, so neither owns it.
+        if (inherited.Count > 0 || fault.Type is not ClassDeclarationSyntax type)
+            return false;
+        var name = NewMembers.NameOf(fault, typeof(IDisposable).FullName);
+        var before = type.ConstraintClauses.FirstOrDefault()?.WhereKeyword ?? type.OpenBraceToken;
+        edit.Insert(before.GetPreviousToken().Span.End, (type.BaseList is null ? " : " : ", ") + name);
+        edit.AddLast(fault, [Summary, .. NewMembers.Method(fault, "public void Dispose()", statements)]);
+        return true;
+    }
+}
